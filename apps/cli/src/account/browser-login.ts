@@ -25,7 +25,7 @@ const routeNotFoundCode = 'route-not-found';
  * console elsewhere and enters a code. Returns undefined if the cluster does not support browser login yet.
  */
 export async function logInWithBrowser(
-  { out, targetFlags, variables }: Context,
+  { out, targetFlags, variables: env }: Context,
   server: Server,
   hasLocalBrowser: boolean,
 ): Promise<NewLogin | undefined> {
@@ -44,14 +44,14 @@ export async function logInWithBrowser(
     }
   };
   const logInWithCallback = async (): Promise<NewLogin> => {
-    const listener = await listenForCallback((answer) => attempt.fetchLogin(signal, answer), signal).catch(
+    const listener = await listenForCallback((callbackCode) => attempt.fetchLogin(signal, callbackCode), signal).catch(
       () => undefined,
     );
     if (!listener) return logInWithCode();
     const approvalUrl = attempt.approvalUrl({ code: attempt.code, port: String(listener.port) });
     out.message(['Approve this login in your browser. If no page opens, visit', approvalUrl]);
     const fallBackToCode = async (): Promise<NewLogin> => {
-      await openBrowser(variables, approvalUrl);
+      await openBrowser(env, approvalUrl);
       out.message('Could not open a browser.');
       return logInWithCode();
     };
@@ -98,13 +98,13 @@ class LoginAttempt {
   }
 
   /**
-   * Returns undefined until the login is approved. Retries while the node is unavailable. `answer` is the API's name
-   * for the one-time code that the browser passes to the loopback callback.
+   * Returns undefined until the login is approved. Retries while the node is unavailable. `callbackCode` is the
+   * one-time code that the browser passes to the loopback callback; the API calls it `answer`.
    */
-  async fetchLogin(signal: AbortSignal, answer?: string): Promise<NewLogin | undefined> {
+  async fetchLogin(signal: AbortSignal, callbackCode?: string): Promise<NewLogin | undefined> {
     for (;;) {
       try {
-        return await this.#exchange(answer);
+        return await this.#exchange(callbackCode);
       } catch (error) {
         // During a rolling upgrade, the load balancer may pick a node that does not have this route yet.
         const isTransient = error instanceof ApiError && (error.isTemporary || error.code === routeNotFoundCode);
@@ -114,8 +114,8 @@ class LoginAttempt {
     }
   }
 
-  async #exchange(answer?: string): Promise<NewLogin | undefined> {
-    const body = JSON.stringify({ secret: this.#secret, answer });
+  async #exchange(callbackCode?: string): Promise<NewLogin | undefined> {
+    const body = JSON.stringify({ secret: this.#secret, answer: callbackCode });
     const request = { method: 'POST', path: '/v1/auth/exchange', body, timeoutMs: 30_000 };
     const response = await sendRequest(this.server, request);
     if (response.status === 200) {

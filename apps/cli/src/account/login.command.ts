@@ -34,25 +34,23 @@ export const loginCommand = (): Command =>
     .addHelpText('after', '\nUse --project to set a default project, and --profile to keep several sessions.')
     .action(
       withContext(async (context, input: string | undefined, options: Options) => {
-        const { out, logins, profile, variables, projectFlag } = context;
-        const url = input ?? (variables['CG_URL'] || logins.get(profile)?.url);
+        const { out, logins: sessions, profile, variables: env, projectFlag } = context;
+        const url = input ?? (env['CG_URL'] || sessions.get(profile)?.url);
         if (!url) stop('failed', 'Specify the server URL: cg login https://config.example.com');
         if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url))
           stop('failed', `The URL must start with http:// or https://. Did you mean ${guessUrl(url)}?`);
         if (isInsecure(url))
           out.message(`Warning: ${url} is not encrypted, so your password can be intercepted. Use https:// instead.`);
-        const server = withAbsolutePaths(resolveServer(variables, url.replace(/\/+$/, '')));
+        const server = withAbsolutePaths(resolveServer(env, url.replace(/\/+$/, '')));
         await rejectConsoleUrl(server);
         // The console only allows sign-in over HTTPS or on localhost.
         const usesPassword =
           options.email !== undefined || options.passwordStdin || isInsecure(url) || !process.stdin.isTTY;
         const { email, tokens } =
-          (usesPassword
-            ? undefined
-            : await logInWithBrowser(context, server, options.browser && hasBrowser(variables))) ??
+          (usesPassword ? undefined : await logInWithBrowser(context, server, options.browser && hasBrowser(env))) ??
           (await logInWithPassword(server, options));
-        const project = projectFlag ?? logins.get(profile)?.project;
-        await logins.change(profile, async () => ({ ...server, email, project, ...toStoredTokens(tokens) }));
+        const project = projectFlag ?? sessions.get(profile)?.project;
+        await sessions.change(profile, async () => ({ ...server, email, project, ...toStoredTokens(tokens) }));
         out.message(`Logged in to ${url} as ${email}.`);
       }),
     );

@@ -9,9 +9,9 @@ export const logoutCommand = (): Command =>
     'cg logout',
     'cg logout --profile staging',
   ]).action(
-    withContext(async ({ out, logins, profile }) => {
+    withContext(async ({ out, logins: sessions, profile }) => {
       try {
-        await logins.change(profile, async (session) => {
+        await sessions.change(profile, async (session) => {
           if (!session) out.message('You are not logged in.');
           else if (await revokeSession(session)) out.message(`Logged out of ${session.url}.`);
           else
@@ -22,7 +22,7 @@ export const logoutCommand = (): Command =>
         });
       } catch (error) {
         // A full or read-only disk prevents removing the session from the file, but it must still be revoked.
-        const session = error instanceof CommandError ? logins.get(profile) : undefined;
+        const session = error instanceof CommandError ? sessions.get(profile) : undefined;
         if (!session || !(await revokeSession(session))) throw error;
         const warning = 'The tokens are revoked, but could not be removed because the session file is not writable.';
         stop('failed', `Logged out of ${session.url}. ${warning}`);

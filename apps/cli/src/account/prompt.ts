@@ -16,9 +16,9 @@ interface PromptOptions {
 const pasteWindowMs = 50;
 
 /** Prompts for one line on the terminal. */
-export async function promptFor(question: string, { option, isSecret }: PromptOptions): Promise<string> {
+export async function promptFor(label: string, { option, isSecret }: PromptOptions): Promise<string> {
   if (process.stdin.isTTY !== true)
-    stop('failed', `Cannot prompt without a terminal. Pass the ${question.toLowerCase()} with ${option}.`);
+    stop('failed', `Cannot prompt without a terminal. Pass the ${label.toLowerCase()} with ${option}.`);
   const output = new Writable({
     write(chunk, _encoding, done) {
       if (!isSecret) process.stderr.write(chunk);
@@ -27,7 +27,7 @@ export async function promptFor(question: string, { option, isSecret }: PromptOp
   });
   const readline = createInterface({ input: process.stdin, output, terminal: true });
   // The terminal echoes input until readline takes over, so print the prompt only after that.
-  const prompt = `${escapeControls(question)}: `;
+  const prompt = `${escapeControls(label)}: `;
   if (isSecret) process.stderr.write(prompt);
   const cancellation = new AbortController();
   readline.once('SIGINT', () => cancellation.abort('interrupted'));
@@ -54,9 +54,9 @@ export async function promptFor(question: string, { option, isSecret }: PromptOp
 }
 
 /** Asks a yes/no question. Returns false if there is no terminal. */
-export async function confirm(question: string): Promise<boolean> {
+export async function confirm(label: string): Promise<boolean> {
   if (process.stdin.isTTY !== true) return false;
-  return /^y(?:es)?$/i.test((await promptFor(`${question} (y/n)`, { option: '--yes' })).trim());
+  return /^y(?:es)?$/i.test((await promptFor(`${label} (y/n)`, { option: '--yes' })).trim());
 }
 
 /** Reads the first line of standard input. */

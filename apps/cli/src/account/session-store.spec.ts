@@ -12,17 +12,17 @@ const session: Session = {
   expiresAt: 0,
 };
 
-it('does not refresh a session that it cannot store, because the server would revoke the old one', async () => {
+it('does not refresh a session that it cannot store, because the server would revoke the old refresh token', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'logins-'));
   try {
-    const logins = new SessionStore({ XDG_CONFIG_HOME: folder });
-    await logins.change('default', async () => session);
+    const sessions = new SessionStore({ XDG_CONFIG_HOME: folder });
+    await sessions.change('default', async () => session);
     const file = join(folder, 'config-guardian', 'logins.json');
     const before = readFileSync(file, 'utf8');
     // A directory with the temporary file's name makes the write fail.
     mkdirSync(join(folder, 'config-guardian', `.logins.json.${process.pid}.new`));
     const renew = jest.fn(async () => ({ ...session, refreshToken: 'next' }));
-    await expect(logins.change('default', renew)).rejects.toThrow();
+    await expect(sessions.change('default', renew)).rejects.toThrow();
     expect(renew).not.toHaveBeenCalled();
     expect(readFileSync(file, 'utf8')).toBe(before);
   } finally {

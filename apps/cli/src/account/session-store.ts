@@ -25,8 +25,8 @@ export class SessionStore {
   readonly #folder: string;
   readonly #file: string;
 
-  constructor(variables: NodeJS.ProcessEnv) {
-    this.#folder = join(variables['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'config-guardian');
+  constructor(env: NodeJS.ProcessEnv) {
+    this.#folder = join(env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'config-guardian');
     this.#file = join(this.#folder, 'logins.json');
   }
 

@@ -8,9 +8,9 @@ export const whoamiCommand = (): Command =>
     '# Include your roles',
     'cg whoami -o json',
   ]).action(
-    withContext(async ({ api, out, variables, logins, profile }) => {
+    withContext(async ({ api, out, variables: env, logins: sessions, profile }) => {
       const me = await api.get<ApiSchemas['MeDto']>('/v1/auth/me');
-      const url = variables['CG_TOKEN'] ? variables['CG_URL'] : logins.get(profile)?.url;
+      const url = env['CG_TOKEN'] ? env['CG_URL'] : sessions.get(profile)?.url;
       const suffix = me.isAdmin ? ' (system administrator)' : '';
       out.object({ ...me, url, profile }, `${me.email}${suffix} on ${url}`);
     }),

@@ -140,14 +140,18 @@ class Agent {
     for (let retryInMs = Infinity; ;) {
       await this.#wakeup.wait(retryInMs);
       if (this.#shutdown.signal.aborted) return;
-      const { problems, isMissing, isKept } = await this.#mutex.runExclusive(() => this.#write());
-      retryInMs = problems.length > 0 || isKept ? backoff.next() : Infinity;
+      const {
+        problems,
+        isMissing: hasMissingConfig,
+        isKept: hasKeptNewerFile,
+      } = await this.#mutex.runExclusive(() => this.#write());
+      retryInMs = problems.length > 0 || hasKeptNewerFile ? backoff.next() : Infinity;
       // A stop signal may have arrived during the write.
       if (this.#shutdown.signal.aborted) return;
       for (const problem of problems) this.#log.warn(`${problem} Retrying in ${formatSeconds(retryInMs)}.`);
       if (problems.length > 0) continue;
-      if (!isKept) backoff.reset();
-      if (this.#service && !this.#service.isStarted && !isMissing) this.#service.start();
+      if (!hasKeptNewerFile) backoff.reset();
+      if (this.#service && !this.#service.isStarted && !hasMissingConfig) this.#service.start();
     }
   }
 
@@ -197,19 +201,28 @@ class Agent {
       return config ? [{ key, content: parseStored(config.text) }] : [];
     });
     const { safeEnv } = this.settings;
-    const { variables, nested, invalidNames, long, withNul, unsafe, clashes } = configVariables(configs, safeEnv);
+    const {
+      variables,
+      nested,
+      invalidNames,
+      long: tooLong,
+      withNul: fieldsWithNul,
+      unsafe,
+      clashes,
+    } = configVariables(configs, safeEnv);
     const describeSkipped = (reason: string, fields: readonly string[]): readonly string[] =>
       fields.length > 0 ? [`Skipped environment variables because ${reason}: ${fields.join(', ')}.`] : [];
     this.#log.warnIfNew('variables', [
       ...describeSkipped('they are nested', nested),
       ...describeSkipped('their names are invalid', invalidNames),
-      ...describeSkipped('they are too long', long),
-      ...describeSkipped('they contain a NUL character', withNul),
+      ...describeSkipped('they are too long', tooLong),
+      ...describeSkipped('they contain a NUL character', fieldsWithNul),
       ...(unsafe.length > 0 ? [describeUnsafeVariables(unsafe, safeEnv)] : []),
       ...clashes.map(
-        ({ name, first, other }) => `${first} and ${other} both define ${name}. Using the value from ${first}.`,
+        ({ name, first: firstKey, other: secondKey }) =>
+          `${firstKey} and ${secondKey} both define ${name}. Using the value from ${firstKey}.`,
       ),
     ]);
-    return { variables, withNul };
+    return { variables, withNul: fieldsWithNul };
   }
 }

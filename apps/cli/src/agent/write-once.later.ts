@@ -23,14 +23,14 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
     );
     return files.allExist ? 0 : exitCodes.failed;
   }
-  const { problems, isMissing } = await files.write(projects);
+  const { problems, isMissing: hasMissingConfig } = await files.write(projects);
   for (const problem of problems) log.warn(problem);
   await projects.close();
   // The reload marker is set by a change in this run, or by an earlier run whose reload failed.
   const outcome = needsReload && files.hasPendingReload ? await reload(settings, log) : undefined;
   if (outcome === 'done') files.clearPendingReload();
   await files.waitForCleanup();
-  return problems.length > 0 || isMissing || outcome === 'failed' ? exitCodes.failed : 0;
+  return problems.length > 0 || hasMissingConfig || outcome === 'failed' ? exitCodes.failed : 0;
 }
 
 /** Runs each action once. A signal whose process is not running stays `pending`: the service may not have started yet. */

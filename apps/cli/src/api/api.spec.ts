@@ -5,12 +5,12 @@ import { text } from 'node:stream/consumers';
 import { Progress } from '../command-line/progress';
 import { Api } from './api';
 
-const seen: { readonly key: unknown; readonly body: string }[] = [];
+const receivedRequests: { readonly key: unknown; readonly body: string }[] = [];
 
 async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
-  seen.push({ key: request.headers['idempotency-key'], body: await text(request) });
+  receivedRequests.push({ key: request.headers['idempotency-key'], body: await text(request) });
   // The node accepts the write, but the response is lost.
-  if (seen.length === 1) request.socket.destroy();
+  if (receivedRequests.length === 1) request.socket.destroy();
   else response.end('{"version":2}');
 }
 
@@ -28,8 +28,8 @@ it('retries a write whose response was lost with the same Idempotency-Key, and u
   const api = new Api(access, new Progress());
   expect(await api.change('PUT', '/v1/one', { content: 1 })).toEqual({ version: 2 });
   await api.change('PUT', '/v1/one', { content: 1 });
-  const [lost, retried, next] = seen;
-  expect(seen).toHaveLength(3);
+  const [lost, retried, next] = receivedRequests;
+  expect(receivedRequests).toHaveLength(3);
   expect(lost).toEqual({ key: expect.stringMatching(/^[0-9a-f-]{36}$/), body: '{"content":1}' });
   expect(retried).toEqual(lost);
   expect(next?.key).not.toBe(lost?.key);

@@ -22,8 +22,8 @@ export async function findRequest(api: Api, idOrPrefix: string): Promise<ChangeR
   if (isId(idOrPrefix)) return api.get(`/v1/requests/${idOrPrefix}`);
   const hasPrefix = ({ id }: ChangeRequest): boolean => idOrPrefix !== '' && id.startsWith(idOrPrefix.toLowerCase());
   const pending = (await listPending(api)).filter(hasPrefix);
-  const requestsById = pending.length > 0 ? pending : (await api.list<ChangeRequest>('/v1/requests')).filter(hasPrefix);
-  const [match, secondMatch] = requestsById;
+  const candidates = pending.length > 0 ? pending : (await api.list<ChangeRequest>('/v1/requests')).filter(hasPrefix);
+  const [match, secondMatch] = candidates;
   if (!match)
     return stop(
       'failed',
@@ -34,7 +34,7 @@ export async function findRequest(api: Api, idOrPrefix: string): Promise<ChangeR
       'failed',
       hangingIndent([
         `Several change requests start with ${idOrPrefix}:`,
-        ...requestsById.map((request) => `${request.id} ${request.title}`),
+        ...candidates.map((request) => `${request.id} ${request.title}`),
       ]),
     );
   return api.get(`/v1/requests/${match.id}`);

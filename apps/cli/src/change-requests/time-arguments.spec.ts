@@ -5,21 +5,21 @@ import { itUnless } from '../../../../test/support/skip-reasons';
 /** Runs the calls in a process with this `TZ`, on Friday 2026-03-27. Any warnings precede the result of their call. */
 function inZone(TZ: string, calls: readonly (readonly unknown[])[]): readonly string[] {
   const script = `
-    const moments = require(${JSON.stringify(__filename.replace(/\.spec\.ts$/, '.ts'))});
+    const timeArguments = require(${JSON.stringify(__filename.replace(/\.spec\.ts$/, '.ts'))});
     const now = new Date('2026-03-27T14:30:20Z');
-    const meant = (text, start) =>
-      moments.parseFutureTime(text, { option: '--at', now, start: start ? new Date(start) : now }).toISOString();
-    const past = (text) => moments.parsePastTime(text, { option: '--as-of', now }).toISOString();
+    const future = (text, start) =>
+      timeArguments.parseFutureTime(text, { option: '--at', now, start: start ? new Date(start) : now }).toISOString();
+    const past = (text) => timeArguments.parsePastTime(text, { option: '--as-of', now }).toISOString();
     let warnings;
     process.stderr.write = (text) => (warnings += text);
-    const said = ([name, ...given]) => {
+    const runCall = ([name, ...args]) => {
       warnings = '';
       try {
-        const result = { meant, past, describe: moments.formatTime }[name](...given);
+        const result = { future, past, format: timeArguments.formatTime }[name](...args);
         return warnings + result;
       } catch (error) { return error.message; }
     };
-    console.log(JSON.stringify(${JSON.stringify(calls)}.map(said)));`;
+    console.log(JSON.stringify(${JSON.stringify(calls)}.map(runCall)));`;
   const options = ['--no-warnings', '-r', './test/sim/register.cjs', '-e', script];
   const env = { ...process.env, TZ };
   return JSON.parse(execFileSync(process.execPath, options, { env, encoding: 'utf8' })) as readonly string[];
@@ -42,19 +42,19 @@ it('parses absolute and relative times in the local time zone', () => {
     '+3d': '2026-03-30T13:30:20.000Z',
     '+1w': '2026-04-03T13:30:20.000Z',
   };
-  expect(inBerlin(Object.keys(cases).map((text) => ['meant', text]))).toEqual(Object.values(cases));
+  expect(inBerlin(Object.keys(cases).map((text) => ['future', text]))).toEqual(Object.values(cases));
 });
 
 it('rejects invalid times and shows valid examples', () => {
   const days = ['', 'soon', 'monday', 'mo 9:00', '2026-12-24', '2026-02-30T10:00', '2026-13-01T10:00'];
-  for (const message of inBerlin([...days, '25:00', '9:60', '+2', '2h'].map((text) => ['meant', text])))
+  for (const message of inBerlin([...days, '25:00', '9:60', '+2', '2h'].map((text) => ['future', text])))
     expect(message).toMatch(/^--at ".*" is not a valid time. Use one such as 2026-12-24T18:00, /);
 });
 
 it('rejects a time that is skipped when the clocks go forward', () => {
   const [, ...skipped] = inBerlin([
-    ['meant', '2026-03-29T01:59'],
-    ...['02:00', '02:59'].map((time) => ['meant', `2026-03-29 ${time}`]),
+    ['future', '2026-03-29T01:59'],
+    ...['02:00', '02:59'].map((time) => ['future', `2026-03-29 ${time}`]),
   ]);
   expect(skipped).toEqual(
     ['00', '59'].map(
@@ -68,9 +68,9 @@ it('rejects past times, and counts a duration from the start time', () => {
   const start = '2026-12-24T17:00:00Z';
   expect(
     inBerlin([
-      ['meant', '9:00'],
-      ['meant', '+2h', start],
-      ['meant', 'tomorrow 9:00', start],
+      ['future', '9:00'],
+      ['future', '+2h', start],
+      ['future', 'tomorrow 9:00', start],
     ]),
   ).toEqual([
     '--at 9:00 is Fri 2026-03-27 09:00 Europe/Berlin, which is in the past.',
@@ -102,16 +102,16 @@ it("formats a time in the author's zone, followed by the local time", () => {
   const time = '2026-12-24T17:00:00Z';
   expect(
     inBerlin([
-      ['describe', time],
-      ['describe', time, 'Asia/Tokyo'],
+      ['format', time],
+      ['format', time, 'Asia/Tokyo'],
     ]),
   ).toEqual(['Thu 2026-12-24 18:00 Europe/Berlin', 'Fri 2026-12-25 02:00 Asia/Tokyo (Thu 2026-12-24 18:00 here)']);
 });
 
 it('rejects an impossible date that has an offset', () => {
   const calls = [
-    ['meant', '2031-02-30T09:00Z'],
-    ['meant', '2031-04-31 09:00:00+02:00'],
+    ['future', '2031-02-30T09:00Z'],
+    ['future', '2031-04-31 09:00:00+02:00'],
     ['past', '2025-02-29T09:00Z'],
   ];
   expect(inBerlin(calls)).toEqual(calls.map(() => expect.stringContaining('is not a valid time') as string));
@@ -119,10 +119,10 @@ it('rejects an impossible date that has an offset', () => {
 
 it('resolves a weekday to its next occurrence, or to its last one for a past time', () => {
   const cases = [
-    ['meant', 'monday 9:00', '2026-03-30T07:00:00.000Z'],
-    ['meant', 'Sat at 9:00', '2026-03-28T08:00:00.000Z'],
-    ['meant', 'friday 18:00', '2026-03-27T17:00:00.000Z'],
-    ['meant', 'friday 9:00', '2026-04-03T07:00:00.000Z'],
+    ['future', 'monday 9:00', '2026-03-30T07:00:00.000Z'],
+    ['future', 'Sat at 9:00', '2026-03-28T08:00:00.000Z'],
+    ['future', 'friday 18:00', '2026-03-27T17:00:00.000Z'],
+    ['future', 'friday 9:00', '2026-04-03T07:00:00.000Z'],
     ['past', 'monday', '2026-03-22T23:00:00.000Z'],
     ['past', 'friday 9:00', '2026-03-27T08:00:00.000Z'],
     ['past', 'friday 18:00', '2026-03-20T17:00:00.000Z'],
@@ -132,7 +132,7 @@ it('resolves a weekday to its next occurrence, or to its last one for a past tim
 
 it('counts a time of day or a weekday in --until from --at', () => {
   const thursdayNine = '2026-12-24T08:00:00Z';
-  expect(inBerlin(['17:00', '6:00', 'monday 9:00'].map((text) => ['meant', text, thursdayNine]))).toEqual([
+  expect(inBerlin(['17:00', '6:00', 'monday 9:00'].map((text) => ['future', text, thursdayNine]))).toEqual([
     '2026-12-24T16:00:00.000Z',
     '2026-12-25T05:00:00.000Z',
     '2026-12-28T08:00:00.000Z',
@@ -142,10 +142,10 @@ it('counts a time of day or a weekday in --until from --at', () => {
 it('names both occurrences of a time that the clocks repeat', () => {
   expect(
     inBerlin([
-      ['meant', '2026-10-25 2:30'],
-      ['meant', '2:15', '2026-10-25T00:30:00Z'],
-      ['describe', '2026-10-25T00:30:00Z'],
-      ['describe', '2026-10-25T01:30:00Z'],
+      ['future', '2026-10-25 2:30'],
+      ['future', '2:15', '2026-10-25T00:30:00Z'],
+      ['format', '2026-10-25T00:30:00Z'],
+      ['format', '2026-10-25T01:30:00Z'],
     ]),
   ).toEqual([
     '--at "2026-10-25 2:30" occurs twice: the clocks go back then. Using the first, 2026-10-25T02:30+02:00. ' +
@@ -157,7 +157,7 @@ it('names both occurrences of a time that the clocks repeat', () => {
 });
 
 const berlinFile = '/usr/share/zoneinfo/Europe/Berlin';
-const summerAndWinter = ['2031-07-01 9:00', '2031-01-01 9:00'].map((text) => ['meant', text]);
+const summerAndWinter = ['2031-07-01 9:00', '2031-01-01 9:00'].map((text) => ['future', text]);
 const nineInBerlin = ['2031-07-01T07:00:00.000Z', '2031-01-01T08:00:00.000Z'];
 
 itUnless(
@@ -169,7 +169,7 @@ itUnless(
 );
 
 it('observes daylight saving time when TZ is a POSIX rule', () => {
-  expect(inZone('CET-1CEST,M3.5.0,M10.5.0/3', [...summerAndWinter, ['describe', nineInBerlin[0]]])).toEqual([
+  expect(inZone('CET-1CEST,M3.5.0,M10.5.0/3', [...summerAndWinter, ['format', nineInBerlin[0]]])).toEqual([
     ...nineInBerlin,
     'Tue 2031-07-01 09:00 UTC+02:00',
   ]);
@@ -179,7 +179,7 @@ it('rejects a local time when TZ is misspelled, and still accepts times that nee
   expect(
     inZone(
       'Europe/Berln',
-      ['tomorrow 9:00', '+2h', '2031-07-01T09:00Z'].map((text) => ['meant', text]),
+      ['tomorrow 9:00', '+2h', '2031-07-01T09:00Z'].map((text) => ['future', text]),
     ),
   ).toEqual([
     expect.stringContaining('TZ=Europe/Berln is not a known time zone'),

@@ -1,6 +1,6 @@
 import { tableLines } from './table';
 
-describe('tableLines', () => {
+describe('formatTable', () => {
   it('aligns columns and keeps each cell on one line', () => {
     expect(
       tableLines([

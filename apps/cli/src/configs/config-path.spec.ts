@@ -1,13 +1,13 @@
 import { parseConfigPath, requireValueAt, withValue } from './config-path';
 
 const content = { server: { port: 1, hosts: ['a'] }, 'a/b': { c: 2 } };
-const put = (path: string) => withValue(content, parseConfigPath(path), 3);
+const setToThree = (path: string) => withValue(content, parseConfigPath(path), 3);
 
 it('sets a value at a path and leaves the rest unchanged', () => {
-  expect(put('app#/server/port')).toEqual({ ...content, server: { port: 3, hosts: ['a'] } });
-  expect(put('app#/server/hosts/-')).toEqual({ ...content, server: { port: 1, hosts: ['a', 3] } });
-  expect(put('app#/a~1b/c')).toEqual({ ...content, 'a/b': { c: 3 } });
-  expect(put('app')).toBe(3);
+  expect(setToThree('app#/server/port')).toEqual({ ...content, server: { port: 3, hosts: ['a'] } });
+  expect(setToThree('app#/server/hosts/-')).toEqual({ ...content, server: { port: 1, hosts: ['a', 3] } });
+  expect(setToThree('app#/a~1b/c')).toEqual({ ...content, 'a/b': { c: 3 } });
+  expect(setToThree('app')).toBe(3);
 });
 
 it.each([
@@ -17,7 +17,7 @@ it.each([
   ['app#/a~1b/d/e', 'Cannot set e because app has no /a~1b/d. Set #/a~1b/d first.'],
   ['app#/a~2b', 'app#/a~2b is not a valid JSON Pointer. Escape ~ as ~0 and / as ~1.'],
   ['app#server', 'The JSON Pointer after # must start with a slash: app#/server'],
-])('explains why %s cannot be set', (path, message) => expect(() => put(path)).toThrow(message));
+])('explains why %s cannot be set', (path, message) => expect(() => setToThree(path)).toThrow(message));
 
 it('reports a missing path in its escaped form', () => {
   expect(() => requireValueAt(content, parseConfigPath('app#/a~1b/x'))).toThrow('app has no value at /a~1b/x.');

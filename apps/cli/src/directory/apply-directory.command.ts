@@ -189,9 +189,9 @@ const deletedKeys = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
 
 /** Returns the steps to send, and reports those that are skipped. */
-function selectSteps({ plan, server }: Comparison, prune: boolean, out: Output): readonly Step[] {
+function selectSteps({ plan, server: serverConfigs }: Comparison, prune: boolean, out: Output): readonly Step[] {
   for (const key of plan.newer)
-    out.message(`Skipped ${key}: it was only ${server.has(key) ? 'changed' : 'deleted'} on the server.`);
+    out.message(`Skipped ${key}: it was only ${serverConfigs.has(key) ? 'changed' : 'deleted'} on the server.`);
   if (prune) return plan.steps;
   for (const key of deletedKeys(plan.steps))
     out.message(`The file for ${key} was removed. Use --prune to delete the config.`);

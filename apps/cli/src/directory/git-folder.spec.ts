@@ -25,9 +25,9 @@ const commit = (): string => {
   return git('rev-parse', 'HEAD').trim();
 };
 const openFolder = async (folder = 'configs'): Promise<GitFolder> => {
-  const found = await GitFolder.open(join(root, folder));
-  if (typeof found === 'string') throw new Error(found);
-  return found;
+  const checkout = await GitFolder.open(join(root, folder));
+  if (typeof checkout === 'string') throw new Error(checkout);
+  return checkout;
 };
 const valuesAt = async (folder: GitFolder, hash: string): Promise<object> =>
   Object.fromEntries([...(await folder.configsAt(hash))].map(([key, { value }]) => [key, value]));
@@ -86,11 +86,11 @@ it('works inside a git hook, where GIT_DIR is set', async () => {
   const hash = commit();
   const before = process.env['GIT_DIR'];
   process.env['GIT_DIR'] = join(root, '.git');
-  const found = await openFolder().finally(() => {
+  const checkout = await openFolder().finally(() => {
     if (before === undefined) delete process.env['GIT_DIR'];
     else process.env['GIT_DIR'] = before;
   });
-  expect(await valuesAt(found, hash)).toEqual({ web: 1 });
+  expect(await valuesAt(checkout, hash)).toEqual({ web: 1 });
 });
 
 it('returns the reason if there is no checkout', async () => {

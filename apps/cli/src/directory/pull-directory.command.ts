@@ -30,6 +30,8 @@ interface Options {
   readonly asOf?: string;
 }
 
+const noFiles: ReturnType<typeof readFiles> = { configs: new Map(), refused: [] };
+
 export const pullCommand = (): Command =>
   defineCommand('pull', "Write a project's configs to files, preserving comments and local changes", [
     'cg pull configs --format yaml',
@@ -47,9 +49,7 @@ export const pullCommand = (): Command =>
     .action(
       withContext(async (context, directory: string, keys: readonly string[], options: Options) => {
         const { format, force = false, asOf } = options;
-        const { configs: files, refused: invalidFiles } = existsSync(directory)
-          ? readFiles(directory, keys)
-          : { configs: new Map<string, LocalConfig>(), refused: [] };
+        const { configs: files, refused: invalidFiles } = existsSync(directory) ? readFiles(directory, keys) : noFiles;
         const replaceableFiles = requireReplaceable(invalidFiles, files, force);
         const comparison = await compareDirectory(context, directory, files, { keys, asOf });
         const { project, server: serverConfigs, pulledVersions, plan } = comparison;

@@ -48,10 +48,10 @@ export const envFile: FileFormat = {
   edit(text, value) {
     const newVariables = toVariables(value);
     const entries = parseEntries(text);
-    const updatedText = [...entries].reverse().reduce((edited, { name, value: storedValue, offset, end, from, to }) => {
+    const updatedText = [...entries].reverse().reduce((edited, { name, value: currentText, offset, end, from, to }) => {
       const newText = Object.hasOwn(newVariables, name) ? newVariables[name] : undefined;
       if (newText === undefined) return edited.slice(0, offset) + edited.slice(end);
-      if (newText === storedValue) return edited;
+      if (newText === currentText) return edited;
       // Shells need the value directly after the equals sign, and a space before a comment.
       const begin = from === to ? edited.slice(0, from).trimEnd().length : from;
       return edited.slice(0, begin) + quoteValue(name, newText) + (edited[to] === '#' ? ' ' : '') + edited.slice(to);

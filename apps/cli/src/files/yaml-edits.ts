@@ -38,7 +38,7 @@ export function* editYaml(text: string, before: JsonValue, after: JsonValue): Ge
 function* candidateEdits(
   text: string,
   { before, after }: Pick<Fragment, 'before' | 'after'>,
-  baseStyle: Omit<Style, 'hasBlocks'>,
+  baseStyle: Pick<Style, 'indent' | 'indentSeq'>,
 ): Generator<string> {
   const document = parseDocument(text, { ...parseOptions, keepSourceTokens: true });
   if (document.errors.length > 0 || !document.contents) return;

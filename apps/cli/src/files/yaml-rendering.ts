@@ -13,7 +13,7 @@ export interface Style {
   readonly hasBlocks: boolean;
 }
 
-export function detectStyle(text: string): Omit<Style, 'hasBlocks'> {
+export function detectStyle(text: string): Pick<Style, 'indent' | 'indentSeq'> {
   const step = /^( +)[^\s#-]/m.exec(text)?.[1]?.length ?? 2;
   const hasUnindentedSequences = /^( *)[^ #-][^\n]*:[ \t]*(?:#[^\n]*)?\n(?:[ \t]*(?:#[^\n]*)?\n)*\1- /m.test(text);
   return { indent: Math.min(Math.max(step, 2), 8), indentSeq: !hasUnindentedSequences };

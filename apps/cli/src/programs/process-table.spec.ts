@@ -13,11 +13,11 @@ describe.each([
     () => {
       const child = spawn('sleep', ['300'], { detached: true });
       try {
-        const [self, found] = [process.pid, child.pid].map((pid) => list()?.find((entry) => entry.pid === pid));
-        expect(found).toMatchObject({ parent: process.pid, group: child.pid, session: child.pid });
-        expect(found?.name).toMatch(/sleep$/);
+        const [self, childEntry] = [process.pid, child.pid].map((pid) => list()?.find((entry) => entry.pid === pid));
+        expect(childEntry).toMatchObject({ parent: process.pid, group: child.pid, session: child.pid });
+        expect(childEntry?.name).toMatch(/sleep$/);
         expect(self?.startedAt).toBeGreaterThan(0);
-        expect(found?.startedAt).toBeGreaterThanOrEqual(self?.startedAt ?? NaN);
+        expect(childEntry?.startedAt).toBeGreaterThanOrEqual(self?.startedAt ?? NaN);
       } finally {
         child.kill();
       }

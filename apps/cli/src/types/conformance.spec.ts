@@ -6,7 +6,7 @@ import { toExpression, typeErrors } from '../../../../test/support/type-check';
 import type { StoredSchema } from './write-types';
 import { writeTypes } from './write-types';
 
-interface Value {
+interface TestValue {
   readonly label: string;
   readonly data: unknown;
   readonly valid: boolean;
@@ -15,13 +15,13 @@ interface Value {
 /** A TypeScript program that assigns each value to its schema's type, one per line, and maps lines back to values. */
 class Program {
   readonly #lines: string[] = ['export {};'];
-  readonly values = new Map<string, Value>();
+  readonly values = new Map<string, TestValue>();
   #namespaceCount = 0;
 
   constructor(readonly file: string) {}
 
-  async add(schema: StoredSchema, pattern: readonly StoredSchema[], values: readonly Value[]): Promise<void> {
-    const types = await writeTypes([{ key: 'value', schemaId: schema.id }], [...pattern, schema]);
+  async add(schema: StoredSchema, otherSchemas: readonly StoredSchema[], values: readonly TestValue[]): Promise<void> {
+    const types = await writeTypes([{ key: 'value', schemaId: schema.id }], [...otherSchemas, schema]);
     const namespaceName = `Space${++this.#namespaceCount}`;
     this.#lines.push(...`namespace ${namespaceName} {\n${types}}`.split('\n'));
     for (const value of values) {
@@ -45,10 +45,10 @@ async function compile(...programs: readonly Program[]) {
   const values = new Map(programs.flatMap((program) => [...program.values]));
   expect([...errors].filter(([line]) => !values.has(line))).toEqual([]);
   return {
-    refused: [...values].flatMap(([line, { label, valid }]) =>
+    rejectedValid: [...values].flatMap(([line, { label, valid }]) =>
       valid && errors.has(line) ? [`${label}: ${errors.get(line)}`] : [],
     ),
-    taken: [...values].flatMap(([line, { label, valid }]) => (valid || errors.has(line) ? [] : [label])),
+    acceptedInvalid: [...values].flatMap(([line, { label, valid }]) => (valid || errors.has(line) ? [] : [label])),
   };
 }
 
@@ -102,29 +102,30 @@ async function programOf(folder: keyof typeof drafts): Promise<Program> {
 }
 
 /** Suite files whose rules a type can express. TypeScript cannot express most of the others. */
-const expressible = / (?:type|enum|const|properties|required|boolean_schema)\.json \| /;
+const expressibleFiles = / (?:type|enum|const|properties|required|boolean_schema)\.json \| /;
 const inexpressible: readonly (readonly [RegExp, string])[] = [
   [/ float is /, 'TypeScript has no integer type'],
   [/ additionalProperties interaction /, 'an index signature also covers named properties'],
 ];
 /** TypeScript's `{}` has these properties, unlike a JSON object. */
-const inherited = /Javascript object property names/;
+const inheritedPropertyTests = /Javascript object property names/;
 
 describeUnless(requiredInCi(withoutSuite), 'types generated for the official JSON Schema test suite', () => {
   it('accept every valid value, and reject invalid values where a type can express the rule', async () => {
     const programs = await Promise.all((Object.keys(drafts) as (keyof typeof drafts)[]).map(programOf));
-    const { refused, taken } = await compile(...programs);
-    expect(refused.filter((label) => !inherited.test(label))).toEqual([]);
+    const { rejectedValid, acceptedInvalid } = await compile(...programs);
+    expect(rejectedValid.filter((label) => !inheritedPropertyTests.test(label))).toEqual([]);
     const isExpressible = (label: string) =>
-      expressible.test(label) && !inexpressible.some(([pattern]) => pattern.test(label));
-    expect(taken.filter((label) => isExpressible(label) && !inherited.test(label))).toEqual([]);
+      expressibleFiles.test(label) && !inexpressible.some(([otherSchemas]) => otherSchemas.test(label));
+    expect(acceptedInvalid.filter((label) => isExpressible(label) && !inheritedPropertyTests.test(label))).toEqual([]);
   });
 });
 
-const store = join(process.cwd(), 'test', 'schemastore');
+const schemaStoreFolder = join(process.cwd(), 'test', 'schemastore');
 const listDirectory = (...path: readonly string[]): readonly string[] =>
-  existsSync(join(store, ...path)) ? readdirSync(join(store, ...path)) : [];
-const readJson = (...path: readonly string[]): unknown => JSON.parse(readFileSync(join(store, ...path), 'utf8'));
+  existsSync(join(schemaStoreFolder, ...path)) ? readdirSync(join(schemaStoreFolder, ...path)) : [];
+const readJson = (...path: readonly string[]): unknown =>
+  JSON.parse(readFileSync(join(schemaStoreFolder, ...path), 'utf8'));
 
 it('types generated for schemastore.org schemas accept their valid documents and reject most invalid ones', async () => {
   const program = new Program('schemastore.ts');
@@ -141,9 +142,9 @@ it('types generated for schemastore.org schemas accept their valid documents and
     );
     await program.add({ id: folder, name: folder, schemaUri: uriOf(content), draft, content }, [], values);
   }
-  const { refused, taken } = await compile(program);
-  expect(refused).toEqual([]);
+  const { rejectedValid, acceptedInvalid } = await compile(program);
+  expect(rejectedValid).toEqual([]);
   // Guard against types that accept everything: the compiler should catch most real mistakes.
   const invalid = [...program.values.values()].filter(({ valid }) => !valid);
-  expect(taken.length).toBeLessThan(0.4 * invalid.length);
+  expect(acceptedInvalid.length).toBeLessThan(0.4 * invalid.length);
 });

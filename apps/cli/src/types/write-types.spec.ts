@@ -8,7 +8,7 @@ import { toExpression, typeErrors } from '../../../../test/support/type-check';
 import type { StoredSchema } from './write-types';
 import { writeTypes } from './write-types';
 
-const stored = (name: string, content: unknown, overrides: Partial<StoredSchema> = {}): StoredSchema => ({
+const storedSchema = (name: string, content: unknown, overrides: Partial<StoredSchema> = {}): StoredSchema => ({
   id: `id of ${name}`,
   name,
   schemaUri: null,
@@ -21,7 +21,7 @@ const stored = (name: string, content: unknown, overrides: Partial<StoredSchema>
 async function typeOf(content: unknown, others: readonly StoredSchema[] = [], draft = '2020-12'): Promise<string> {
   const text = await writeTypes(
     [{ key: 'app', schemaId: 'id of app' }],
-    [stored('app', content, { draft }), ...others],
+    [storedSchema('app', content, { draft }), ...others],
   );
   return text
     .slice(text.indexOf('app: ') + 5)
@@ -40,8 +40,8 @@ const [a, b] = [{ type: 'string' }, { type: 'integer' }];
 describe('writeTypes', () => {
   it('emits one sorted property per config, and one type per shared schema', async () => {
     const schemas = [
-      stored('web service', objectSchema({ port: { type: 'integer', description: 'Where it listens' } })),
-      stored('list', { type: 'array', items: { enum: ['one', 'two'] } }),
+      storedSchema('web service', objectSchema({ port: { type: 'integer', description: 'Where it listens' } })),
+      storedSchema('list', { type: 'array', items: { enum: ['one', 'two'] } }),
     ];
     const configs = [
       { key: 'shop.web', schemaId: 'id of web service' },
@@ -76,7 +76,10 @@ export type List = ("one" | "two")[];
 
   it('types the values that the SDK returns', async () => {
     const service = objectSchema({ port: b, tls: objectSchema({ cert: a }) }, { required: ['port'] });
-    const types = await writeTypes([{ key: 'checkout', schemaId: 'id of service' }], [stored('service', service)]);
+    const types = await writeTypes(
+      [{ key: 'checkout', schemaId: 'id of service' }],
+      [storedSchema('service', service)],
+    );
     const client = JSON.stringify(join(process.cwd(), 'libs', 'client', 'src', 'index'));
     const errors = await typeErrors({
       'configs.ts': types,
@@ -121,7 +124,7 @@ describe('schema conversion', () => {
   it('resolves references by $id, $anchor and pointer, including to other stored schemas', async () => {
     const schemaUri = 'https://schemas.example.com/base';
     const content = { $id: schemaUri, $defs: { port: objectSchema({ n: b }, { $anchor: 'port' }) }, type: 'boolean' };
-    const base = stored('base', content, { schemaUri });
+    const base = storedSchema('base', content, { schemaUri });
     const references = { whole: schemaUri, anchor: `${schemaUri}#port`, pointer: `${schemaUri}#/$defs/port` };
     const properties = Object.fromEntries(Object.entries(references).map(([name, $ref]) => [name, { $ref }]));
     const text = await typeOf(objectSchema(properties), [base]);
@@ -191,7 +194,7 @@ describe('user-supplied strings', () => {
   };
 
   it('cannot inject code through names, literals or comments', async () => {
-    const types = await writeTypes([{ key: '$2$', schemaId: 'id of "); *//' }], [stored('"); *//', content)]);
+    const types = await writeTypes([{ key: '$2$', schemaId: 'id of "); *//' }], [storedSchema('"); *//', content)]);
     expect(types).toContain(' * Ends here *\\/ export const injected = 1; /* $1$\n * @ts-ignore\n */');
     const uses = names.map((name) => `one = content[${toExpression(name)}];`);
     const errors = await typeErrors({

@@ -38,7 +38,7 @@ const valuesOf = (texts: Readonly<Record<string, string>>, version = 1, ageMs = 
   status: { source: 'live', index: version, ageMs },
 });
 
-function createFile(name: string, { mode = 0o600, isReloaded: needsReload = false } = {}): WrittenFile {
+function createFile(name: string, { mode = 0o600, needsReload = false } = {}): WrittenFile {
   const path = join(folder, name);
   return new WrittenFile({ key: 'app', path, format: outputFormatOf(path) ?? 'json' }, mode, needsReload, log);
 }
@@ -117,13 +117,13 @@ describe('WrittenFile', () => {
   });
 
   it('does not report a config that cannot be decrypted as nonexistent, until it is deleted', async () => {
-    const [file, none] = [createFile('app.json'), valuesOf({})];
-    const unavailable = { ...none, status: { ...none.status, unavailable: ['app'] } };
+    const [file, noValues] = [createFile('app.json'), valuesOf({})];
+    const unavailable = { ...noValues, status: { ...noValues.status, unavailable: ['app'] } };
     expect(await file.write(unavailable)).toBe('missing');
     writeFileSync(join(folder, 'app.json'), 'earlier');
     expect(await file.write(unavailable)).toBe('same');
     expect(logged).toEqual([]);
-    await file.write(none);
+    await file.write(noValues);
     expect(logged).toEqual([expect.stringContaining('Config app no longer exists')]);
   });
 
@@ -136,12 +136,12 @@ describe('WrittenFile', () => {
       'changed',
       '2\n',
     ]);
-    // After the first write, values can only get newer.
+    // After the first write, the agent no longer checks for stale values, because its values can only get newer.
     expect(await file.write(valuesOf({ app: '3' }, 3, 60_000))).toBe('changed');
   });
 
   it('sets the reload marker before changing the file', async () => {
-    const file = createFile('app.json', { isReloaded: true });
+    const file = createFile('app.json', { needsReload: true });
     await file.write(valuesOf({ app: '1' }));
     expect([file.reloadMarker.isSet, readdirSync(folder)]).toEqual([true, ['.app.json.not-reloaded', 'app.json']]);
     file.reloadMarker.clear();
@@ -203,43 +203,43 @@ describe('WrittenFolder', () => {
     readdirSync(join(folder, 'etc')).filter((name) => !name.startsWith('.'));
 
   it('switches all files atomically with one symlink', async () => {
-    const etc = createFolder();
-    await etc.write(valuesOf({ a: '1', b: '1' }));
+    const output = createFolder();
+    await output.write(valuesOf({ a: '1', b: '1' }));
     const before = realpathSync(join(folder, 'etc', '..data'));
-    expect(await etc.write(valuesOf({ a: '1', b: '1' }, 2))).toBe('same');
+    expect(await output.write(valuesOf({ a: '1', b: '1' }, 2))).toBe('same');
     expect(realpathSync(join(folder, 'etc', '..data'))).toBe(before);
-    await etc.write(valuesOf({ a: '2', c: '2' }, 3));
+    await output.write(valuesOf({ a: '2', c: '2' }, 3));
     expect(visibleFiles()).toEqual(['a.json', 'c.json']);
     expect([read('etc/a.json'), read('etc/c.json')]).toEqual(['2\n', '2\n']);
     const inode = statSync(join(folder, 'etc', 'c.json')).ino;
     expect(lstatSync(join(folder, 'etc', 'a.json')).isSymbolicLink()).toBe(true);
     // A reader that resolved the previous generation still finds all of its files.
     expect(readFileSync(join(before, 'b.json'), 'utf8')).toBe('1\n');
-    await etc.write(valuesOf({ a: '3', c: '2' }, 4));
+    await output.write(valuesOf({ a: '3', c: '2' }, 4));
     // Unchanged files are not rewritten.
     expect(statSync(join(folder, 'etc', 'c.json')).ino).toBe(inode);
     expect(existsSync(before)).toBe(false);
-    await etc.write(valuesOf({ a: '4' }, 5));
+    await output.write(valuesOf({ a: '4' }, 5));
     expect(logged.at(-1)).toBe(`Wrote ${join(folder, 'etc')}: a 5, c.json removed.`);
   });
 
   it('detects and restores any deleted file', async () => {
-    const etc = createFolder();
-    await etc.write(valuesOf({ a: '1', b: '1' }));
+    const output = createFolder();
+    await output.write(valuesOf({ a: '1', b: '1' }));
     for (const name of ['a.json', join('..data', 'b.json'), '..data']) {
-      expect(etc.isDeleted).toBe(false);
+      expect(output.isDeleted).toBe(false);
       rmSync(join(folder, 'etc', name));
-      expect(etc.isDeleted).toBe(true);
-      await etc.write(valuesOf({ a: '1', b: '1' }));
+      expect(output.isDeleted).toBe(true);
+      await output.write(valuesOf({ a: '1', b: '1' }));
       expect([read('etc/a.json'), read('etc/b.json')]).toEqual(['1\n', '1\n']);
     }
   });
 
   it('writes only the listed files, and keeps the file of a deleted config', async () => {
-    const etc = createFolder({ a: 'a.env', b: 'b.json' });
-    expect(await etc.write(valuesOf({ a: '{"x":1}', other: '1' }))).toBe('changed');
+    const output = createFolder({ a: 'a.env', b: 'b.json' });
+    expect(await output.write(valuesOf({ a: '{"x":1}', other: '1' }))).toBe('changed');
     expect(visibleFiles()).toEqual(['a.env']);
-    await etc.write(valuesOf({ b: '2' }));
+    await output.write(valuesOf({ b: '2' }));
     expect([visibleFiles(), read('etc/a.env'), read('etc/b.json')]).toEqual([['a.env', 'b.json'], 'x=1\n', '2\n']);
   });
 
@@ -275,9 +275,9 @@ describe('WrittenFolder', () => {
   });
 
   it('keeps all old files if one of the new ones cannot be written', async () => {
-    const etc = createFolder({ a: 'a.json', b: 'b.env' });
-    await etc.write(valuesOf({ a: '1', b: '{"x":1}' }));
-    await expect(etc.write(valuesOf({ a: '2', b: '{"x":{}}' }))).rejects.toThrow('/x is nested');
+    const output = createFolder({ a: 'a.json', b: 'b.env' });
+    await output.write(valuesOf({ a: '1', b: '{"x":1}' }));
+    await expect(output.write(valuesOf({ a: '2', b: '{"x":{}}' }))).rejects.toThrow('/x is nested');
     expect(read('etc/a.json')).toBe('1\n');
   });
 });

@@ -105,10 +105,10 @@ async function respond(
   const [path = ''] = (request.url ?? '').split('?');
   try {
     rejectWebPages(request.headers, onLoopback);
-    const { method, answer } = findRoute(path);
+    const { method, answer: handle } = findRoute(path);
     if ((request.method === 'HEAD' ? 'GET' : request.method) !== method) rejectMethod(method);
     if (method === 'POST') await requireJson(request);
-    await sendReply(request, response, answer(values));
+    await sendReply(request, response, handle(values));
   } catch (error) {
     if (response.headersSent) throw error;
     await sendReply(request, response, errorReply(path, error));

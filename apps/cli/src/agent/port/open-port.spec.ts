@@ -6,14 +6,14 @@ import { checkAgent } from './check-agent.later';
 import type { OpenPort } from './open-port.later';
 import { openPort } from './open-port.later';
 
-const exact = '{"id":12345678901234567890,"rate":1.0,"text":"é \\u2028"}';
+const checkoutJson = '{"id":12345678901234567890,"rate":1.0,"text":"é \\u2028"}';
 
 describe('agent HTTP server', () => {
   let values: FakeAgentValues;
   let port: OpenPort;
   let url: string;
   beforeEach(async () => {
-    values = new FakeAgentValues({ checkout: exact, 'payments-stopped': 'false' });
+    values = new FakeAgentValues({ checkout: checkoutJson, 'payments-stopped': 'false' });
     port = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, values);
     url = `http://${port.address}`;
   });
@@ -27,12 +27,12 @@ describe('agent HTTP server', () => {
   it('returns a config with numbers at full precision', async () => {
     const response = await get('/configs/checkout');
     expect([response.status, response.headers.get('content-type')]).toEqual([200, 'application/json']);
-    expect(await response.text()).toBe(exact);
+    expect(await response.text()).toBe(checkoutJson);
     expect(await (await get('/configs/payments-stopped?now=1')).json()).toBe(false);
   });
 
   it('returns all configs by key, or an empty object', async () => {
-    expect(await (await get('/configs')).text()).toBe(`{"checkout":${exact},"payments-stopped":false}`);
+    expect(await (await get('/configs')).text()).toBe(`{"checkout":${checkoutJson},"payments-stopped":false}`);
     const empty = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, new FakeAgentValues());
     expect(await (await fetch(`http://${empty.address}/configs`)).text()).toBe('{}');
     await empty.close();
@@ -64,7 +64,7 @@ describe('agent HTTP server', () => {
     const response = await get('/configs/checkout', { method: 'HEAD' });
     const { headers } = await get('/configs/checkout');
     expect(response.headers.get('etag')).toBe(headers.get('etag'));
-    expect(response.headers.get('content-length')).toBe(String(Buffer.byteLength(exact)));
+    expect(response.headers.get('content-length')).toBe(String(Buffer.byteLength(checkoutJson)));
     expect((await get('/configs', { method: 'HEAD' })).status).toBe(200);
   });
 
@@ -137,7 +137,7 @@ describe('agent HTTP server', () => {
     // The user typed the URL.
     ['Host: localhost:8016', 'Sec-Fetch-Site: none', 'Sec-Fetch-Mode: navigate'],
   ])('accepts %s', async (...headers) => {
-    expect(await send('GET /configs/checkout', headers)).toMatchObject({ status: 200, body: exact });
+    expect(await send('GET /configs/checkout', headers)).toMatchObject({ status: 200, body: checkoutJson });
   });
 
   it('accepts any Host with --allow-remote, but still rejects web pages', () => {
@@ -149,10 +149,10 @@ describe('agent HTTP server', () => {
   });
 
   it('returns a problem response for malformed HTTP', async () => {
-    const noHttp = await sendRaw(url, 'PLEASE /configs\r\n\r\n');
-    expect([noHttp.status, JSON.parse(noHttp.body)]).toMatchObject([400, { code: 'malformed-request' }]);
-    const long = await send('GET /configs', ['Host: localhost', `X-Long: ${'x'.repeat(20_000)}`]);
-    expect([long.status, JSON.parse(long.body)]).toMatchObject([431, { code: 'headers-too-large' }]);
+    const malformed = await sendRaw(url, 'PLEASE /configs\r\n\r\n');
+    expect([malformed.status, JSON.parse(malformed.body)]).toMatchObject([400, { code: 'malformed-request' }]);
+    const oversized = await send('GET /configs', ['Host: localhost', `X-Long: ${'x'.repeat(20_000)}`]);
+    expect([oversized.status, JSON.parse(oversized.body)]).toMatchObject([431, { code: 'headers-too-large' }]);
   });
 
   it('fails to start if the port is in use', async () => {

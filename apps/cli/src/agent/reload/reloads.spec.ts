@@ -20,7 +20,7 @@ afterAll(() => {
 });
 const { signal } = shutdown;
 
-describe('Reloads', () => {
+describe('ReloadScheduler', () => {
   /** An action that the test completes manually. */
   class ManualAction implements Action {
     readonly runs: ((reason?: string) => void)[] = [];
@@ -37,7 +37,7 @@ describe('Reloads', () => {
     const logged: string[] = [];
     const log = new AgentLog('text', (line) => void logged.push(line.replace(/^\S+ /, '').trimEnd()));
     const done: number[] = [];
-    const onDone = async (number: number): Promise<void> => void done.push(number);
+    const onDone = async (sequence: number): Promise<void> => void done.push(sequence);
     const reloads = new Reloads([first, second], { log, spreadMs: 0, random: () => 0, onDone });
     void reloads.run(signal);
     reloads.schedule();
@@ -85,7 +85,7 @@ describe('CommandAction', () => {
     const command = `sh -c 'echo $$ > ${marker}; trap "" TERM; while :; do sleep 0.05; done' & sleep 600`;
     await expect(run(command, 300)).rejects.toThrow('terminated because it timed out.');
     const pid = Number(readFileSync(marker, 'utf8'));
-    await eventually('the child has exited', async () => !(await findAlive(pid)));
+    await eventually('the child has exited', async () => !(await isAlive(pid)));
   });
 
   it('does not wait for a server that the command started', async () => {
@@ -96,8 +96,8 @@ describe('CommandAction', () => {
     process.kill(Number(readFileSync(marker, 'utf8')));
   });
 
-  const findAlive = async (pid: number): Promise<boolean> =>
-    (await findProcesses('sh')).concat(await findProcesses('sleep')).some((first) => first.pid === pid);
+  const isAlive = async (pid: number): Promise<boolean> =>
+    (await findProcesses('sh')).concat(await findProcesses('sleep')).some((entry) => entry.pid === pid);
 });
 
 describe('SignalAction', () => {
@@ -108,15 +108,15 @@ describe('SignalAction', () => {
   async function startProgram(
     name: string,
     prologue = 'trap "echo HUP" HUP',
-  ): Promise<{ readonly pid: number; readonly heard: () => string }> {
+  ): Promise<{ readonly pid: number; readonly output: () => string }> {
     const path = join(folder, name);
     writeFileSync(path, `#!/bin/sh\n${prologue}\necho ready\nwhile :; do sleep 0.05; done\n`, { mode: 0o755 });
     const child = spawn(path, { stdio: ['ignore', 'pipe', 'ignore'] });
     children.push(child);
-    let heard = '';
-    child.stdout.setEncoding('utf8').on('data', (text: string) => (heard += text));
-    await eventually('it is ready', () => heard.includes('ready'));
-    return { pid: child.pid ?? 0, heard: () => heard };
+    let output = '';
+    child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
+    await eventually('it is ready', () => output.includes('ready'));
+    return { pid: child.pid ?? 0, output: () => output };
   }
 
   itUnless(withoutProc, 'signals all matching processes, except those started after the change', async () => {
@@ -127,12 +127,12 @@ describe('SignalAction', () => {
     const [first, second] = [await startProgram(name), await startProgram(name)];
     expect(await action.run(before - 10_000)).toContain('so SIGHUP is not needed');
     expect(await action.run(performance.now())).toMatch(/^Sent SIGHUP to /);
-    await eventually('both have received it', () => [first, second].every(({ heard }) => heard() === 'ready\nHUP\n'));
+    await eventually('both have received it', () => [first, second].every(({ output }) => output() === 'ready\nHUP\n'));
   });
 
   itUnless(withoutProc, 'does not send the signal until the process has a handler for it', async () => {
     const name = `cg-${process.pid.toString(36)}-b`;
-    const { heard } = await startProgram(
+    const { output } = await startProgram(
       name,
       `echo ready; until [ -e "${folder}/go" ]; do sleep 0.05; done; trap "echo HUP" HUP; echo on`,
     );
@@ -141,9 +141,9 @@ describe('SignalAction', () => {
       'has no handler for SIGHUP, so the signal would kill it.',
     );
     writeFileSync(join(folder, 'go'), '');
-    await eventually('the handler is installed', () => heard().includes('on\n'));
+    await eventually('the handler is installed', () => output().includes('on\n'));
     await action.run(performance.now());
-    await eventually('the signal is received', () => heard().includes('HUP'));
+    await eventually('the signal is received', () => output().includes('HUP'));
   });
 
   it('matches only the topmost process of a tree, and matches truncated names', async () => {
