@@ -37,7 +37,7 @@ describeUnless(withoutProc ?? withoutTools('python3', 'sh'), 'agents for a Pytho
           renameSync(`${keyFile}.new`, keyFile);
         };
         writeKey(project.apiKey);
-        const chance = new Random(seed);
+        const random = new Random(seed);
         const writers = await startWriters(cluster.admin, project, () => cluster.nodes.map(({ url }) => url), {
           paceMs: 20,
         });
@@ -62,7 +62,7 @@ describeUnless(withoutProc ?? withoutTools('python3', 'sh'), 'agents for a Pytho
           const faults = (Object.keys(faultCounts) as Fault[]).flatMap((fault) =>
             Array.from({ length: faultCounts[fault] }, () => fault),
           );
-          for (const fault of chance.shuffle(faults)) {
+          for (const fault of random.shuffle(faults)) {
             await Promise.all(writers.map((writer) => writer.next()));
             if (fault === 'replace the key') {
               const path = `/v1/projects/${project.projectId}/api-key/regenerate`;
@@ -74,7 +74,7 @@ describeUnless(withoutProc ?? withoutTools('python3', 'sh'), 'agents for a Pytho
             } else {
               // Pause the writers, so that no later change hides a reload that the restarted agent has missed.
               await Promise.all(writers.map((writer) => writer.pause()));
-              await wait(chance.below(maxKillDelayMs));
+              await wait(random.below(maxKillDelayMs));
               await Promise.all(services.map((service) => service.killAgent()));
               for (const service of services) service.startAgent();
               await waitForValues(writers.map(({ acknowledged }) => acknowledged));
@@ -84,26 +84,26 @@ describeUnless(withoutProc ?? withoutTools('python3', 'sh'), 'agents for a Pytho
           const changes = (): number => writers.reduce((sum, { acknowledged }) => sum + acknowledged, 0);
           await eventually('enough changes were written', () => changes() >= minChanges);
           expect(await stopAndVerify(writers)).toEqual([]);
-          const written = writers.map(({ acknowledged }) => acknowledged);
-          await waitForValues(written);
+          const writtenValues = writers.map(({ acknowledged }) => acknowledged);
+          await waitForValues(writtenValues);
           console.log(
             `seed ${seed}: ${changes()} changes, of which the services saw ${services.map(({ seen }) => seen).join(' and ')}`,
           );
 
           const { bytes } = await takeBackup(cluster, await cluster.leader());
           for (const [n, key] of project.keys.entries()) {
-            const version = (written[n] ?? 0) + 1;
+            const version = (writtenValues[n] ?? 0) + 1;
             const body = { content: { n: version }, expectedVersion: version };
             await cluster.admin.do('PUT', `/v1/projects/${project.projectId}/configs/${key}`, body);
           }
-          await waitForValues(written.map((n) => n + 1));
+          await waitForValues(writtenValues.map((n) => n + 1));
           await spareNode.start();
           await spare.admin.logIn();
           expect((await restoreBackup(spare, spareNode, bytes)).status).toBe(200);
           await spareNode.untilReady();
           for (const service of services) service.expectRestore();
           await Promise.all(cluster.nodes.map((node) => node.kill()));
-          await waitForValues(written);
+          await waitForValues(writtenValues);
         } finally {
           await Promise.all(services.map((service) => service.stop()));
         }

@@ -15,8 +15,8 @@ async function contentsOf(cluster: ClusterOfProcesses, projectId: string): Promi
 describe('a backup of a three-node cluster', () => {
   it('is taken from a follower under load, is rejected by a non-empty cluster, and restores into a new cluster that can grow', () =>
     withCluster({ size: 3 }, async (source) => {
-      const place = await createProject(source.admin, 'kept', ['one', 'two']);
-      const writers = await startWriters(source.admin, place, () => source.nodes.map(({ url }) => url));
+      const project = await createProject(source.admin, 'kept', ['one', 'two']);
+      const writers = await startWriters(source.admin, project, () => source.nodes.map(({ url }) => url));
       const [follower] = (await source.followers()) as [ClusterNode];
       await Promise.all(writers.map((writer) => writer.next()));
       await takeBackup(source, follower);
@@ -24,12 +24,12 @@ describe('a backup of a three-node cluster', () => {
       const [status] = await source.converged();
       const backup = await takeBackup(source, follower);
       expect(backup).toMatchObject({ index: status?.appliedIndex, stateHash: status?.stateHash });
-      const before = await contentsOf(source, place.projectId);
+      const before = await contentsOf(source, project.projectId);
       for (const node of source.nodes) {
         const response = await restoreBackup(source, node, backup.bytes);
         expect(response).toMatchObject({ status: 409, body: { code: 'cluster-not-empty' } });
       }
-      expect(await contentsOf(source, place.projectId)).toEqual(before);
+      expect(await contentsOf(source, project.projectId)).toEqual(before);
 
       await withCluster({ size: 1 }, async (target) => {
         const [first] = target.nodes as [ClusterNode];
@@ -43,10 +43,10 @@ describe('a backup of a three-node cluster', () => {
         expect(restored.body['index']).toBe(startIndexOf(clusterId, backup.index));
         await first.untilReady();
         await target.admin.logIn();
-        expect(await contentsOf(target, place.projectId)).toEqual(before);
+        expect(await contentsOf(target, project.projectId)).toEqual(before);
 
         for (const id of ['node-2', 'node-3']) await (await target.join(id)).start();
-        const newWriters = await startWriters(target.admin, { ...place, keys: ['three', 'four'] }, () =>
+        const newWriters = await startWriters(target.admin, { ...project, keys: ['three', 'four'] }, () =>
           target.nodes.map(({ url }) => url),
         );
         await Promise.all(newWriters.map((writer) => writer.next()));

@@ -23,8 +23,8 @@ describe('a protected project', () => {
   it('accepts only authorized changes while nodes and links fail', () =>
     withCluster({ size: 3, variables: { REQUEST_TIMEOUT: '5s' } }, async (cluster) => {
       const { admin } = cluster;
-      const place = await createProject(admin, 'protected', keys);
-      const users = new SimulatedUsers(place, () => cluster.nodes, admin, new Random(seed));
+      const project = await createProject(admin, 'protected', keys);
+      const users = new SimulatedUsers(project, () => cluster.nodes, admin, new Random(seed));
       await users.start();
       const scheduled = schedule(seed, { nodes: 3, lengthMs, faults: ['kill-leader', 'pause', 'cut', 'restart-all'] });
       const nemesis = new Nemesis(cluster);
@@ -32,12 +32,12 @@ describe('a protected project', () => {
       await cluster.heal();
       await Promise.all(cluster.nodes.map((item) => item.untilReady()));
       const [node] = cluster.nodes;
-      const report = () => readProtectionHistory(node!, place.projectId).then(checkProtection);
+      const report = () => readProtectionHistory(node!, project.projectId).then(checkProtection);
       // On a slow machine, the users need extra time to make every kind of change.
       const { counts, faults } = await eventually('there is a change of every kind', async (seen) => {
-        const found = seen(await report());
-        const { published, emergency, undone } = found.counts;
-        return (found.faults.length > 0 || (published > 5 && emergency > 0 && undone > 0)) && found;
+        const verdict = seen(await report());
+        const { published, emergency, undone } = verdict.counts;
+        return (verdict.faults.length > 0 || (published > 5 && emergency > 0 && undone > 0)) && verdict;
       });
       await users.stop();
       await cluster.converged();
@@ -50,16 +50,16 @@ describe('a protected project', () => {
     beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    it.each(protectionMutations)('is caught by the checker: $name', ({ found, ...mutation }) => {
+    it.each(protectionMutations)('is caught by the checker: $name', ({ found: expectedFault, ...mutation }) => {
       const entry = writeMutatedBuild(directory, mutation);
       return withCluster({ size: 1, entryOf: () => entry }, async (cluster) => {
-        const place = await createProject(cluster.admin, 'protected', keys);
-        const users = new SimulatedUsers(place, () => cluster.nodes, cluster.admin, new Random(seed));
+        const project = await createProject(cluster.admin, 'protected', keys);
+        const users = new SimulatedUsers(project, () => cluster.nodes, cluster.admin, new Random(seed));
         await users.start();
-        const fault = await eventually(found, async (seen) => {
-          const verdict = checkProtection(await readProtectionHistory(cluster.nodes[0]!, place.projectId));
+        const fault = await eventually(expectedFault, async (seen) => {
+          const verdict = checkProtection(await readProtectionHistory(cluster.nodes[0]!, project.projectId));
           seen(verdict);
-          return verdict.faults.find((item) => item.includes(found));
+          return verdict.faults.find((item) => item.includes(expectedFault));
         });
         await users.stop();
         console.log(`seed ${seed}, ${mutation.name}: ${fault}`);
@@ -75,8 +75,8 @@ interface ScheduledRequest {
 
 /** Opens a change request for each config, scheduled a few seconds ahead in log time. */
 async function scheduleRequests({ admin }: ClusterOfProcesses, count: number): Promise<readonly ScheduledRequest[]> {
-  const place = await createProject(admin, 'timed', []);
-  const { projectId, schemaId } = place;
+  const project = await createProject(admin, 'timed', []);
+  const { projectId, schemaId } = project;
   const requests: ScheduledRequest[] = [];
   let now = 0;
   for (let n = 0; n < count; n++) {

@@ -16,7 +16,7 @@ const faultCounts = { kill: 20, cut: 3, restart: 3, 'replace the key': 1, 'revok
 type Fault = keyof typeof faultCounts;
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
-const services = 20;
+const serviceCount = 20;
 /** Longer than an election takes. */
 const partitionMs = 3_000;
 const graceSeconds = 5;
@@ -71,7 +71,7 @@ async function waitForValues(
 const sum = <Key extends string>(all: readonly Readonly<Record<Key, number>>[], key: Key): number =>
   all.reduce((total, item) => total + item[key], 0);
 
-it(`${services} SDK clients receive every change once and in order across ${faultCounts.kill} killed leaders, partitions, restarts, API key rotation and revocation, and a restore`, () =>
+it(`${serviceCount} SDK clients receive every change once and in order across ${faultCounts.kill} killed leaders, partitions, restarts, API key rotation and revocation, and a restore`, () =>
   withCluster({ size: 3 }, (cluster) =>
     withCluster({ size: 1 }, async (spare) => {
       const [spareNode] = spare.nodes as [ClusterNode];
@@ -81,8 +81,8 @@ it(`${services} SDK clients receive every change once and in order across ${faul
       const urls = cluster.nodes.map(({ url }) => url);
       const writers = await startWriters(cluster.admin, project, () => urls, { paceMs: 20 });
       let { apiKey } = project;
-      const running = await Promise.all(
-        Array.from({ length: services }, (_, n) =>
+      const sdkServices = await Promise.all(
+        Array.from({ length: serviceCount }, (_, n) =>
           SdkService.start(`service-${n}`, [...urls, spareNode.url], () => apiKey, project.keys),
         ),
       );
@@ -95,35 +95,35 @@ it(`${services} SDK clients receive every change once and in order across ${faul
       await Promise.all(writers.map((writer) => writer.next()));
       expect(await stopAndVerify(writers)).toEqual([]);
       const written = writers.map(({ acknowledged }) => acknowledged);
-      await waitForValues(running, project, written);
+      await waitForValues(sdkServices, project, written);
       const [received, skipped, reconnects] = [
-        sum(running, 'changes'),
-        sum(running, 'skipped'),
-        sum(running, 'reconnects'),
+        sum(sdkServices, 'changes'),
+        sum(sdkServices, 'skipped'),
+        sum(sdkServices, 'reconnects'),
       ];
       console.log(
-        `seed ${seed}: ${JSON.stringify(faultCounts)}, ${sum(writers, 'acknowledged')} changes; ${services} services ` +
+        `seed ${seed}: ${JSON.stringify(faultCounts)}, ${sum(writers, 'acknowledged')} changes; ${serviceCount} services ` +
           `received ${received} and skipped ${skipped} after ${reconnects} reconnects`,
       );
       expect(reconnects).toBeGreaterThan(faultCounts.kill);
-      expect(Math.max(...running.map(({ maxConcurrentStreams }) => maxConcurrentStreams))).toBe(1);
+      expect(Math.max(...sdkServices.map(({ maxConcurrentStreams }) => maxConcurrentStreams))).toBe(1);
       expect(received).toBeGreaterThan(skipped);
 
       const { bytes } = await takeBackup(cluster, await cluster.leader());
       const versions = written.map((n) => n + 1);
       await write(cluster.admin, project, versions);
-      await waitForValues(running, project, versions);
+      await waitForValues(sdkServices, project, versions);
       await spareNode.start();
       await spare.admin.logIn();
       expect((await restoreBackup(spare, spareNode, bytes)).status).toBe(200);
       await spareNode.untilReady();
       await spare.admin.logIn();
-      for (const service of running) service.expectRestore();
+      for (const service of sdkServices) service.expectRestore();
       await Promise.all(cluster.nodes.map((node) => node.kill()));
-      await waitForValues(running, project, written);
+      await waitForValues(sdkServices, project, written);
       await write(spare.admin, project, versions);
-      await waitForValues(running, project, versions);
-      expect(await running[0]?.confirmed('one')).toBe(versions[0]);
-      await Promise.all(running.map((service) => service.stop()));
+      await waitForValues(sdkServices, project, versions);
+      expect(await sdkServices[0]?.confirmed('one')).toBe(versions[0]);
+      await Promise.all(sdkServices.map((service) => service.stop()));
     }),
   ));

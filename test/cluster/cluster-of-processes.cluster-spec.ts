@@ -43,8 +43,8 @@ describe.each(['shared', 'own'] as const)('a node in its own process (%s databas
   });
 
   it('restarts after kill -9 at the same address with its data', async () => {
-    const place = await createProject(cluster.admin, 'kept', ['one', 'two']);
-    const writers = await startWriters(cluster.admin, place, () => [node.url]);
+    const project = await createProject(cluster.admin, 'kept', ['one', 'two']);
+    const writers = await startWriters(cluster.admin, project, () => [node.url]);
     for (let kill = 0; kill < 2; kill += 1) {
       await Promise.all(writers.map((writer) => writer.next()));
       await node.kill();

@@ -4,17 +4,17 @@ import { createProject } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 import { refusedConnections } from './processes/refused-connections';
 
-const [old, next] = ['the first secret of this cluster', 'the secret that comes after it'];
+const [oldSecret, newSecret] = ['the first secret of this cluster', 'the secret that comes after it'];
 
 /** First all nodes accept the new secret, then all connect with it, and only then is the old one removed. */
-const steps = [`${old},${next}`, `${next},${old}`, next];
+const steps = [`${oldSecret},${newSecret}`, `${newSecret},${oldSecret}`, newSecret];
 
 describe('the cluster secret', () => {
   it('can be rotated node by node without downtime, after which the old one is rejected', () =>
-    withCluster({ size: 3, variables: { CLUSTER_SECRET: old } }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'secrets', ['one', 'two', 'three']);
+    withCluster({ size: 3, variables: { CLUSTER_SECRET: oldSecret } }, async (cluster) => {
+      const project = await createProject(cluster.admin, 'secrets', ['one', 'two', 'three']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startWriters(cluster.admin, place, urls);
+      const writers = await startWriters(cluster.admin, project, urls);
       for (const secrets of steps) {
         for (const node of cluster.nodes) {
           await Promise.all(writers.map((writer) => writer.next()));

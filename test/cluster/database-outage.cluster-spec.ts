@@ -34,10 +34,10 @@ async function expectSameRows(cluster: ClusterOfProcesses): Promise<void> {
 describe('a leader whose database stops accepting writes', () => {
   it.each(['down', 'hung'] as const)('transfers leadership once, and writes continue (database %s)', (kind) =>
     withCluster({ size: 3, databases: 'linked' }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'database away', ['one', 'two']);
+      const project = await createProject(cluster.admin, 'database away', ['one', 'two']);
       const leader = await cluster.leader();
       const others = cluster.nodes.filter((node) => node !== leader);
-      const writers = await startWriters(cluster.admin, place, () => others.map(({ url }) => url));
+      const writers = await startWriters(cluster.admin, project, () => others.map(({ url }) => url));
       await Promise.all(writers.map((writer) => writer.next()));
       const before = await termOf(cluster);
       const startedAt = performance.now();
@@ -65,9 +65,9 @@ describe('a leader whose database stops accepting writes', () => {
 
   it('keeps leadership if no other voter has a working database', () =>
     withCluster({ size: 3, databases: 'linked' }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'databases away', ['one']);
+      const project = await createProject(cluster.admin, 'databases away', ['one']);
       const leader = await cluster.leader();
-      const writers = await startWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
+      const writers = await startWriters(cluster.admin, project, () => cluster.nodes.map(({ url }) => url));
       const before = await termOf(cluster);
       await Promise.all(cluster.nodes.map((node) => outages.down.begin(node)));
       await cluster.logged(leader, 'no other voter is known to have a healthy database');
@@ -84,8 +84,8 @@ describe('a leader whose database stops accepting writes', () => {
   it('shuts down in time during the outage', () =>
     withCluster({ size: 3, databases: 'linked' }, async (cluster) => {
       const leader = await cluster.leader();
-      const place = await createProject(cluster.admin, 'stopped', ['one']);
-      const writers = await startWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
+      const project = await createProject(cluster.admin, 'stopped', ['one']);
+      const writers = await startWriters(cluster.admin, project, () => cluster.nodes.map(({ url }) => url));
       await outages.hung.begin(leader);
       await Promise.all(writers.map((writer) => writer.next()));
       await leader.stop();

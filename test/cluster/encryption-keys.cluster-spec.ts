@@ -33,14 +33,14 @@ async function restart(node: ClusterNode, keys: string): Promise<void> {
   );
 }
 
-const threeOf = ({ nodes }: ClusterOfProcesses) => nodes as [ClusterNode, ClusterNode, ClusterNode];
+const threeNodesOf = ({ nodes }: ClusterOfProcesses) => nodes as [ClusterNode, ClusterNode, ClusterNode];
 const metricsOf = async ({ url }: ClusterNode): Promise<string> => (await fetch(`${url}/metrics`)).text();
 
 describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engine, run) => {
   it('a node with a mistyped key reports it, and neither breaks nor blocks the others', () =>
     run({ variables, variablesOf: (id) => ({ READ_WORKERS: id === 'node-3' ? '1' : '0' }) }, async (cluster) => {
       const project = await SecretProject.create(cluster);
-      const [one, two, misconfigured] = threeOf(cluster);
+      const [one, two, misconfigured] = threeNodesOf(cluster);
       await restart(misconfigured, mistyped);
       expect(await project.put(misconfigured, 'poison')).toMatchObject({
         status: 503,
@@ -80,7 +80,7 @@ describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engin
   it('a leader that gets a new key first waits for the other nodes before re-encrypting', () =>
     run({ variables }, async (cluster) => {
       const project = await SecretProject.create(cluster);
-      const [first, ...others] = threeOf(cluster);
+      const [first, ...others] = threeNodesOf(cluster);
       await restart(first, `${b},${a}`);
       await first.untilReady();
       await cluster.admin.do('POST', '/v1/cluster/leader/transfer', { to: first.id });
@@ -101,7 +101,7 @@ describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engin
 it('a read replica that is down postpones a rotation, and a voter that is down blocks no writes', () =>
   withCluster({ size: 3, variables }, async (cluster) => {
     const project = await SecretProject.create(cluster);
-    const voters = threeOf(cluster);
+    const voters = threeNodesOf(cluster);
     const [one, two, three] = voters;
     const replica = await cluster.add('node-4', { CLUSTER_JOIN: one.raftAddress, CLUSTER_ROLE: 'learner' });
     await replica.start();
@@ -127,7 +127,7 @@ itUnless(withoutRelease('0.3.0'), 'a rolling upgrade from 0.3.0 keeps secrets re
     const entry = buildRelease('0.3.0', directory);
     await withCluster({ size: 3, variables, entryOf: () => entry }, async (cluster) => {
       const project = await SecretProject.create(cluster);
-      const [first] = threeOf(cluster);
+      const [first] = threeNodesOf(cluster);
       first.useBuild(undefined);
       await restart(first, mistyped);
       await untilKeyCheck(first, 'Cannot decrypt 1 secret');

@@ -26,11 +26,11 @@ interface Failover {
 async function failover(cluster: ClusterOfProcesses, writer: RetryingWriter): Promise<Failover> {
   const leader = await cluster.leader();
   await writer.next();
-  const [startedAt, stalled] = [performance.now(), stalledMs()];
+  const [startedAt, stallTimeBeforeMs] = [performance.now(), stalledMs()];
   await leader.kill();
   await writer.next();
   const tookMs = Math.round(writer.acknowledgedAt - startedAt);
-  const adjustedMs = Math.max(0, Math.round(tookMs - (stalledMs() - stalled)));
+  const adjustedMs = Math.max(0, Math.round(tookMs - (stalledMs() - stallTimeBeforeMs)));
   await leader.start();
   await cluster.caughtUp([leader]);
   return { tookMs, adjustedMs };
@@ -39,9 +39,9 @@ async function failover(cluster: ClusterOfProcesses, writer: RetryingWriter): Pr
 describe('killing the leader of three nodes', () => {
   it(`resumes writes within ${maxFailoverMs} ms, and within a median of ${maxMedianMs} ms over ${kills.timed} kills`, () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'failover', ['timed']);
+      const project = await createProject(cluster.admin, 'failover', ['timed']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startWriters(cluster.admin, place, urls, { paceMs: 2, requestMs: 500 });
+      const writers = await startWriters(cluster.admin, project, urls, { paceMs: 2, requestMs: 500 });
       const times: Failover[] = [];
       while (times.length < kills.timed) times.push(await failover(cluster, writers[0] as RetryingWriter));
       expect(await stopAndVerify(writers)).toEqual([]);
@@ -59,13 +59,13 @@ describe('killing the leader of three nodes', () => {
 
   it(`loses no acknowledged write in ${kills.loaded} kills under load`, () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const chance = new Random(seed);
+      const random = new Random(seed);
       const keys = Array.from({ length: 8 }, (_, n) => `loaded-${n}`);
-      const place = await createProject(cluster.admin, 'loaded', keys);
-      const urls = (): readonly string[] => chance.shuffle(cluster.nodes.map(({ url }) => url));
-      const writers = await startWriters(cluster.admin, place, urls);
+      const project = await createProject(cluster.admin, 'loaded', keys);
+      const urls = (): readonly string[] => random.shuffle(cluster.nodes.map(({ url }) => url));
+      const writers = await startWriters(cluster.admin, project, urls);
       for (let kill = 0; kill < kills.loaded; kill += 1) {
-        await wait(chance.below(500));
+        await wait(random.below(500));
         const leader = await cluster.leader();
         await leader.kill();
         await Promise.all(writers.map((writer) => writer.next()));

@@ -15,7 +15,7 @@ async function send(
   body?: unknown,
 ): Promise<NodeResponse> {
   const reply = await admin.send(node.url, method, path, { body, timeoutMs: 15_000 });
-  if (reply.type !== 'answer') throw new Error(`${node.id}: ${method} ${path}: ${replyText(reply)}`);
+  if (reply.type !== 'response') throw new Error(`${node.id}: ${method} ${path}: ${replyText(reply)}`);
   return reply;
 }
 
@@ -28,8 +28,8 @@ async function expectWritesReplicate(cluster: ClusterOfProcesses, round: string,
   }
   for (const node of cluster.running) {
     const { body } = await send(cluster.admin, node, 'GET', '/v1/projects?limit=200');
-    const found = (body['items'] as { name: string }[]).map((project) => project.name);
-    expect({ at: node.id, found: found.sort() }).toEqual({ at: node.id, found: [...names].sort() });
+    const projectNames = (body['items'] as { name: string }[]).map((project) => project.name);
+    expect({ at: node.id, found: projectNames.sort() }).toEqual({ at: node.id, found: [...names].sort() });
   }
 }
 
@@ -73,7 +73,7 @@ it('three nodes form a cluster, survive losing the leader, add a fourth node and
     expect((response.body['members'] as { id: string }[]).map(({ id }) => id)).not.toContain(removedNode.id);
     const rejection = await eventually(`${removedNode.id} stops serving`, async () => {
       const reply = await cluster.admin.send(removedNode.url, 'GET', '/v1/projects?consistency=local');
-      return reply.type === 'answer' && reply.status === 503 ? reply : undefined;
+      return reply.type === 'response' && reply.status === 503 ? reply : undefined;
     });
     expect(codeOf(rejection)).toBe('not-ready');
     expect(await removedNode.isReady()).toBe(false);
@@ -91,7 +91,7 @@ it('an administrator can add a node that does not know its peers, and transfer l
     await eventually('it reports that it is waiting to join', async () => {
       const reply = await cluster.admin.send(second.url, 'GET', '/ready');
       return (
-        reply.type === 'answer' && /waiting to be added|not added to the cluster yet/.test(JSON.stringify(reply.body))
+        reply.type === 'response' && /waiting to be added|not added to the cluster yet/.test(JSON.stringify(reply.body))
       );
     });
     expect((await send(cluster.admin, second, 'GET', '/health')).status).toBe(200);

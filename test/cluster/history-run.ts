@@ -30,27 +30,27 @@ export interface Run extends ClusterOptions {
 /** Runs the workload under faults. Fails unless its history is linearizable and all nodes end up with the same data. */
 export async function runHistory({ seed, lengthMs, faults, ...options }: Run): Promise<void> {
   const readWorkers = readWorkersOf(seed);
-  const strikes = schedule(seed, { nodes: options.size, lengthMs, faults });
+  const scheduledFaults = schedule(seed, { nodes: options.size, lengthMs, faults });
   const variables = { REQUEST_TIMEOUT: '5s', READ_WORKERS: readWorkers, ...options.variables };
   await withCluster({ ...options, variables }, async (cluster) => {
-    const place = await createProject(cluster.admin, `linearizability ${seed}`, keys);
-    const workload = new Workload(place, () => cluster.nodes, cluster.admin, new Random(seed).fork(), clients);
+    const project = await createProject(cluster.admin, `linearizability ${seed}`, keys);
+    const workload = new Workload(project, () => cluster.nodes, cluster.admin, new Random(seed).fork(), clients);
     const nemesis = new Nemesis(cluster);
     workload.start();
     const startedAt = performance.now();
-    await nemesis.run(strikes);
+    await nemesis.run(scheduledFaults);
     await wait(Math.max(0, lengthMs - (performance.now() - startedAt)));
     await cluster.heal();
     await cluster.leader();
     // On a slow machine, faults that need a leader may not have found one in time. Inject them now, while the clients
     // are still running.
     await eventually('all faults have been injected', async (seen) => {
-      for (const strike of nemesis.missed(strikes)) {
-        await nemesis.run([{ ...strike, atMs: 0 }]);
+      for (const scheduledFault of nemesis.missed(scheduledFaults)) {
+        await nemesis.run([{ ...scheduledFault, atMs: 0 }]);
         await cluster.heal();
         await cluster.leader();
       }
-      return seen(nemesis.missed(strikes).map(formatScheduledFault)).length === 0;
+      return seen(nemesis.missed(scheduledFaults).map(formatScheduledFault)).length === 0;
     });
     // On a slow machine, the clients need extra time to complete enough operations.
     const required = { ...minCounts, ownWritesRead: options.size > 1 ? 1 : 0 };
@@ -69,11 +69,11 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
     const violations = [...failures, ...nemesis.unexpectedResponses];
     if (violations.length > 0)
       throw new Error(
-        `CLUSTER_SEED=${seed}\n${strikes.map(formatScheduledFault).join('\n')}\n${violations.slice(0, 10).join('\n\n')}`,
+        `CLUSTER_SEED=${seed}\n${scheduledFaults.map(formatScheduledFault).join('\n')}\n${violations.slice(0, 10).join('\n\n')}`,
       );
     await expectSameData(cluster);
     // Every scheduled fault must have been injected. A short run has no time for every kind.
-    const scheduled = new Set(strikes.map(({ fault }) => fault));
+    const scheduled = new Set(scheduledFaults.map(({ fault }) => fault));
     expect(new Set(nemesis.injected.keys())).toEqual(scheduled);
     if (lengthMs >= fullRunMs) expect(scheduled).toEqual(new Set(faults));
   });

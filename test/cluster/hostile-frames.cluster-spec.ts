@@ -35,12 +35,12 @@ async function expectRejections({ target }: Scenario, reason: string, minCount: 
 }
 
 async function randomBytes({ target }: Scenario): Promise<void> {
-  const chance = new Random(seed);
+  const random = new Random(seed);
   const before = total(await refusedConnections(target));
   for (let n = 0; n < 60; n += 1) {
-    const bytes = Buffer.from(Array.from({ length: chance.between(8, 6_000) }, () => chance.below(256)));
+    const bytes = Buffer.from(Array.from({ length: random.between(8, 6_000) }, () => random.below(256)));
     // Half of the frames have a valid header.
-    if (n % 2 === 0) header(chance.between(1, 4), Math.min(bytes.length - FRAME_HEADER_BYTES, 4_000)).copy(bytes);
+    if (n % 2 === 0) header(random.between(1, 4), Math.min(bytes.length - FRAME_HEADER_BYTES, 4_000)).copy(bytes);
     new UntrustedClient(target.raftAddress).end(bytes);
   }
   await eventually(
@@ -109,8 +109,8 @@ const total = (counts: Readonly<Record<string, number>>): number =>
 describe("a node's peer port under attack", () => {
   it('rejects and counts invalid and replayed traffic, without affecting the cluster', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'strangers', ['one', 'two']);
-      const writers = await startWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
+      const project = await createProject(cluster.admin, 'strangers', ['one', 'two']);
+      const writers = await startWriters(cluster.admin, project, () => cluster.nodes.map(({ url }) => url));
       const leader = await cluster.leader();
       const before = await cluster.status(leader);
       // An attack on the leader would do the most harm.

@@ -9,15 +9,15 @@ import { withCluster } from './processes/cluster-of-processes';
 it('every node lists the instances of all nodes, wherever their reports arrive, and reports unreachable nodes', () =>
   withCluster({ size: 3 }, async (cluster) => {
     const { admin, nodes } = cluster;
-    const place = await createProject(admin, 'instances', ['app']);
-    const configs = `/v1/projects/${place.projectId}/configs`;
-    await admin.do('POST', configs, { key: 'app', schemaId: place.schemaId, content: { n: 1 } });
+    const project = await createProject(admin, 'instances', ['app']);
+    const configs = `/v1/projects/${project.projectId}/configs`;
+    await admin.do('POST', configs, { key: 'app', schemaId: project.schemaId, content: { n: 1 } });
     const listAt = async (node: ClusterNode): Promise<InstancesDto> => {
-      const path = `${node.url}/v1/projects/${place.projectId}/instances`;
+      const path = `${node.url}/v1/projects/${project.projectId}/instances`;
       return (await (await fetch(path, { headers: admin.authorization })).json()) as InstancesDto;
     };
     const start = (url: string, instance: string) =>
-      connect({ urls: url, apiKey: place.apiKey, app: 'shop', instance, waitMs: 60_000 });
+      connect({ urls: url, apiKey: project.apiKey, app: 'shop', instance, waitMs: 60_000 });
     const clients = await Promise.all(nodes.map(({ url, id }) => start(url, id)));
     for (const node of nodes)
       await eventually(`${node.id} lists all`, async () => {
@@ -31,7 +31,7 @@ it('every node lists the instances of all nodes, wherever their reports arrive, 
     });
     // The stream and the report reach different nodes, as they can behind a load balancer.
     const [first, second, third] = nodes as [ClusterNode, ClusterNode, ClusterNode];
-    const headers = { 'X-API-Key': place.apiKey, 'X-Config-App': 'far', 'X-Config-Instance': 'one' };
+    const headers = { 'X-API-Key': project.apiKey, 'X-Config-App': 'far', 'X-Config-Instance': 'one' };
     const stream = await EventStream.open(`${first.url}/v1/watch`, { headers, lastEventId: '0' });
     await stream.first(1);
     const listFar = async () => (await listAt(third)).items.filter(({ app }) => app === 'far');
@@ -39,7 +39,7 @@ it('every node lists the instances of all nodes, wherever their reports arrive, 
     const report = { app: 'far', instance: 'one', index: Number(stream.lastEventId) };
     const sent = await fetch(`${second.url}/v1/watch/applied`, {
       method: 'POST',
-      headers: { 'X-API-Key': place.apiKey, 'Content-Type': 'application/json' },
+      headers: { 'X-API-Key': project.apiKey, 'Content-Type': 'application/json' },
       body: JSON.stringify(report),
     });
     expect(sent.status).toBe(204);

@@ -13,8 +13,8 @@ describe('a node that joins through SRV records', () => {
 
   it('keeps querying until a record points to a cluster node', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'names', ['one', 'two']);
-      const writers = await startWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
+      const project = await createProject(cluster.admin, 'names', ['one', 'two']);
+      const writers = await startWriters(cluster.admin, project, () => cluster.nodes.map(({ url }) => url));
       const { NODE_OPTIONS } = cluster.links.variablesOf('node-4');
       const fourth = await cluster.add('node-4', {
         CLUSTER_JOIN: `srv:${name}`,

@@ -71,7 +71,7 @@ async function addMember(cluster: ClusterOfProcesses, leader: ClusterNode, node:
   const body = { id: node.id, raftAddress: node.raftAddress, apiAddress: node.url };
   const reply = await cluster.admin.send(leader.url, 'POST', '/v1/cluster/members', { body, timeoutMs: joinTimeoutMs });
   // Joining may outlast the request, and continues in the background.
-  const isAccepted = reply.type === 'answer' && (reply.status === 200 || codeOf(reply) === 'outcome-unknown');
+  const isAccepted = reply.type === 'response' && (reply.status === 200 || codeOf(reply) === 'outcome-unknown');
   if (!isAccepted) throw new Error(replyText(reply));
   await eventually(
     'it is a voter',
@@ -85,12 +85,12 @@ async function addMember(cluster: ClusterOfProcesses, leader: ClusterNode, node:
 
 it(`a node joins by snapshot and log under load, and slows the leader's writes by at most a factor of ${maxSlowdown}`, () =>
   withCluster({ size: 3 }, async (cluster) => {
-    const place = await createProject(cluster.admin, 'joined', ['one', 'two', 'three', 'four']);
-    await fillState(cluster, place.projectId, place.schemaId);
-    await fillLog(cluster, place.projectId, place.schemaId);
+    const project = await createProject(cluster.admin, 'joined', ['one', 'two', 'three', 'four']);
+    await fillState(cluster, project.projectId, project.schemaId);
+    await fillLog(cluster, project.projectId, project.schemaId);
     const leader = await cluster.leader();
     const fourth = await aWaitingNode(cluster, 'node-4');
-    const writers = await startWriters(cluster.admin, place, () => [leader.url], { everyMs });
+    const writers = await startWriters(cluster.admin, project, () => [leader.url], { everyMs });
     const drainLatencies = (): number[] => writers.flatMap((writer) => writer.drainTimes());
     await wait(2_000);
     drainLatencies();

@@ -27,16 +27,16 @@ const withLearner = { 'node-1': 'voter', 'node-2': 'voter', 'node-3': 'voter', '
 describe('a node that joins as a learner', () => {
   it('serves reads and watches, accepts writes, and becomes a voter only when an administrator promotes it', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'learner', ['one', 'two']);
+      const project = await createProject(cluster.admin, 'learner', ['one', 'two']);
       const voterUrls = cluster.nodes.map(({ url }) => url);
-      const writers = await startWriters(cluster.admin, place, () => voterUrls, { paceMs: 5 });
+      const writers = await startWriters(cluster.admin, project, () => voterUrls, { paceMs: 5 });
       const learner = await aLearner(cluster);
       await learner.start();
       const learnerUrls = () => [learner.url];
       const readers = writers.flatMap((writer) =>
-        (['linearizable', 'own index'] as const).map((kind) => new RetryingReader(kind, place, writer, learnerUrls)),
+        (['linearizable', 'own index'] as const).map((kind) => new RetryingReader(kind, project, writer, learnerUrls)),
       );
-      const watcher = new ResumingWatcher(place, learnerUrls, 0);
+      const watcher = new ResumingWatcher(project, learnerUrls, 0);
       for (const client of [...readers, watcher]) client.start();
       await Promise.all([...readers, ...writers].map((client) => client.next()));
       await wait(settleMs);
@@ -69,11 +69,11 @@ describe('a node that joins as a learner', () => {
 
   it('does not count toward the quorum, and is still a learner after a restart', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'counted', ['one']);
+      const project = await createProject(cluster.admin, 'counted', ['one']);
       const learner = await aLearner(cluster);
       await learner.start();
       expect(await rolesIn(cluster)).toEqual(withLearner);
-      const writers = await startWriters(cluster.admin, place, () => cluster.running.map(({ url }) => url));
+      const writers = await startWriters(cluster.admin, project, () => cluster.running.map(({ url }) => url));
       await learner.kill();
       const killed = await cluster.leader();
       await killed.kill();
@@ -91,7 +91,7 @@ describe('a node that joins as a learner', () => {
       await wait(settleMs);
       const statuses = await cluster.statuses([survivor, learner]);
       expect(statuses.filter(({ role }) => role === 'leader')).toEqual([]);
-      const read = await fetch(`${learner.url}/v1/read/${place.apiKey}/one?consistency=local`);
+      const read = await fetch(`${learner.url}/v1/read/${project.apiKey}/one?consistency=local`);
       expect(read.status).toBe(200);
       await Promise.all(lost.map((node) => node.start()));
       await cluster.converged();

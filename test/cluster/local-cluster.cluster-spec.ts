@@ -8,8 +8,8 @@ import { postgresProcessesOf, runningProcess } from '../../apps/server/src/datab
 import { eventually } from '../support/eventually';
 import { fastDirectory } from '../support/postgres-directory';
 
-const numbers = [1, 2, 3];
-const startMs = 90_000;
+const nodeNumbers = [1, 2, 3];
+const startTimeoutMs = 90_000;
 
 async function isFree(port: number): Promise<boolean> {
   const server = createServer().listen(port, '127.0.0.1');
@@ -51,7 +51,7 @@ class LocalCluster {
   }
 
   get postgresIds(): readonly number[] {
-    const directories = [...numbers.map((number) => join('cluster', `node-${number}`)), 'replicas'];
+    const directories = [...nodeNumbers.map((number) => join('cluster', `node-${number}`)), 'replicas'];
     return directories.flatMap((subdirectory) =>
       postgresProcessesOf(join(this.directory, 'data', subdirectory, 'postgres', 'cluster'), undefined),
     );
@@ -62,7 +62,7 @@ class LocalCluster {
   }
 
   waitForOutput(text: string | RegExp): Promise<true> {
-    return eventually(`it prints ${String(text)}`, (seen) => seen(this.output).search(text) >= 0, startMs);
+    return eventually(`it prints ${String(text)}`, (seen) => seen(this.output).search(text) >= 0, startTimeoutMs);
   }
 
   /** Signals the whole process group, as a terminal does. */
@@ -90,7 +90,7 @@ describe.each([
   let cluster: LocalCluster;
 
   beforeAll(async () => {
-    const ports = numbers.flatMap((number) => [8080 + number, 7400 + number]);
+    const ports = nodeNumbers.flatMap((number) => [8080 + number, 7400 + number]);
     for (const port of ports) if (!(await isFree(port))) throw new Error(`port ${port} of the local cluster is in use`);
     directory = mkdtempSync(join(fastDirectory(), 'config-guardian-local-cluster-'));
     cpSync(join(process.cwd(), 'scripts'), join(directory, 'scripts'), { recursive: true });
@@ -104,11 +104,11 @@ describe.each([
 
   it('starts three nodes and prefixes each output line with its source', async () => {
     await cluster.waitForOutput('The cluster is ready');
-    expect(await Promise.all(numbers.map(isReady))).toEqual([true, true, true]);
+    expect(await Promise.all(nodeNumbers.map(isReady))).toEqual([true, true, true]);
     expect(cluster.nodeIds).toHaveLength(3);
     const [logged = ''] = cluster.output.split('\nThe cluster is ready');
     const lines = logged.split('\n').filter((line) => line !== '');
-    for (const number of numbers) expect(lines.join('\n')).toMatch(new RegExp(`^node-${number} \\| info `, 'm'));
+    for (const number of nodeNumbers) expect(lines.join('\n')).toMatch(new RegExp(`^node-${number} \\| info `, 'm'));
     expect(lines.filter((line) => !/^(node-[123]|postgres) \| \S/.test(line))).toEqual([]);
     expect(cluster.output).toMatch(
       new RegExp(`Log in as +admin@example\\.com with the password in ${passwordFile.source}`),
@@ -116,7 +116,7 @@ describe.each([
   });
 
   it('gives all nodes the same encryption key', async () => {
-    for (const number of numbers)
+    for (const number of nodeNumbers)
       await cluster.waitForOutput(
         new RegExp(`^node-${number} \\| info +encryption keys: No stored value is encrypted`, 'm'),
       );
@@ -131,7 +131,7 @@ describe.each([
       seen(cluster.output);
       return isReady(2);
     };
-    await eventually('node-2 is ready again', hasStarted, startMs);
+    await eventually('node-2 is ready again', hasStarted, startTimeoutMs);
     expect(cluster.nodeIds).toHaveLength(4);
   });
 
@@ -139,7 +139,7 @@ describe.each([
     expect(cluster.postgresIds.length).toBeGreaterThan(3);
     expect(await cluster.interrupt()).toBe(0);
     // A node that does not stop in time exits with 1.
-    for (const number of numbers)
+    for (const number of nodeNumbers)
       expect(cluster.output).toMatch(new RegExp(`^node-${number} \\| exited \\(exit code 0\\)$`, 'm'));
     expect(cluster.nodeIds.filter(isAlive)).toEqual([]);
     expect(cluster.postgresIds).toEqual([]);

@@ -44,8 +44,8 @@ const confirmationHint = 'Nothing was changed. To proceed, run: npm run recover 
 describe('a lost quorum', () => {
   it('is recovered with an explicit command on the surviving node, and the cluster can grow again', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'quorum', ['one', 'two']);
-      const writers = await startWriters(cluster.admin, place, () => cluster.running.map(({ url }) => url));
+      const project = await createProject(cluster.admin, 'quorum', ['one', 'two']);
+      const writers = await startWriters(cluster.admin, project, () => cluster.running.map(({ url }) => url));
       await Promise.all(writers.map((writer) => writer.next()));
       await Promise.all(writers.map((writer) => writer.pause()));
       await cluster.converged();
@@ -56,7 +56,7 @@ describe('a lost quorum', () => {
         await node.wipe();
       }
       const reply = await cluster.admin.send(survivor.url, 'GET', '/v1/projects', { timeoutMs: 15_000 });
-      expect(reply.type === 'answer' ? reply.status : replyText(reply)).toBe(503);
+      expect(reply.type === 'response' ? reply.status : replyText(reply)).toBe(503);
       await survivor.kill();
       const before = await captureData(survivor);
       const dryRun = await recover(survivor);

@@ -15,8 +15,8 @@ import { storedRows } from './processes/stored-rows';
 const settleMs = 5_000;
 
 async function writersOn(cluster: ClusterOfProcesses, nodes = cluster.nodes): Promise<readonly RetryingWriter[]> {
-  const place = await createProject(cluster.admin, 'membership', ['one', 'two']);
-  return startWriters(cluster.admin, place, () => nodes.map(({ url }) => url));
+  const project = await createProject(cluster.admin, 'membership', ['one', 'two']);
+  return startWriters(cluster.admin, project, () => nodes.map(({ url }) => url));
 }
 
 async function leadership(cluster: ClusterOfProcesses): Promise<Pick<ClusterStatus, 'term' | 'leaderId'>> {
@@ -32,7 +32,7 @@ async function auditRecordsOf(
 ): Promise<unknown> {
   const recordsOf = async ({ url }: ClusterNode, command: string): Promise<readonly AuditRecord[]> => {
     const reply = await cluster.admin.send(url, 'GET', `/v1/audit?command=member.${command}`);
-    if (reply.type !== 'answer' || reply.status !== 200) throw new Error(replyText(reply));
+    if (reply.type !== 'response' || reply.status !== 200) throw new Error(replyText(reply));
     return (reply.body['items'] as readonly AuditRecord[]).filter(({ subject }) => subject.id === id);
   };
   const commands = ['remove', 'promote', 'demote', 'add', 'announce'];
@@ -57,14 +57,14 @@ interface AuditRecord {
 const lastFollower = async (cluster: ClusterOfProcesses): Promise<ClusterNode> =>
   (await cluster.followers()).at(-1) as ClusterNode;
 
-const without = (cluster: ClusterOfProcesses, node: ClusterNode): readonly ClusterNode[] =>
+const nodesExcept = (cluster: ClusterOfProcesses, node: ClusterNode): readonly ClusterNode[] =>
   cluster.nodes.filter((other) => other !== node);
 
 describe('membership', () => {
   it('a removed node does not disrupt the cluster, even after restarting with its old data', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const removed = await lastFollower(cluster);
-      const others = without(cluster, removed);
+      const others = nodesExcept(cluster, removed);
       const writers = await writersOn(cluster, others);
       await cluster.admin.do('DELETE', `/v1/cluster/members/${removed.id}`);
       expect(Object.keys(await membersOf(cluster))).toEqual(others.map(({ id }) => id));
@@ -77,7 +77,7 @@ describe('membership', () => {
       expect(await leadership(cluster)).toEqual(before);
       expect(await removed.isReady()).toBe(false);
       const reply = await cluster.admin.send(removed.url, 'GET', '/v1/projects');
-      expect(reply.type === 'answer' ? reply.status : 503).toBe(503);
+      expect(reply.type === 'response' ? reply.status : 503).toBe(503);
       expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged(others);
     }));
@@ -85,7 +85,7 @@ describe('membership', () => {
   it('a node that was removed while down learns of it and does not disrupt the cluster', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const removed = await lastFollower(cluster);
-      const others = without(cluster, removed);
+      const others = nodesExcept(cluster, removed);
       const writers = await writersOn(cluster, others);
       const leader = await cluster.leader();
       const other = others.find((node) => node !== leader) as ClusterNode;
@@ -115,7 +115,7 @@ describe('membership', () => {
   it('a wiped node that still has CLUSTER_PEERS neither forms a cluster nor votes', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const wiped = await lastFollower(cluster);
-      const [survivor, down] = without(cluster, wiped) as [ClusterNode, ClusterNode];
+      const [survivor, down] = nodesExcept(cluster, wiped) as [ClusterNode, ClusterNode];
       await wiped.kill();
       await wiped.wipe();
       await wiped.spawn();
@@ -131,7 +131,7 @@ describe('membership', () => {
       for (const until = performance.now() + settleMs; performance.now() < until; await wait(100))
         expect((await statuses()).filter(({ role }) => role === 'leader')).toEqual([]);
       const reply = await cluster.admin.send(survivor.url, 'GET', '/v1/projects', { timeoutMs: 15_000 });
-      expect(reply.type === 'answer' ? reply.status : replyText(reply)).toBe(503);
+      expect(reply.type === 'response' ? reply.status : replyText(reply)).toBe(503);
       await wiped.kill();
       await down.start();
       await cluster.leader();
@@ -141,7 +141,7 @@ describe('membership', () => {
   it('the other nodes find a node that restarts at a new address', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const moved = await lastFollower(cluster);
-      const writers = await writersOn(cluster, without(cluster, moved));
+      const writers = await writersOn(cluster, nodesExcept(cluster, moved));
       const old = moved.raftAddress;
       await moved.stop();
       await cluster.move(moved.id);
@@ -181,13 +181,13 @@ describe('membership', () => {
   it('a dead node is replaced by a new one under load', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const dead = await lastFollower(cluster);
-      const writers = await writersOn(cluster, without(cluster, dead));
+      const writers = await writersOn(cluster, nodesExcept(cluster, dead));
       await dead.kill();
       const fresh = await cluster.join('node-4');
       await fresh.start();
       await eventually('the new node is a voter', async () => (await membersOf(cluster))['node-4'] === 'voter');
       await cluster.admin.do('DELETE', `/v1/cluster/members/${dead.id}`);
-      const alive = without(cluster, dead);
+      const alive = nodesExcept(cluster, dead);
       expect(await membersOf(cluster)).toEqual(Object.fromEntries(alive.map(({ id }) => [id, 'voter'])));
       await cluster.admin.do('POST', '/v1/cluster/members/node-4/demote');
       expect((await membersOf(cluster))['node-4']).toBe('learner');
@@ -211,14 +211,14 @@ describe('membership', () => {
   it('a machine that lost its disk rejoins at its old address with a new node ID', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const wiped = await lastFollower(cluster);
-      const writers = await writersOn(cluster, without(cluster, wiped));
+      const writers = await writersOn(cluster, nodesExcept(cluster, wiped));
       const allAddresses = cluster.nodes.map(({ raftAddress }) => raftAddress).join();
       await wiped.kill();
       await wiped.wipe();
       await wiped.start({ NODE_ID: 'node-2b', CLUSTER_PEERS: undefined, CLUSTER_JOIN: allAddresses });
       await eventually('it is a voter', async () => (await membersOf(cluster))['node-2b'] === 'voter');
       await cluster.admin.do('DELETE', `/v1/cluster/members/${wiped.id}`);
-      const names = [...without(cluster, wiped).map(({ id }) => id), 'node-2b'].sort();
+      const names = [...nodesExcept(cluster, wiped).map(({ id }) => id), 'node-2b'].sort();
       expect(await membersOf(cluster)).toEqual(Object.fromEntries(names.map((id) => [id, 'voter'])));
       expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.converged();

@@ -20,21 +20,21 @@ interface Partition {
 }
 
 /** Measures the response time, excluding time lost to other processes on the machine. */
-async function timed(send: Promise<Reply>): Promise<{ answer: NodeResponse; tookMs: number; endedAt: number }> {
-  const [startedAt, stalled] = [performance.now(), stalledMs()];
+async function timed(send: Promise<Reply>): Promise<{ response: NodeResponse; tookMs: number; endedAt: number }> {
+  const [startedAt, stallTimeBeforeMs] = [performance.now(), stalledMs()];
   const response = await send;
-  if (response.type !== 'answer') throw new Error(`no response: ${replyText(response)}`);
+  if (response.type !== 'response') throw new Error(`no response: ${replyText(response)}`);
   const endedAt = performance.now();
-  return { answer: response, tookMs: endedAt - startedAt - (stalledMs() - stalled), endedAt };
+  return { response, tookMs: endedAt - startedAt - (stalledMs() - stallTimeBeforeMs), endedAt };
 }
 
 /** The state age that the response reports. */
-const ageIn = ({ headers }: NodeResponse): number => Number(headers['x-config-age']);
+const ageMsOf = ({ headers }: NodeResponse): number => Number(headers['x-config-age']);
 
 const statusAndCode = ({ status, body }: NodeResponse): object => ({ status, code: body['code'] });
 
 async function expectTimelyRejection(send: Promise<Reply>, codes: readonly string[]): Promise<void> {
-  const { answer: response, tookMs } = await timed(send);
+  const { response, tookMs } = await timed(send);
   expect(statusAndCode(response)).toEqual({
     status: 503,
     code: expect.stringMatching(new RegExp(`^(${codes.join('|')})$`)),
@@ -49,7 +49,7 @@ async function expectMinorityBehavior({ cluster, cutOff, others, configs }: Part
     admin.send(node.url, method, `${configs}/shared${query}`, { body, timeoutMs: 10_000 });
   // Before the node notices the partition, a write may already be in its log, but a read cannot be confirmed.
   const first = await timed(send(cutOff, 'PUT', '', { content: { at: 'minority' }, expectedVersion: 1 }));
-  expect([503, 504]).toContain(first.answer.status);
+  expect([503, 504]).toContain(first.response.status);
   expect(first.tookMs).toBeLessThan(boundMs);
   await eventually('it has no leader', async () => (await cluster.status(cutOff))?.leaderId === null);
   await expectTimelyRejection(send(cutOff, 'GET', ''), ['no-leader', 'timeout']);
@@ -61,20 +61,20 @@ async function expectMinorityBehavior({ cluster, cutOff, others, configs }: Part
   });
   const [majority] = others as [ClusterNode];
   const written = await timed(send(majority, 'PUT', '', { content: { at: 'majority' }, expectedVersion: 1 }));
-  expect(statusAndCode(written.answer)).toEqual({ status: 200, code: undefined });
+  expect(statusAndCode(written.response)).toEqual({ status: 200, code: undefined });
   // The node's state is stale, and the response reports its age.
   const minAgeMs = performance.now() - written.endedAt;
   const local = await timed(send(cutOff, 'GET', '?consistency=local'));
-  expect(local.answer).toMatchObject({ status: 200, body: { version: 1, content: { at: 'first' } } });
-  expect(indexOf(local.answer)).toBeLessThan(indexOf(written.answer));
-  expect(ageIn(local.answer)).toBeGreaterThan(minAgeMs);
+  expect(local.response).toMatchObject({ status: 200, body: { version: 1, content: { at: 'first' } } });
+  expect(indexOf(local.response)).toBeLessThan(indexOf(written.response));
+  expect(ageMsOf(local.response)).toBeGreaterThan(minAgeMs);
   const fresh = await timed(send(majority, 'GET', '?consistency=local'));
-  expect(ageIn(fresh.answer)).toBeLessThan(ageIn(local.answer));
+  expect(ageMsOf(fresh.response)).toBeLessThan(ageMsOf(local.response));
   const stale = await timed(send(cutOff, 'GET', '?consistency=local&maxStaleness=500ms'));
-  expect([stale.answer.status, codeOf(stale.answer)]).toEqual([503, 'too-stale']);
-  expect(String(stale.answer.body['detail'])).toMatch(/\d+ ms old/);
-  const future = await timed(send(cutOff, 'GET', `?consistency=local&minIndex=${indexOf(written.answer)}`));
-  expect([future.answer.status, codeOf(future.answer)]).toEqual([503, 'index-not-reached']);
+  expect([stale.response.status, codeOf(stale.response)]).toEqual([503, 'too-stale']);
+  expect(String(stale.response.body['detail'])).toMatch(/\d+ ms old/);
+  const future = await timed(send(cutOff, 'GET', `?consistency=local&minIndex=${indexOf(written.response)}`));
+  expect([future.response.status, codeOf(future.response)]).toEqual([503, 'index-not-reached']);
   expect(future.tookMs).toBeLessThan(boundMs);
 }
 
@@ -83,9 +83,13 @@ describe('a node partitioned from the other two', () => {
     'rejects requests that need a quorum in bounded time, and converges after healing (%s)',
     (role) =>
       withCluster({ size: 3, variables: { REQUEST_TIMEOUT: `${timeoutMs}ms` } }, async (cluster) => {
-        const place = await createProject(cluster.admin, 'divided', []);
-        const configs = `/v1/projects/${place.projectId}/configs`;
-        await cluster.admin.do('POST', configs, { key: 'shared', schemaId: place.schemaId, content: { at: 'first' } });
+        const project = await createProject(cluster.admin, 'divided', []);
+        const configs = `/v1/projects/${project.projectId}/configs`;
+        await cluster.admin.do('POST', configs, {
+          key: 'shared',
+          schemaId: project.schemaId,
+          content: { at: 'first' },
+        });
         await cluster.converged();
         const leader = await cluster.leader();
         const cutOff = role === 'leader' ? leader : ((await cluster.followers())[0] as ClusterNode);

@@ -13,7 +13,7 @@ describe('moving a standalone node to another machine', () => {
       await eventually('the new node has joined', async () => 'node-2' in (await membersOf(cluster)));
       await eventually('the old node can be removed', async () => {
         const reply = await cluster.admin.send(old.url, 'DELETE', `/v1/cluster/members/${old.id}`);
-        if (reply.type === 'answer' && reply.status === 200) return true;
+        if (reply.type === 'response' && reply.status === 200) return true;
         expect(reply).toMatchObject({ status: 409, body: { code: 'last-voter' } });
         return undefined;
       });

@@ -166,10 +166,10 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
       input: secret,
     });
     await wait(500);
-    const found = await scanner.findLeaks([folder], [child.pid!]);
+    const leaks = await scanner.findLeaks([folder], [child.pid!]);
     scanner.close();
     child.kill();
-    expect(found).toEqual([
+    expect(leaks).toEqual([
       expect.stringContaining(`process ${child.pid}: `),
       `${folder}/open`,
       `/proc/${child.pid}/environ`,

@@ -15,7 +15,7 @@ import { withCluster } from './processes/cluster-of-processes';
 async function logIn(node: ClusterNode, password: string): Promise<unknown> {
   const body = { email: adminEmail, password };
   const reply = await send(node.url, { method: 'POST', path: '/v1/auth/login', body, timeoutMs: 60_000 });
-  return reply.type === 'answer' ? reply.status : reply.type;
+  return reply.type === 'response' ? reply.status : reply.type;
 }
 
 describe('operator commands on one of three nodes', () => {
@@ -37,9 +37,9 @@ describe('operator commands on one of three nodes', () => {
       try {
         const first = buildRelease('0.1.0', builds);
         await withCluster({ size: 3, entryOf: () => first }, async (cluster) => {
-          const place = await createProject(cluster.admin, 'there-and-back', ['one', 'two']);
+          const project = await createProject(cluster.admin, 'there-and-back', ['one', 'two']);
           const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-          const writers = await startWriters(cluster.admin, place, urls, { paceMs: 20 });
+          const writers = await startWriters(cluster.admin, project, urls, { paceMs: 20 });
           const [node] = await cluster.followers();
           if (!node) throw new Error('there is no follower');
           await node.stop();

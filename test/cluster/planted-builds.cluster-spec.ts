@@ -24,9 +24,9 @@ const clients = 12;
 
 /** Partitions the leader from the other nodes, and returns all violations that clients saw in the meantime. */
 async function violationsDuringPartition(cluster: ClusterOfProcesses, round: number): Promise<readonly string[]> {
-  const place = await createProject(cluster.admin, `cut ${round}`, ['alpha', 'beta']);
-  const chance = new Random(seed + round);
-  const workload = new Workload(place, () => cluster.nodes, cluster.admin, chance, clients);
+  const project = await createProject(cluster.admin, `cut ${round}`, ['alpha', 'beta']);
+  const random = new Random(seed + round);
+  const workload = new Workload(project, () => cluster.nodes, cluster.admin, random, clients);
   const leader = await cluster.leader();
   workload.start();
   await wait(500);
@@ -53,28 +53,34 @@ describe('the checker, with a partitioned leader,', () => {
   ])('catches a build that %s', (_label, mutation, expected) => {
     const entry = writeMutatedBuild(directory, mutation);
     return withCluster({ size: 3, entryOf: () => entry, variables: mutation.variables ?? {} }, async (cluster) => {
-      let found: string | undefined;
+      let matchingViolation: string | undefined;
       let rounds = 0;
       // Only the expected violation proves that the checker works. A mutated build also rejects some writes, which
       // proves nothing.
-      while (found === undefined && rounds < 15) {
+      while (matchingViolation === undefined && rounds < 15) {
         const violations = await violationsDuringPartition(cluster, (rounds += 1));
-        found = violations.find((failure) => failure.includes(expected));
+        matchingViolation = violations.find((failure) => failure.includes(expected));
       }
-      console.log(`seed ${seed}, ${mutation.name}: caught in round ${rounds}\n${found ?? 'nothing'}`);
-      expect(found).toBeDefined();
+      console.log(`seed ${seed}, ${mutation.name}: caught in round ${rounds}\n${matchingViolation ?? 'nothing'}`);
+      expect(matchingViolation).toBeDefined();
     });
   });
 
   it('catches a build that writes changeset items one at a time, even without a partition', () => {
     const entry = writeMutatedBuild(directory, changesetsItemByItem);
     return withCluster({ size: 3, entryOf: () => entry }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'item by item', ['alpha', 'beta', 'gamma', 'delta', 'epsilon']);
-      const workload = new Workload(place, () => cluster.nodes, cluster.admin, new Random(seed), clients);
+      const project = await createProject(cluster.admin, 'item by item', [
+        'alpha',
+        'beta',
+        'gamma',
+        'delta',
+        'epsilon',
+      ]);
+      const workload = new Workload(project, () => cluster.nodes, cluster.admin, new Random(seed), clients);
       const { recorder } = workload;
       workload.start();
       for (const operation of ['update', 'create', 'delete']) {
-        const found = await eventually(`a read sees part of a changeset's ${operation} items`, () => {
+        const partialRead = await eventually(`a read sees part of a changeset's ${operation} items`, () => {
           const { wholeReads, changesets, deletions } = recorder;
           const filtered = changesets.map((changeset) => ({
             ...changeset,
@@ -84,7 +90,7 @@ describe('the checker, with a partitioned leader,', () => {
             violation.startsWith('part of'),
           );
         });
-        console.log(`seed ${seed}, ${recorder.changesets.length} changesets: ${found}`);
+        console.log(`seed ${seed}, ${recorder.changesets.length} changesets: ${partialRead}`);
       }
       await workload.stop();
     });

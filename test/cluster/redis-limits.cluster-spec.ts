@@ -27,7 +27,7 @@ describeUnless(withoutRedis, 'rate limits across three nodes', () => {
           for (; sent < requestsPerNode;) {
             sent += 1;
             const reply = await cluster.admin.send(url, 'GET', '/v1/read', { headers: { 'x-api-key': apiKey } });
-            const status = reply.type === 'answer' ? reply.status : reply.type;
+            const status = reply.type === 'response' ? reply.status : reply.type;
             expect([200, 429]).toContain(status);
             if (status === 200) count += 1;
           }
@@ -54,8 +54,8 @@ describeUnless(withoutRedis, 'rate limits across three nodes', () => {
   async function acceptedInTotal(cluster: ClusterOfProcesses): Promise<number> {
     return eventually('all Redis calls succeed', async () => {
       const before = await failedRedisCalls(cluster);
-      const found = await acceptedPerNode(cluster);
-      return (await failedRedisCalls(cluster)) === before ? sum(found) : undefined;
+      const acceptedCounts = await acceptedPerNode(cluster);
+      return (await failedRedisCalls(cluster)) === before ? sum(acceptedCounts) : undefined;
     });
   }
 
@@ -104,8 +104,8 @@ describeUnless(withoutRedis, 'rate limits across three nodes', () => {
       await expectShared();
       for (const node of cluster.nodes) {
         const messages = await eventually('it has logged at least two Redis recoveries', () => {
-          const found = messagesOf(node);
-          return found.length >= 4 && found.length % 2 === 0 ? found : undefined;
+          const logged = messagesOf(node);
+          return logged.length >= 4 && logged.length % 2 === 0 ? logged : undefined;
         });
         // There is one message per transition, not one per request.
         expect(messages).toEqual(

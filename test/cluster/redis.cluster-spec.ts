@@ -21,8 +21,8 @@ const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const kills = Math.min(10, Number(process.env.CLUSTER_KILLS ?? 10));
 const pauseMs = 3_000;
 
-const shuffledUrls = (cluster: ClusterOfProcesses, chance: Random) => (): readonly string[] =>
-  chance.shuffle(cluster.nodes.map(({ url }) => url));
+const shuffledUrls = (cluster: ClusterOfProcesses, random: Random) => (): readonly string[] =>
+  random.shuffle(cluster.nodes.map(({ url }) => url));
 
 /** Waits until the mirror is up to date, and expects it to match the API for these projects. */
 async function expectMirrorMatches(
@@ -36,9 +36,9 @@ async function expectMirrorMatches(
 
 async function startObservers(
   redis: RedisServer,
-  ...places: readonly TestedProject[]
+  ...projects: readonly TestedProject[]
 ): Promise<readonly MirrorObserver[]> {
-  const observers = places.map(({ projectId, keys }) => new MirrorObserver(redis, projectId, keys));
+  const observers = projects.map(({ projectId, keys }) => new MirrorObserver(redis, projectId, keys));
   for (const observer of observers) await observer.start();
   return observers;
 }
@@ -48,19 +48,19 @@ const sum = (counts: readonly number[]): number => counts.reduce((total, count) 
 describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
   it(`never goes back in time while ${kills} leaders are killed or paused, and ends up matching the nodes`, () =>
     withRedis({ variables: mirror }, async (cluster, redis) => {
-      const chance = new Random(seed);
-      const own = await createProject(cluster.admin, 'own', ['own-1', 'own-2', 'own-3', 'own-4']);
-      const shared = await createProject(cluster.admin, 'shared', ['shared-1', 'shared-2']);
-      const observers = await startObservers(redis, own, shared);
-      const urls = shuffledUrls(cluster, chance);
-      const writers = await startWriters(cluster.admin, own, urls, { paceMs: 2 });
+      const random = new Random(seed);
+      const writersProject = await createProject(cluster.admin, 'own', ['own-1', 'own-2', 'own-3', 'own-4']);
+      const workloadProject = await createProject(cluster.admin, 'shared', ['shared-1', 'shared-2']);
+      const observers = await startObservers(redis, writersProject, workloadProject);
+      const urls = shuffledUrls(cluster, random);
+      const writers = await startWriters(cluster.admin, writersProject, urls, { paceMs: 2 });
       const targets = (): readonly ClusterNode[] => cluster.running;
       // These clients create, delete and roll back configs.
-      const workload = new Workload(shared, targets, cluster.admin, chance, 3);
+      const workload = new Workload(workloadProject, targets, cluster.admin, random, 3);
       workload.start();
       const leaders = new Set<string>();
       for (let kill = 0; kill < kills; kill += 1) {
-        await wait(chance.between(200, 1_500));
+        await wait(random.between(200, 1_500));
         const leader = await cluster.leader();
         leaders.add(`${leader.id} ${(await cluster.status(leader))?.term}`);
         // A paused leader resumes with the changes that it was about to write, even though there is a new leader.
@@ -74,7 +74,7 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
       expect(await stopAndVerify(writers)).toEqual([]);
       expect((await workload.stop()).failures).toEqual([]);
       await cluster.converged();
-      await expectMirrorMatches(cluster, redis, own.projectId, shared.projectId);
+      await expectMirrorMatches(cluster, redis, writersProject.projectId, workloadProject.projectId);
       expect(await Promise.all(observers.map((observer) => observer.stop()))).toEqual([[], []]);
       const values = sum(observers.map((observer) => observer.values));
       const notices = sum(observers.map((observer) => observer.notices));
@@ -133,11 +133,11 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
     const limits = { RATE_LIMIT_ADMIN: '1000000', RATE_LIMIT_READ: '1000000' };
     // The long election timeout prevents spurious elections on a busy machine.
     return withRedis({ variables: { ...mirror, ...limits, ELECTION_MS: '4000' } }, async (cluster, redis) => {
-      const place = await createProject(cluster.admin, 'undisturbed', ['one', 'two', 'three', 'four']);
+      const project = await createProject(cluster.admin, 'undisturbed', ['one', 'two', 'three', 'four']);
       const urls = shuffledUrls(cluster, new Random(seed));
-      const [observer] = await startObservers(redis, place);
-      const writers = await startWriters(cluster.admin, place, urls, { paceMs: 10, requestMs: 5_000 });
-      const readers = writers.map((writer) => new RetryingReader('linearizable', place, writer, urls));
+      const [observer] = await startObservers(redis, project);
+      const writers = await startWriters(cluster.admin, project, urls, { paceMs: 10, requestMs: 5_000 });
+      const readers = writers.map((writer) => new RetryingReader('linearizable', project, writer, urls));
       for (const reader of readers) reader.start();
       const waitForProgress = async (): Promise<void> => {
         await Promise.all([...writers, ...readers].map((client) => client.next()));
@@ -159,18 +159,18 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
       expect(await observer?.stop()).toEqual([]);
 
       // Corrupt the mirror while writes continue, and ask a follower to rebuild it.
-      await redis.client.hset(`cfg:${place.projectId}:stray`, 'content', '1');
-      await redis.client.hset(`cfg-fences:${place.projectId}`, 'stray', '999999999', 'one', '999999999');
+      await redis.client.hset(`cfg:${project.projectId}:stray`, 'content', '1');
+      await redis.client.hset(`cfg-fences:${project.projectId}`, 'stray', '999999999', 'one', '999999999');
       const [follower] = (await cluster.followers()) as [ClusterNode];
       await cluster.admin.send(follower.url, 'POST', '/v1/cluster/mirror/rebuild');
       await eventually(async () => {
         const reply = await cluster.admin.send(follower.url, 'GET', '/v1/cluster/mirror');
-        return reply.type === 'answer' && reply.body['rebuilds'] === 1;
+        return reply.type === 'response' && reply.body['rebuilds'] === 1;
       });
       await waitForProgress();
       await Promise.all(readers.map((reader) => reader.stop()));
       expect(await stopAndVerify(writers)).toEqual([]);
-      await expectMirrorMatches(cluster, redis, place.projectId);
+      await expectMirrorMatches(cluster, redis, project.projectId);
 
       const clients = [...writers, ...readers];
       expect(clients.flatMap(({ failures }) => failures)).toEqual([]);

@@ -18,7 +18,7 @@ async function readResult(node: ClusterNode, apiKey: string): Promise<string> {
   for (const deadline = performance.now() + timeoutMs; ;) {
     const reply = await send(node.url, { method: 'GET', path: `/v1/read/${apiKey}/app`, timeoutMs });
     if (isRetryable(reply) && performance.now() < deadline) continue;
-    if (reply.type !== 'answer') return replyText(reply);
+    if (reply.type !== 'response') return replyText(reply);
     return reply.status === 200 ? accepted : codeOf(reply);
   }
 }
@@ -29,16 +29,16 @@ async function readResults(nodes: readonly ClusterNode[], apiKey: string): Promi
 }
 
 async function aProject({ admin }: ClusterOfProcesses, name: string): Promise<TestedProject> {
-  const place = await createProject(admin, name, ['app']);
-  const body = { key: 'app', schemaId: place.schemaId, content: { n: 1 } };
-  await admin.do('POST', `/v1/projects/${place.projectId}/configs`, body);
-  return place;
+  const project = await createProject(admin, name, ['app']);
+  const body = { key: 'app', schemaId: project.schemaId, content: { n: 1 } };
+  await admin.do('POST', `/v1/projects/${project.projectId}/configs`, body);
+  return project;
 }
 
 /** Rotates the API key through one node, and returns the new key. */
 async function rotateKey({ admin }: ClusterOfProcesses, { url }: ClusterNode, projectId: string, body: object) {
   const reply = await admin.send(url, 'POST', `/v1/projects/${projectId}/api-key/regenerate`, { body, timeoutMs });
-  if (reply.type !== 'answer' || reply.status !== 200) throw new Error(replyText(reply));
+  if (reply.type !== 'response' || reply.status !== 200) throw new Error(replyText(reply));
   return String(reply.body['apiKey']);
 }
 

@@ -8,11 +8,11 @@ const rounds = 2;
 describe('a rolling restart of three nodes under load', () => {
   it('causes no errors for clients that retry, and each node stops in time', () =>
     withCluster({ size: 3 }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'rolling', ['one', 'two', 'three', 'four']);
+      const project = await createProject(cluster.admin, 'rolling', ['one', 'two', 'three', 'four']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startWriters(cluster.admin, place, urls);
+      const writers = await startWriters(cluster.admin, project, urls);
       const readers = writers.flatMap((writer) =>
-        (['linearizable', 'own index'] as const).map((kind) => new RetryingReader(kind, place, writer, urls)),
+        (['linearizable', 'own index'] as const).map((kind) => new RetryingReader(kind, project, writer, urls)),
       );
       for (const reader of readers) reader.start();
       let slowestStop = 0;

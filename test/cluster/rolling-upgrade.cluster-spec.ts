@@ -23,12 +23,15 @@ const leaderFirst: Order = async (cluster) => [...(await followersFirst(cluster)
 
 async function clusterVersion(cluster: ClusterOfProcesses, node: ClusterNode): Promise<unknown> {
   const reply = await cluster.admin.send(node.url, 'GET', '/v1/cluster?consistency=local');
-  return reply.type === 'answer' ? reply.body['clusterVersion'] : undefined;
+  return reply.type === 'response' ? reply.body['clusterVersion'] : undefined;
 }
 
 async function memberVersions(cluster: ClusterOfProcesses, node: ClusterNode): Promise<Record<string, string>> {
   const reply = await cluster.admin.send(node.url, 'GET', '/v1/cluster?consistency=local');
-  const members = (reply.type === 'answer' ? reply.body['members'] : []) as readonly { id: string; version: string }[];
+  const members = (reply.type === 'response' ? reply.body['members'] : []) as readonly {
+    id: string;
+    version: string;
+  }[];
   return Object.fromEntries(members.map(({ id, version }) => [id, version]));
 }
 
@@ -68,9 +71,9 @@ async function upgrade(
   from: number,
   to: number,
 ): Promise<void> {
-  const place = await createProject(cluster.admin, 'upgrade', ['one', 'two', 'three', 'four']);
+  const project = await createProject(cluster.admin, 'upgrade', ['one', 'two', 'three', 'four']);
   const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-  const writers = await startWriters(cluster.admin, place, urls, { paceMs: 20 });
+  const writers = await startWriters(cluster.admin, project, urls, { paceMs: 20 });
   const nodes = await order(cluster);
   for (const node of nodes) {
     await Promise.all(writers.map((writer) => writer.next()));
@@ -87,9 +90,9 @@ async function upgrade(
       const isSupported = from >= releasedBuilds['0.2.0'].clusterVersion;
       const expected = isSupported ? [201, 201, 201] : Array(3).fill('cluster-upgrading');
       // oxlint-disable-next-line react/rules-of-hooks -- This function calls the API; it is not a React hook.
-      expect(await useSecondReleaseFeatures(cluster, node, place, `beside-${node.id}`)).toEqual(expected);
+      expect(await useSecondReleaseFeatures(cluster, node, project, `beside-${node.id}`)).toEqual(expected);
       const supportsChangeRequests = from >= requestsSince;
-      expect(await leaveRequest(cluster, node, place, `by-asked-beside-${node.id}`)).toBe(
+      expect(await requestChange(cluster, node, project, `by-asked-beside-${node.id}`)).toBe(
         supportsChangeRequests ? 201 : 'cluster-upgrading',
       );
     }
@@ -106,10 +109,10 @@ async function upgrade(
   await expectNewCommandUsed(cluster);
   for (const node of cluster.nodes) {
     // oxlint-disable-next-line react/rules-of-hooks -- This function calls the API; it is not a React hook.
-    expect(await useSecondReleaseFeatures(cluster, node, place, node.id)).toEqual([201, 201, 201]);
-    expect(await leaveRequest(cluster, node, place, `by-asked-${node.id}`)).toBe(201);
+    expect(await useSecondReleaseFeatures(cluster, node, project, node.id)).toEqual([201, 201, 201]);
+    expect(await requestChange(cluster, node, project, `by-asked-${node.id}`)).toBe(201);
   }
-  await promoteAll(cluster, place);
+  await promoteAll(cluster, project);
 }
 
 /**
@@ -132,7 +135,7 @@ async function useSecondReleaseFeatures(
   const results: unknown[] = [];
   for (const [path, body] of requests) {
     const reply = await admin.send(node.url, 'POST', path, { body });
-    results.push(reply.type === 'answer' ? (reply.body['code'] ?? reply.status) : reply.type);
+    results.push(reply.type === 'response' ? (reply.body['code'] ?? reply.status) : reply.type);
   }
   return results;
 }
@@ -140,7 +143,7 @@ async function useSecondReleaseFeatures(
 const requestsSince = openChangeRequest.since ?? 1;
 
 /** Opens a change request, and returns the response's status or problem code. */
-async function leaveRequest(
+async function requestChange(
   { admin }: ClusterOfProcesses,
   { url }: ClusterNode,
   { projectId, schemaId }: TestedProject,
@@ -148,7 +151,7 @@ async function leaveRequest(
 ): Promise<unknown> {
   const items = [{ projectId, schemaId, operation: 'create', key, content: {} }];
   const reply = await admin.send(url, 'POST', '/v1/requests', { body: { title: key, items } });
-  return reply.type === 'answer' ? (reply.body['code'] ?? reply.status) : reply.type;
+  return reply.type === 'response' ? (reply.body['code'] ?? reply.status) : reply.type;
 }
 
 /** Promotes everything to each environment, through a different node each time. */
@@ -156,8 +159,8 @@ async function promoteAll({ admin, nodes }: ClusterOfProcesses, { projectId }: T
   const { items } = await admin.do('GET', `/v1/projects/${projectId}/environments`);
   const environments = items as readonly { readonly id: string; readonly name: string }[];
   expect(environments.map(({ name }) => name)).toEqual(expect.arrayContaining(nodes.map(({ id }) => id)));
-  for (const [place, { id }] of environments.entries()) {
-    const { url } = nodes[place % nodes.length] as ClusterNode;
+  for (const [position, { id }] of environments.entries()) {
+    const { url } = nodes[position % nodes.length] as ClusterNode;
     const reply = await admin.send(url, 'POST', `/v1/projects/${id}/promotions`, { body: {} });
     expect(reply).toMatchObject({ status: 200, body: { changesets: [{}], kept: [], ended: [] } });
     const configs = await admin.do('GET', `/v1/projects/${id}/configs`);

@@ -64,10 +64,12 @@ describe('three nodes with HTTPS, mutual TLS and one PostgreSQL each', () => {
     const variablesOf = (id: string): Readonly<Record<string, string>> =>
       writeSecretFiles(files, id, databases.get(id)!.url('cg_a', password));
     return withCluster({ size: 3, databases: 'own', isSecure: true, variablesOf }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'rotation', ['one', 'two', 'three']);
+      const project = await createProject(cluster.admin, 'rotation', ['one', 'two', 'three']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startWriters(cluster.admin, place, urls, { paceMs: 20 });
-      const readers = writers.map((writer) => new RetryingReader('linearizable', place, writer, urls, { paceMs: 20 }));
+      const writers = await startWriters(cluster.admin, project, urls, { paceMs: 20 });
+      const readers = writers.map(
+        (writer) => new RetryingReader('linearizable', project, writer, urls, { paceMs: 20 }),
+      );
       for (const reader of readers) reader.start();
       const rotation = new Rotation(cluster, files, [...writers, ...readers]);
 

@@ -27,8 +27,8 @@ it(`services see configs and secrets from a consistent snapshot while nodes fail
     await cluster.heal();
     await cluster.leader();
     await eventually('all clients have completed enough operations', (seen) => {
-      const behind = readers.filter(({ way, seen: { length } }) => way !== 'stream' && length < 50);
-      return seen(shop.minWriteCount) >= 10 && seen(behind.map(({ way }) => way)).length === 0;
+      const behind = readers.filter(({ way: mode, seen: { length } }) => mode !== 'stream' && length < 50);
+      return seen(shop.minWriteCount) >= 10 && seen(behind.map(({ way: mode }) => mode)).length === 0;
     });
     await eventually('read workers have served requests', async () => (await countWorkerReads(cluster.nodes)) > 0);
     const failures = [...(await shop.stop())];
@@ -106,7 +106,7 @@ it('SECRETS_KEYS can be rotated while services read, and clients fail over from 
       // It never becomes ready without the key.
       const rejection = await eventually('the node without the key rejects the read', async () => {
         const reply = await send(keyless.url, { method: 'GET', path: `/v1/read/${apiKey}/one`, timeoutMs: 60_000 });
-        return reply.type === 'answer' && reply.body['code'] === 'secrets-key-missing' ? reply : undefined;
+        return reply.type === 'response' && reply.body['code'] === 'secrets-key-missing' ? reply : undefined;
       });
       expect(rejection.status).toBe(503);
       expect(JSON.stringify(rejection)).toContain('the key \\"b\\"');

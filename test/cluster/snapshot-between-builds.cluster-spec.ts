@@ -69,9 +69,9 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
         // entries.
         await new Release(release).restoreInto(one.url);
         await cluster.admin.logIn();
-        const place = await createProject(cluster.admin, 'snapshots', ['large']);
-        const config = { key: 'large', schemaId: place.schemaId, content: {} };
-        await cluster.admin.do('POST', `/v1/projects/${place.projectId}/configs`, config);
+        const project = await createProject(cluster.admin, 'snapshots', ['large']);
+        const config = { key: 'large', schemaId: project.schemaId, content: {} };
+        await cluster.admin.do('POST', `/v1/projects/${project.projectId}/configs`, config);
 
         // Only nodes with the old build can be the leader.
         const two = await joining('node-2', old);
@@ -80,7 +80,7 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
         expect(await startsBySnapshot(cluster, three)).toBe(true);
         let version = 1;
         const write = async (): Promise<void> => {
-          version = await overflowLog(cluster.admin, place, 'large', version);
+          version = await overflowLog(cluster.admin, project, 'large', version);
         };
         await three.kill();
         await fallBehindCompaction(cluster, three, write);

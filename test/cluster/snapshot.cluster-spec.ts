@@ -13,23 +13,23 @@ async function storedRevision(
   version: number,
 ): Promise<number> {
   const reply = await cluster.admin.send(node.url, 'GET', `${config}/revisions/${version}`);
-  if (reply.type !== 'answer') throw new Error('no response');
+  if (reply.type !== 'response') throw new Error('no response');
   return Number(reply.body['version']);
 }
 
 it('a node behind the compacted log and a joining node both catch up from a snapshot', () =>
   withCluster({ size: 3, variables: { LOG_LEVEL: 'info' } }, async (cluster) => {
-    const place = await createProject(cluster.admin, 'snapshots', ['large']);
-    const configs = `/v1/projects/${place.projectId}/configs`;
-    await cluster.admin.do('POST', configs, { key: 'large', schemaId: place.schemaId, content: {} });
+    const project = await createProject(cluster.admin, 'snapshots', ['large']);
+    const configs = `/v1/projects/${project.projectId}/configs`;
+    await cluster.admin.do('POST', configs, { key: 'large', schemaId: project.schemaId, content: {} });
     const [lagging] = (await cluster.followers()) as [ClusterNode];
     await lagging.kill();
-    const { id: staging } = await cluster.admin.do('POST', `/v1/projects/${place.projectId}/environments`, {
+    const { id: staging } = await cluster.admin.do('POST', `/v1/projects/${project.projectId}/environments`, {
       name: 's',
     });
     const { changesets } = await cluster.admin.do('POST', `/v1/projects/${String(staging)}/promotions`, {});
     expect(changesets).toMatchObject([{ items: [{ projectId: staging, key: 'large' }] }]);
-    const version = await overflowLog(cluster.admin, place, 'large', 1);
+    const version = await overflowLog(cluster.admin, project, 'large', 1);
     // `start` waits until the node is ready, by which time it has everything that it missed.
     await lagging.start();
     const localReply = await cluster.admin.send(lagging.url, 'GET', `${configs}/large?consistency=local`);

@@ -20,9 +20,9 @@ async function injectDivergence(node: ClusterNode, content: string): Promise<voi
 }
 
 async function aSharedConfig(cluster: ClusterOfProcesses): Promise<string> {
-  const place = await createProject(cluster.admin, 'difference', []);
-  const configs = `/v1/projects/${place.projectId}/configs`;
-  await cluster.admin.do('POST', configs, { key: 'shared', schemaId: place.schemaId, content: { at: 'all' } });
+  const project = await createProject(cluster.admin, 'difference', []);
+  const configs = `/v1/projects/${project.projectId}/configs`;
+  await cluster.admin.do('POST', configs, { key: 'shared', schemaId: project.schemaId, content: { at: 'all' } });
   await cluster.converged();
   return `${configs}/shared`;
 }
@@ -31,7 +31,7 @@ async function aSharedConfig(cluster: ClusterOfProcesses): Promise<string> {
 async function stopsServing(cluster: ClusterOfProcesses, node: ClusterNode, path: string): Promise<void> {
   await eventually(`${node.id} rejects reads because of its state hash`, async () => {
     const reply = await cluster.admin.send(node.url, 'GET', `${path}?consistency=local`);
-    if (reply.type !== 'answer' || reply.status !== 503 || codeOf(reply) !== 'not-ready') return undefined;
+    if (reply.type !== 'response' || reply.status !== 503 || codeOf(reply) !== 'not-ready') return undefined;
     return /state hash.* has stopped serving/.test(String(reply.body['detail']));
   });
   expect(await node.isReady()).toBe(false);
@@ -45,7 +45,7 @@ async function makeLeader(cluster: ClusterOfProcesses, target: ClusterNode, othe
     const reply = await cluster.admin.send(other.url, 'POST', '/v1/cluster/leader/transfer', {
       body: { to: target.id },
     });
-    return reply.type === 'answer' && reply.status === 200;
+    return reply.type === 'response' && reply.status === 200;
   });
 }
 

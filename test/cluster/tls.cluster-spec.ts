@@ -18,8 +18,8 @@ function tlsVariables({ issue } = clusterCa): Readonly<Record<string, string>> {
 describe('nodes with mutual TLS', () => {
   it('form a cluster, admit a node with a trusted certificate, and reject nodes with none or an untrusted one', () =>
     withCluster({ size: 3, variablesOf: () => tlsVariables() }, async (cluster) => {
-      const place = await createProject(cluster.admin, 'certified', ['one', 'two']);
-      const writers = await startWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
+      const project = await createProject(cluster.admin, 'certified', ['one', 'two']);
+      const writers = await startWriters(cluster.admin, project, () => cluster.nodes.map(({ url }) => url));
       await (await cluster.leader()).kill();
       await cluster.heal();
       await cluster.leader();

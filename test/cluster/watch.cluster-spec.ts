@@ -38,29 +38,29 @@ const sum = <Key extends string>(all: readonly Readonly<Record<Key, number>>[], 
 
 it(`${clients} clients watching three nodes get every change exactly once while ${faults} leaders are killed or partitioned`, () =>
   withCluster({ size: 3, variables }, async (cluster) => {
-    const chance = new Random(seed);
-    const place = await createProject(cluster.admin, 'watched', ['one', 'two', 'three', 'four']);
+    const random = new Random(seed);
+    const project = await createProject(cluster.admin, 'watched', ['one', 'two', 'three', 'four']);
     const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-    const transient = new ChurningConfig(cluster.admin, place, 'guest');
+    const transient = new ChurningConfig(cluster.admin, project, 'guest');
     // Every fourth watcher selects only some of the configs.
     const selectedKeys = ['one', 'three', transient.key];
     const watchers = Array.from(
       { length: clients },
-      (_, n) => new ResumingWatcher(place, urls, n, n % 4 === 0 ? selectedKeys : []),
+      (_, n) => new ResumingWatcher(project, urls, n, n % 4 === 0 ? selectedKeys : []),
     );
     for (const watcher of watchers) watcher.start();
-    const writers = await startWriters(cluster.admin, place, urls, { paceMs: 10 });
+    const writers = await startWriters(cluster.admin, project, urls, { paceMs: 10 });
     transient.start();
     for (let fault = 0; fault < faults; fault += 1) {
       await Promise.all(writers.map((writer) => writer.next()));
-      await disruptLeader(cluster, chance.below(3) === 0);
-      await wait(chance.below(500));
+      await disruptLeader(cluster, random.below(3) === 0);
+      await wait(random.below(500));
     }
     await Promise.all(writers.map((writer) => writer.next()));
     expect(await stopAndVerify(writers)).toEqual([]);
     await transient.stop();
     expect(transient.failures).toEqual([]);
-    const last = new Map(place.keys.map((key, n) => [key, (writers[n]?.acknowledged ?? 0) + 1]));
+    const last = new Map(project.keys.map((key, n) => [key, (writers[n]?.acknowledged ?? 0) + 1]));
     last.set(transient.key, transient.version);
     for (const watcher of watchers)
       await eventually('the client is up to date', (seen) => {
@@ -89,14 +89,14 @@ it(`${clients} clients watching three nodes get every change exactly once while 
 
 it('a node ends its streams when it stops, and resyncs clients with older positions after it restarts', () =>
   withCluster({ size: 3 }, async (cluster) => {
-    const place = await createProject(cluster.admin, 'restarted', ['app']);
-    const configs = `/v1/projects/${place.projectId}/configs`;
-    const body = { key: 'app', schemaId: place.schemaId, content: { n: 1 } };
+    const project = await createProject(cluster.admin, 'restarted', ['app']);
+    const configs = `/v1/projects/${project.projectId}/configs`;
+    const body = { key: 'app', schemaId: project.schemaId, content: { n: 1 } };
     const created = await cluster.admin.do('POST', configs, body);
     const [node, other] = (await cluster.followers()) as [ClusterNode, ClusterNode];
     const before = String(Number(created['modIndex']) - 1);
     const watch = (url: string, lastEventId?: string) =>
-      EventStream.open(`${url}/v1/watch/${place.apiKey}`, lastEventId === undefined ? {} : { lastEventId });
+      EventStream.open(`${url}/v1/watch/${project.apiKey}`, lastEventId === undefined ? {} : { lastEventId });
     const stream = await watch(node.url, before);
     expect(await stream.first(1)).toMatchObject([{ event: 'change', data: { key: 'app', version: 1 } }]);
     const startedAt = performance.now();
@@ -117,17 +117,17 @@ it('a node ends its streams when it stops, and resyncs clients with older positi
 
 it('a stream on a node that installs a snapshot is resynced and continues, without affecting other nodes', () =>
   withCluster({ size: 3, variables: { ...variables, LOG_LEVEL: 'info' } }, async (cluster) => {
-    const place = await createProject(cluster.admin, 'watched', ['app']);
-    const app = `/v1/projects/${place.projectId}/configs/app`;
-    const body = { key: 'app', schemaId: place.schemaId, content: { n: 1 } };
-    await cluster.admin.do('POST', `/v1/projects/${place.projectId}/configs`, body);
+    const project = await createProject(cluster.admin, 'watched', ['app']);
+    const app = `/v1/projects/${project.projectId}/configs/app`;
+    const body = { key: 'app', schemaId: project.schemaId, content: { n: 1 } };
+    await cluster.admin.do('POST', `/v1/projects/${project.projectId}/configs`, body);
     const [lagging, other] = (await cluster.followers()) as [ClusterNode, ClusterNode];
     // Avoid the partitioned node, which would delay every write.
     const admin = new Administrator(() => cluster.nodes.filter((node) => node !== lagging).map(({ url }) => url));
     await admin.logIn();
     const update = (version: number) => admin.do('PUT', app, { content: { n: version + 1 }, expectedVersion: version });
     const [laggingWatcher, otherWatcher] = [lagging, other].map(
-      ({ url }) => new ResumingWatcher(place, () => [url], 0),
+      ({ url }) => new ResumingWatcher(project, () => [url], 0),
     ) as [ResumingWatcher, ResumingWatcher];
     const waitForVersion = (watcher: ResumingWatcher, version: number) =>
       eventually(`version ${version} has arrived`, () => {
@@ -160,9 +160,9 @@ it('a stream on a node that installs a snapshot is resynced and continues, witho
 
 it("a lagging node resumes a client from another node's position, and resyncs a client from another cluster", () =>
   withCluster({ size: 3 }, async (cluster) => {
-    const place = await createProject(cluster.admin, 'behind', ['app']);
-    const configs = `/v1/projects/${place.projectId}/configs`;
-    await cluster.admin.do('POST', configs, { key: 'app', schemaId: place.schemaId, content: { n: 1 } });
+    const project = await createProject(cluster.admin, 'behind', ['app']);
+    const configs = `/v1/projects/${project.projectId}/configs`;
+    await cluster.admin.do('POST', configs, { key: 'app', schemaId: project.schemaId, content: { n: 1 } });
     const [lagging] = (await cluster.followers()) as [ClusterNode];
     const admin = new Administrator(() => cluster.nodes.filter((node) => node !== lagging).map(({ url }) => url));
     await admin.logIn();
@@ -171,7 +171,9 @@ it("a lagging node resumes a client from another node's position, and resyncs a 
     cluster.links.partition([lagging.id]);
     const newest = Number((await update(1))['modIndex']);
     const watch = (lastEventId: number) =>
-      EventStream.open(`${lagging.url}/v1/watch/${place.apiKey}?consistency=local`, { lastEventId: `${lastEventId}` });
+      EventStream.open(`${lagging.url}/v1/watch/${project.apiKey}?consistency=local`, {
+        lastEventId: `${lastEventId}`,
+      });
     const [own, foreign] = [await watch(newest), await watch(newest + 1_000_000)];
     expect([own.events, foreign.events]).toEqual([[], []]);
     cluster.links.healAll();

@@ -12,7 +12,7 @@ const changesPerKill = 100;
 /** Long enough for a third attempt, which comes after up to six minutes. */
 const deliveryTimeoutMs = 600_000;
 
-const written = (writers: readonly RetryingWriter[]): number =>
+const countWrites = (writers: readonly RetryingWriter[]): number =>
   writers.reduce((sum, { acknowledged }) => sum + acknowledged + 1, 0);
 const changesIn = ({ event }: ReceivedDelivery): readonly string[] =>
   (event.data.changes ?? []).map(({ key, version }) => `${key} ${version}`);
@@ -24,8 +24,8 @@ describe('a webhook on three nodes', () => {
       withCluster({ size: 3, variables: { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' } }, async (cluster) => {
         const receiver = await WebhookReceiver.start();
         try {
-          const place = await createProject(cluster.admin, 'told', ['a', 'b', 'c', 'd']);
-          const path = `/v1/projects/${place.projectId}/webhooks`;
+          const project = await createProject(cluster.admin, 'told', ['a', 'b', 'c', 'd']);
+          const path = `/v1/projects/${project.projectId}/webhooks`;
           const { secret } = await cluster.admin.do('POST', path, { url: receiver.url });
           // Verify each message on arrival, because a signature is valid for only five minutes.
           const invalidSignatures: string[] = [];
@@ -39,9 +39,9 @@ describe('a webhook on three nodes', () => {
           };
           receiver.answer = accept;
           const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-          const writers = await startWriters(cluster.admin, place, urls, { paceMs: 20 });
+          const writers = await startWriters(cluster.admin, project, urls, { paceMs: 20 });
           const untilWritten = (count: number) =>
-            eventually(`${count} changes`, () => written(writers) >= count, deliveryTimeoutMs);
+            eventually(`${count} changes`, () => countWrites(writers) >= count, deliveryTimeoutMs);
           const expectedChanges = (): readonly string[] =>
             writers.flatMap(({ key, acknowledged }) =>
               Array.from({ length: acknowledged + 1 }, (_, n) => `${key} ${n + 1}`),
@@ -66,7 +66,7 @@ describe('a webhook on three nodes', () => {
           // The receiver stops responding, so that messages are pending when all nodes stop.
           receiver.answer = () => undefined;
           for (const writer of writers) writer.start();
-          await untilWritten(written(writers) + changesPerKill);
+          await untilWritten(countWrites(writers) + changesPerKill);
           await Promise.all(writers.map((writer) => writer.pause()));
           await Promise.all(cluster.nodes.map((node) => node.stop()));
           const waiting = missing().length;

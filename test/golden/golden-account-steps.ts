@@ -19,7 +19,7 @@ import { step } from './golden-step';
 
 const issuer = 'https://login.example.com';
 const login = (familyId: string) => ({ familyId, tokenHash: `token of ${familyId}`, ttlMs: 60_000 });
-const signedIn = (subject: string, familyId: string, overrides: Partial<SignIn> = {}): SignIn => ({
+const signInPayload = (subject: string, familyId: string, overrides: Partial<SignIn> = {}): SignIn => ({
   issuer,
   subject,
   email: `${subject}@example.com`,
@@ -41,20 +41,20 @@ const linked = {
 };
 
 const signInSteps: readonly GoldenStep[] = [
-  step('account-new', signIn, signedIn('kim', 'kim-1')),
-  step('account-known', signIn, signedIn('kim', 'kim-2', { groups: ['operators'], newPasswordHash: null })),
-  step('account-without-groups', signIn, signedIn('kim', 'kim-3', { groups: null, token: null })),
+  step('account-new', signIn, signInPayload('kim', 'kim-1')),
+  step('account-known', signIn, signInPayload('kim', 'kim-2', { groups: ['operators'], newPasswordHash: null })),
+  step('account-without-groups', signIn, signInPayload('kim', 'kim-3', { groups: null, token: null })),
   step(
     'account-user',
     createUser,
     { userId: 'mia', email: 'mia@example.com', name: null, passwordHash: 'hash of mia', isAdmin: false },
     'root',
   ),
-  step('account-not-linked', signIn, signedIn('mia', 'mia-1')),
+  step('account-not-linked', signIn, signInPayload('mia', 'mia-1')),
   step('account-link-wrong', linkAccount, { ...linked, checkedPasswordHash: 'a guess' }),
   step('account-link', linkAccount, linked),
   step('account-link-again', linkAccount, { ...linked, checkedPasswordHash: 'of nobody' }),
-  step('account-linked', signIn, signedIn('mia', 'mia-2', { newPasswordHash: null })),
+  step('account-linked', signIn, signInPayload('mia', 'mia-2', { newPasswordHash: null })),
 ];
 
 const plant = { projectId: 'plant', group: 'shop/developers' };
@@ -106,7 +106,7 @@ const session = (minutes: number) => ({
 });
 const groupFields = { groups: ['shop/developers', 'payments'], adminGroup: 'operators' };
 const renewalSteps: readonly GoldenStep[] = [
-  step('account-to-renew', signIn, signedIn('kim', 'kim-4', { newPasswordHash: null }), minutesLater(0)),
+  step('account-to-renew', signIn, signInPayload('kim', 'kim-4', { newPasswordHash: null }), minutesLater(0)),
   step('account-renew', renewAccount, { ...session(0), token: 'sealed again' }, minutesLater(15)),
   step('account-renew-late', renewAccount, { ...session(0), token: 'sealed late' }, minutesLater(16)),
   step('account-groups', changeGroups, { ...session(15), ...groupFields }),
@@ -122,7 +122,7 @@ const cleanupSteps: readonly GoldenStep[] = [
   step('group-role-revoke', revokeGroupRole, plant, 'root'),
   step('group-role-revoke-again', revokeGroupRole, plant, 'root'),
   step('account-delete', deleteUser, { userId: 'mia', ifMatch: null }, 'root'),
-  step('account-deleted', signIn, signedIn('mia', 'mia-3', { newPasswordHash: null })),
+  step('account-deleted', signIn, signInPayload('mia', 'mia-3', { newPasswordHash: null })),
 ];
 
 const kim = { issuer, subject: 'kim' };

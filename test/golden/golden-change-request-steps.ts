@@ -30,17 +30,21 @@ const people = (['cat', 'ann', 'ben'] as const).flatMap((userId): readonly Golde
 
 const target = (key: string) => ({ projectId: 'bank', key });
 const port = { schemaId: 'port', closure: [{ schemaId: 'port', version: 2 }] };
-const expecting = (expectedVersion: number) => ({ expectedVersion, ifMatch: null });
+const precondition = (expectedVersion: number) => ({ expectedVersion, ifMatch: null });
 const update = (key: string, content: string, expectedVersion: number) => ({
   ...target(key),
   ...port,
   content,
-  ...expecting(expectedVersion),
+  ...precondition(expectedVersion),
   namesSchema: false,
 });
 
 /** Builds a change request that updates one config. */
-const changeRequest = (requestId: string, item: ReturnType<typeof update>, more: Partial<ChangeRequestInput> = {}) => ({
+const changeRequest = (
+  requestId: string,
+  item: ReturnType<typeof update>,
+  overrides: Partial<ChangeRequestInput> = {},
+) => ({
   requestId,
   title: `The "${requestId}"`,
   note: 'Because.',
@@ -50,20 +54,20 @@ const changeRequest = (requestId: string, item: ReturnType<typeof update>, more:
   authors: [],
   source: null,
   items: [{ operation: 'update' as const, ...item }],
-  ...more,
+  ...overrides,
 });
 const review = (request: ChangeRequestInput) => ({
   requestId: request.requestId,
   hash: hashChangeRequest(request),
   note: null,
 });
-const changeset = (changesetId: string, items: readonly object[], more: Partial<ApplyChangeset> = {}) => ({
+const changeset = (changesetId: string, items: readonly object[], overrides: Partial<ApplyChangeset> = {}) => ({
   changesetId,
   title: `The "${changesetId}"`,
   note: 'Because.',
   reverts: null,
   items: items as ApplyChangeset['items'],
-  ...more,
+  ...overrides,
 });
 const publication = ({ requestId, items }: ChangeRequestInput, request: 'now' | 'due' = 'now') =>
   changeset(
@@ -86,21 +90,21 @@ const setupSteps: readonly GoldenStep[] = [
 ];
 
 const first = changeRequest('raise', update('rate', '2', 1), { source: 'main', authors: ['bob'] });
-const more = changeRequest('raise', update('rate', '3', 1), { source: 'main' });
+const edited = changeRequest('raise', update('rate', '3', 1), { source: 'main' });
 const other = changeRequest('raise-more', update('rate', '4', 1), { source: 'main' });
 const revert = changeset('raise-back', [{ operation: 'update', ...update('rate', '1', 2) }], { reverts: 'raise-more' });
 const approvalSteps: readonly GoldenStep[] = [
   step('request', openChangeRequest, first, 'ann'),
   step('request-by-stranger', openChangeRequest, changeRequest('strange', update('rate', '2', 1)), 'bob'),
   step('request-stale', openChangeRequest, changeRequest('stale', update('rate', '2', 7)), 'ann'),
-  step('request-edit', editChangeRequest, more, 'ann'),
-  step('request-edit-by-other', editChangeRequest, more, 'ben'),
+  step('request-edit', editChangeRequest, edited, 'ann'),
+  step('request-edit-by-other', editChangeRequest, edited, 'ben'),
   step('approve-what-was-before', approveChangeRequest, review(first), 'ben'),
-  step('approve-own', approveChangeRequest, review(more), 'ann'),
-  step('publish-without-approval', applyChangeset, publication(more), 'ann'),
+  step('approve-own', approveChangeRequest, review(edited), 'ann'),
+  step('publish-without-approval', applyChangeset, publication(edited), 'ann'),
   step('request-from-same-source', openChangeRequest, other, 'ann'),
   step('approve', approveChangeRequest, review(other), 'ben'),
-  step('publish-another-content', applyChangeset, publication({ ...more, requestId: 'raise-more' }), 'ann'),
+  step('publish-another-content', applyChangeset, publication({ ...edited, requestId: 'raise-more' }), 'ann'),
   step('publish', applyChangeset, publication(other), 'ann'),
   step('undo', applyChangeset, revert, 'ann'),
   step('undo-undone', applyChangeset, changeset('again', [{ operation: 'update', ...update('rate', '4', 3) }]), 'ann'),
@@ -143,10 +147,15 @@ const emergencySteps: readonly GoldenStep[] = [
   step(
     'emergency-rollback',
     rollbackConfig,
-    { ...target('rate'), ...port, content: '4', ...expecting(4), targetVersion: 2, ...emergency('urgent-rollback') },
+    { ...target('rate'), ...port, content: '4', ...precondition(4), targetVersion: 2, ...emergency('urgent-rollback') },
     'cat',
   ),
-  step('emergency-delete', deleteConfig, { ...target('new'), ...expecting(1), ...emergency('urgent-delete') }, 'cat'),
+  step(
+    'emergency-delete',
+    deleteConfig,
+    { ...target('new'), ...precondition(1), ...emergency('urgent-delete') },
+    'cat',
+  ),
   step(
     'emergency-changeset',
     applyChangeset,

@@ -27,7 +27,7 @@ const validated = (content: string) => ({
   schemaId: 'port',
   closure: [{ schemaId: 'port', version: 2 }],
 });
-const expecting = (expectedVersion: number | null) => ({ expectedVersion, ifMatch: null });
+const precondition = (expectedVersion: number | null) => ({ expectedVersion, ifMatch: null });
 const promotion = (changesetId: string, item: object): ApplyChangeset => ({
   changesetId,
   title: 'Promotion',
@@ -37,8 +37,14 @@ const promotion = (changesetId: string, item: object): ApplyChangeset => ({
   items: [item] as unknown as ApplyChangeset['items'],
 });
 const promotedCreate = { ...validated('8'), operation: 'create', expectedVersion: null, baseVersion: 7 };
-const promotedUpdate = { ...validated('9'), operation: 'update', ...expecting(2), namesSchema: false, baseVersion: 8 };
-const promotedDelete = { ...target, operation: 'delete', ...expecting(4), baseVersion: 9 };
+const promotedUpdate = {
+  ...validated('9'),
+  operation: 'update',
+  ...precondition(2),
+  namesSchema: false,
+  baseVersion: 8,
+};
+const promotedDelete = { ...target, operation: 'delete', ...precondition(4), baseVersion: 9 };
 
 export const environmentSteps: readonly GoldenStep[] = [
   step('role-before-environments', grantRole, { projectId: 'shop', userId: 'bob', role: 'editor' }, 'root'),
@@ -50,17 +56,17 @@ export const environmentSteps: readonly GoldenStep[] = [
   step('environment-rename', updateProject, { projectId: 'staging', name: 'Test Ω', ifMatch: null }, 'root'),
   step('environment-name-taken', updateProject, { projectId: 'staging', name: 'production', ifMatch: null }, 'root'),
   step('promotion', applyChangeset, promotion('first', promotedCreate), 'root'),
-  step('environment-config', updateConfig, { ...validated('7'), ...expecting(1), namesSchema: false }, 'bob'),
+  step('environment-config', updateConfig, { ...validated('7'), ...precondition(1), namesSchema: false }, 'bob'),
   step('promotion-again', applyChangeset, promotion('second', promotedUpdate), 'bob'),
   step(
     'environment-rollback',
     rollbackConfig,
-    { ...validated('8'), ...expecting(3), targetVersion: 1, baseVersion: 7 },
+    { ...validated('8'), ...precondition(3), targetVersion: 1, baseVersion: 7 },
     'root',
   ),
   step('promotion-of-deletion', applyChangeset, promotion('third', promotedDelete), 'root'),
   step('environment-config-own', createConfig, { ...validated('6'), baseVersion: null }, 'root'),
-  step('environment-config-delete', deleteConfig, { ...target, ...expecting(6) }, 'root'),
+  step('environment-config-delete', deleteConfig, { ...target, ...precondition(6) }, 'root'),
   step('parent-delete', hardDeleteProject, { projectId: 'shop', ifMatch: null }, 'root'),
   step('revoke-everywhere', revokeRole, { projectId: 'shop', userId: 'bob', ifMatch: null }, 'root'),
   step('promotion-unseen', applyChangeset, promotion('fourth', promotedDelete), 'bob'),

@@ -37,14 +37,14 @@ const entries = lines.filter(isEntry);
 
 /** Returns the outcomes that the log contains for each `type@version`. */
 function outcomes(): ReadonlyMap<string, ReadonlySet<string>> {
-  const found = new Map<string, Set<string>>();
+  const statusesByCommand = new Map<string, Set<string>>();
   for (const entry of entries) {
     const envelope = envelopeOf(entry);
     if (!envelope || !entry.outcome || entry.duplicate) continue;
     const name = commandName(envelope.type, envelope.version);
-    found.set(name, (found.get(name) ?? new Set()).add(entry.outcome.status));
+    statusesByCommand.set(name, (statusesByCommand.get(name) ?? new Set()).add(entry.outcome.status));
   }
-  return found;
+  return statusesByCommand;
 }
 
 describe('the golden log', () => {
@@ -67,17 +67,17 @@ describe('the golden log', () => {
     const sources = join(__dirname, '..', '..', 'apps', 'server', 'src');
     const registry = createRegistry();
     const files = readdirSync(sources, { recursive: true, encoding: 'utf8' });
-    let found = 0;
+    let commandCount = 0;
     for (const file of files.filter((name) => name.endsWith('.feature.ts'))) {
       const features = Object.values((await import(join(sources, file))) as Record<string, Feature>);
       for (const { type, version } of features.flatMap(
         ({ commands = [] }) => commands as { type: string; version: number }[],
       )) {
-        found += 1;
+        commandCount += 1;
         expect(registry.command(type, version)).toBeDefined();
       }
     }
-    expect(found).toBe(registry.commands.length);
+    expect(commandCount).toBe(registry.commands.length);
   });
 
   it('is encoded to identical bytes by this build', () => {
@@ -94,18 +94,22 @@ describe('the golden log', () => {
 
   it('detects a changed encoding, rule or row', () => {
     const position = entries.findIndex((entry) => envelopeOf(entry)?.requestId === 'step user');
-    const changed = (change: (entry: GoldenEntry) => Partial<GoldenEntry>) =>
+    const replayWithChange = (change: (entry: GoldenEntry) => Partial<GoldenEntry>) =>
       replayGolden(
         lines.map((line) => (line === entries[position] ? { ...line, ...change(line as GoldenEntry) } : line)),
       );
-    const renamed = (from: string, to: string) => (entry: GoldenEntry) => ({
+    const replaceInData = (from: string, to: string) => (entry: GoldenEntry) => ({
       data: Buffer.from(String(bytesOf(entry)).replace(from, to)).toString('base64'),
     });
-    expect(changed(renamed('"name":"The ada"', '"name":"The eve"')).differences).not.toEqual([]);
-    expect(changed(renamed('"passwordHash":"hash of ada"', '"passwordHash":"other"')).differences).not.toEqual([]);
+    expect(replayWithChange(replaceInData('"name":"The ada"', '"name":"The eve"')).differences).not.toEqual([]);
     expect(
-      changed(() => ({ outcome: { status: 'rejected', code: 'email-taken', detail: {} } })).differences,
+      replayWithChange(replaceInData('"passwordHash":"hash of ada"', '"passwordHash":"other"')).differences,
+    ).not.toEqual([]);
+    expect(
+      replayWithChange(() => ({ outcome: { status: 'rejected', code: 'email-taken', detail: {} } })).differences,
     ).toHaveLength(1);
-    expect(() => changed(renamed('"version":1', '"version":2'))).toThrow('which this build does not support');
+    expect(() => replayWithChange(replaceInData('"version":1', '"version":2'))).toThrow(
+      'which this build does not support',
+    );
   });
 });

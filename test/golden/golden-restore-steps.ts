@@ -17,8 +17,8 @@ import { testWebhook } from '../../apps/server/src/webhooks/commands/test-webhoo
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
-/** More than a day after all earlier entries. */
-const later = (days: number) => ({ at: Date.UTC(2027, 1, days) });
+/** Step options for a day in February 2027, which is more than a day after all earlier entries. */
+const onFebruaryDay = (days: number) => ({ at: Date.UTC(2027, 1, days) });
 
 const schema = (schemaId: string, name: string, references: readonly string[] = []) => ({
   schemaId,
@@ -54,7 +54,7 @@ export const schemaRestoreSteps: readonly GoldenStep[] = [
   step('lamp-delete-for-good', deleteSchema, { schemaId: 'lamp', ...anyVersion }, 'root'),
   step('bulb-delete-for-good', deleteSchema, { schemaId: 'bulb', ...anyVersion }, 'root'),
   step('lamp-remove-early', removeSchema, { schemaId: 'lamp' }),
-  step('lamp-restore-late', restoreSchema, restorePayload('lamp', ['bulb']), { actor: 'root', ...later(1) }),
+  step('lamp-restore-late', restoreSchema, restorePayload('lamp', ['bulb']), { actor: 'root', ...onFebruaryDay(1) }),
   step('bulb-remove-before-lamp', removeSchema, { schemaId: 'bulb' }),
   step('lamp-remove', removeSchema, { schemaId: 'lamp' }),
   step('bulb-remove', removeSchema, { schemaId: 'bulb' }),
@@ -77,7 +77,7 @@ export const webhookRestoreSteps: readonly GoldenStep[] = [
   step('bell-restore', restoreWebhook, bell, 'root'),
   step('bell-delete-for-good', deleteWebhook, { ...bell, ifMatch: null }, 'root'),
   step('bell-remove-early', removeWebhook, { webhookId: 'bell' }),
-  step('bell-remove', removeWebhook, { webhookId: 'bell' }, later(3)),
+  step('bell-remove', removeWebhook, { webhookId: 'bell' }, onFebruaryDay(3)),
 ];
 
 const gil = { userId: 'gil', email: 'gil@example.com', name: null, passwordHash: 'hash of gil', isAdmin: false };
@@ -95,5 +95,5 @@ export const userRestoreSteps: readonly GoldenStep[] = [
   step('gil-restore', restoreUser, { userId: 'gil', email: 'old.gil@example.com' }, 'root'),
   step('gil-delete-for-good', deleteUser, gilDeletion, 'root'),
   step('gil-remove-early', removeUser, { userId: 'gil' }),
-  step('gil-remove', removeUser, { userId: 'gil' }, later(5)),
+  step('gil-remove', removeUser, { userId: 'gil' }, onFebruaryDay(5)),
 ];

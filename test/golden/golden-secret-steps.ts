@@ -39,7 +39,7 @@ const config = (version: number) => ({
   content: '{"password":{"$secret":"db"}}',
   secrets: JSON.stringify({ db: version }),
 });
-const expecting = (expectedVersion: number) => ({ expectedVersion, ifMatch: null });
+const precondition = (expectedVersion: number) => ({ expectedVersion, ifMatch: null });
 
 export const secretSteps: readonly GoldenStep[] = [
   step('vault', createProject, { projectId: 'vault', name: 'vault', description: null, ...key }, 'root'),
@@ -47,14 +47,14 @@ export const secretSteps: readonly GoldenStep[] = [
   step('secret', putSecret, put(1), 'root'),
   step('secret-expected', putSecret, put(2, { expectedVersion: 7 }), 'root'),
   step('secret-used', createConfig, config(1), 'root'),
-  step('secret-used-outdated', updateConfig, { ...config(9), ...expecting(1), namesSchema: false }, 'root'),
+  step('secret-used-outdated', updateConfig, { ...config(9), ...precondition(1), namesSchema: false }, 'root'),
   step('secret-in-use', deleteSecret, { ...secret, expectedVersion: null }, 'root'),
   step('secret-anew', putSecret, put(2, { expectedVersion: 1 }), 'root'),
   step('secret-checked-too-early', putSecret, put(3, { checkedIndex: 1 }), 'root'),
   step('secret-resealed', reencryptSecrets, { items: [{ ...secret, version: 2, sealed: 'b~value 2' }] }),
   step('secret-resealed-late', reencryptSecrets, { items: [{ ...secret, version: 1, sealed: 'b~value 1' }] }),
-  step('secret-config-known', updateConfig, { ...config(2), ...expecting(1), namesSchema: false }, 'root'),
-  step('secret-config-gone', deleteConfig, { projectId: 'vault', key: 'login', ...expecting(3) }, 'root'),
+  step('secret-config-known', updateConfig, { ...config(2), ...precondition(1), namesSchema: false }, 'root'),
+  step('secret-config-gone', deleteConfig, { projectId: 'vault', key: 'login', ...precondition(3) }, 'root'),
   step('secret-gone', deleteSecret, { ...secret, expectedVersion: 2 }, 'root'),
   step('secret-gone-twice', deleteSecret, { ...secret, expectedVersion: null }, 'root'),
   step('secret-back', putSecret, put(4), 'root'),

@@ -73,7 +73,7 @@ const config = (key: string, content: string, version = 1) => ({
   schemaId: 'port',
   closure: [{ schemaId: 'port', version }],
 });
-const expecting = (expectedVersion: number | null, ifMatch: number | null = null) => ({ expectedVersion, ifMatch });
+const precondition = (expectedVersion: number | null, ifMatch: number | null = null) => ({ expectedVersion, ifMatch });
 const session = (familyId: string, userId: string, checkedPasswordHash = `hash of ${userId}`) => ({
   familyId,
   userId,
@@ -131,42 +131,62 @@ const projectSteps: readonly GoldenStep[] = [
   step(
     'config-update',
     updateConfig,
-    { ...config('http.port', '{"a":"\\u0000"}'), ...expecting(1), namesSchema: false },
+    { ...config('http.port', '{"a":"\\u0000"}'), ...precondition(1), namesSchema: false },
     'bob',
   ),
-  step('config-stale', updateConfig, { ...config('http.port', '3'), ...expecting(1), namesSchema: false }, 'bob'),
+  step('config-stale', updateConfig, { ...config('http.port', '3'), ...precondition(1), namesSchema: false }, 'bob'),
   step(
     'config-if-match',
     updateConfig,
-    { ...config('http.port', '4'), ...expecting(null, 1), namesSchema: false },
+    { ...config('http.port', '4'), ...precondition(null, 1), namesSchema: false },
     'bob',
   ),
   step(
     'rollback',
     rollbackConfig,
-    { ...config('http.port', '{"port":8080}'), ...expecting(2), targetVersion: 1 },
+    { ...config('http.port', '{"port":8080}'), ...precondition(2), targetVersion: 1 },
     'root',
   ),
   step(
     'rollback-future',
     rollbackConfig,
-    { ...config('http.port', '5'), ...expecting(null), targetVersion: 9 },
+    { ...config('http.port', '5'), ...precondition(null), targetVersion: 9 },
     'root',
   ),
-  step('rollback-by-editor', rollbackConfig, { ...config('http.port', '5'), ...expecting(3), targetVersion: 1 }, 'bob'),
+  step(
+    'rollback-by-editor',
+    rollbackConfig,
+    { ...config('http.port', '5'), ...precondition(3), targetVersion: 1 },
+    'bob',
+  ),
   step(
     'schema-update',
     updateSchema,
-    { ...schema('port', null, []), ...expecting(1), name: 'port', checkedIndex: 1_000 },
+    { ...schema('port', null, []), ...precondition(1), name: 'port', checkedIndex: 1_000 },
     'root',
   ),
-  step('schema-update-stale', updateSchema, { ...schema('port', null), ...expecting(1), checkedIndex: 1_000 }, 'root'),
-  step('schema-update-unchecked', updateSchema, { ...schema('port', null), ...expecting(2), checkedIndex: 1 }, 'root'),
-  step('config-old-schema', updateConfig, { ...config('http.port', '6'), ...expecting(3), namesSchema: false }, 'bob'),
-  step('schema-in-use', hardDeleteSchema, { schemaId: 'port', ...expecting(null) }, 'root'),
-  step('schema-delete', hardDeleteSchema, { schemaId: 'unused', ...expecting(1) }, 'root'),
-  step('config-delete', deleteConfig, { projectId: 'shop', key: 'http.port', ...expecting(3) }, 'root'),
-  step('config-delete-missing', deleteConfig, { projectId: 'shop', key: 'http.port', ...expecting(null) }, 'root'),
+  step(
+    'schema-update-stale',
+    updateSchema,
+    { ...schema('port', null), ...precondition(1), checkedIndex: 1_000 },
+    'root',
+  ),
+  step(
+    'schema-update-unchecked',
+    updateSchema,
+    { ...schema('port', null), ...precondition(2), checkedIndex: 1 },
+    'root',
+  ),
+  step(
+    'config-old-schema',
+    updateConfig,
+    { ...config('http.port', '6'), ...precondition(3), namesSchema: false },
+    'bob',
+  ),
+  step('schema-in-use', hardDeleteSchema, { schemaId: 'port', ...precondition(null) }, 'root'),
+  step('schema-delete', hardDeleteSchema, { schemaId: 'unused', ...precondition(1) }, 'root'),
+  step('config-delete', deleteConfig, { projectId: 'shop', key: 'http.port', ...precondition(3) }, 'root'),
+  step('config-delete-missing', deleteConfig, { projectId: 'shop', key: 'http.port', ...precondition(null) }, 'root'),
   step('config-reborn', createConfig, config('http.port', 'null', 2), 'root'),
 ];
 
@@ -223,24 +243,27 @@ const changeset = (changesetId: string, items: readonly object[], reverts: strin
   note: reverts === null ? 'Because.' : null,
   items: items as ApplyChangeset['items'],
 });
-const moved = [
-  inShop('update', 'http.port', { ...validatedPort('8'), ...expecting(6), namesSchema: false }),
+const portMoveItems = [
+  inShop('update', 'http.port', { ...validatedPort('8'), ...precondition(6), namesSchema: false }),
   inShop('create', 'https.port', { ...validatedPort('9'), expectedVersion: null }),
   { ...validatedPort('10'), operation: 'create', projectId: 'stock', key: 'http.port', expectedVersion: null },
 ];
 
 const changesetSteps: readonly GoldenStep[] = [
   step('project-stock', createProject, project('stock'), 'root'),
-  step('changeset', applyChangesetV1, changeset('move', moved), 'root'),
-  step('changeset-again', applyChangesetV1, changeset('move', moved), { actor: 'root', commandId: 'changeset' }),
-  step('changeset-stale', applyChangesetV1, changeset('late', moved), 'root'),
-  step('changeset-by-stranger', applyChangesetV1, changeset('strange', moved), 'bob'),
+  step('changeset', applyChangesetV1, changeset('move', portMoveItems), 'root'),
+  step('changeset-again', applyChangesetV1, changeset('move', portMoveItems), {
+    actor: 'root',
+    commandId: 'changeset',
+  }),
+  step('changeset-stale', applyChangesetV1, changeset('late', portMoveItems), 'root'),
+  step('changeset-by-stranger', applyChangesetV1, changeset('strange', portMoveItems), 'bob'),
   step(
     'changeset-endings',
     applyChangesetV1,
     changeset('end', [
-      inShop('rollback', 'http.port', { ...validatedPort('7'), ...expecting(7), targetVersion: 6 }),
-      inShop('delete', 'https.port', expecting(1)),
+      inShop('rollback', 'http.port', { ...validatedPort('7'), ...precondition(7), targetVersion: 6 }),
+      inShop('delete', 'https.port', precondition(1)),
     ]),
     'root',
   ),
@@ -252,13 +275,13 @@ const changesetSteps: readonly GoldenStep[] = [
   ),
 ];
 
-const unchanged = (expectedVersion: number) => {
-  const item = { ...validatedPort('10'), ...expecting(expectedVersion), projectId: 'stock', key: 'http.port' };
+const noOpChangeset = (expectedVersion: number) => {
+  const item = { ...validatedPort('10'), ...precondition(expectedVersion), projectId: 'stock', key: 'http.port' };
   return changeset(`rest ${expectedVersion}`, [{ ...item, operation: 'update', namesSchema: false }]);
 };
 const noOpSteps: readonly GoldenStep[] = [
-  step('changeset-resting', applyChangeset, unchanged(1), 'root'),
-  step('changeset-resting-stale', applyChangeset, unchanged(2), 'root'),
+  step('changeset-resting', applyChangeset, noOpChangeset(1), 'root'),
+  step('changeset-resting-stale', applyChangeset, noOpChangeset(2), 'root'),
 ];
 
 const note = 'The "reason"; \u2028';
@@ -269,41 +292,41 @@ const schemaWithNote = { ...schema('why', null), note, checkedIndex: 1_000 };
 const noteSteps: readonly GoldenStep[] = [
   step('schema-explained', withNote(createSchema), schemaWithNote, 'root'),
   step('schema-explained-taken', withNote(createSchema), schemaWithNote, 'root'),
-  step('schema-update-explained', withNote(updateSchema), { ...schemaWithNote, ...expecting(1) }, 'root'),
-  step('schema-update-explained-stale', withNote(updateSchema), { ...schemaWithNote, ...expecting(1) }, 'root'),
+  step('schema-update-explained', withNote(updateSchema), { ...schemaWithNote, ...precondition(1) }, 'root'),
+  step('schema-update-explained-stale', withNote(updateSchema), { ...schemaWithNote, ...precondition(1) }, 'root'),
   step('config-explained', withNote(createConfig), configWithNote, 'root'),
   step('config-explained-taken', withNote(createConfig), configWithNote, 'root'),
   step(
     'config-update-explained',
     withNote(updateConfig),
-    { ...configWithNote, ...expecting(1), namesSchema: false },
+    { ...configWithNote, ...precondition(1), namesSchema: false },
     'root',
   ),
   step(
     'config-update-explained-stale',
     withNote(updateConfig),
-    { ...configWithNote, ...expecting(1), namesSchema: false },
+    { ...configWithNote, ...precondition(1), namesSchema: false },
     'root',
   ),
   step(
     'rollback-explained',
     withNote(rollbackConfig),
-    { ...configWithNote, ...expecting(2), targetVersion: 1 },
+    { ...configWithNote, ...precondition(2), targetVersion: 1 },
     'root',
   ),
   step(
     'rollback-explained-stale',
     withNote(rollbackConfig),
-    { ...configWithNote, ...expecting(2), targetVersion: 1 },
+    { ...configWithNote, ...precondition(2), targetVersion: 1 },
     'root',
   ),
-  step('config-delete-explained', withNote(deleteConfig), { ...deletionWithNote, ...expecting(3) }, 'root'),
-  step('config-delete-explained-missing', withNote(deleteConfig), { ...deletionWithNote, ...expecting(3) }, 'root'),
-  step('schema-delete-explained', withNote(hardDeleteSchema), { schemaId: 'why', ...expecting(2), note }, 'root'),
+  step('config-delete-explained', withNote(deleteConfig), { ...deletionWithNote, ...precondition(3) }, 'root'),
+  step('config-delete-explained-missing', withNote(deleteConfig), { ...deletionWithNote, ...precondition(3) }, 'root'),
+  step('schema-delete-explained', withNote(hardDeleteSchema), { schemaId: 'why', ...precondition(2), note }, 'root'),
   step(
     'schema-delete-explained-missing',
     withNote(hardDeleteSchema),
-    { schemaId: 'why', ...expecting(2), note },
+    { schemaId: 'why', ...precondition(2), note },
     'root',
   ),
 ];

@@ -25,8 +25,8 @@ const config = {
   schemaId: 'port',
   closure: [{ schemaId: 'port', version: 2 }],
 };
-const expecting = (expectedVersion: number) => ({ expectedVersion, ifMatch: null, namesSchema: false });
-const change = (content: string, expectedVersion: number) => ({ ...config, content, ...expecting(expectedVersion) });
+const precondition = (expectedVersion: number) => ({ expectedVersion, ifMatch: null, namesSchema: false });
+const change = (content: string, expectedVersion: number) => ({ ...config, content, ...precondition(expectedVersion) });
 const changesetIn = (...projectIds: readonly string[]): ApplyChangeset => ({
   changesetId: `in ${projectIds.join()}`,
   title: 'By a program',

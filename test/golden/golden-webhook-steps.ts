@@ -21,7 +21,7 @@ const webhook = (webhookId: string, projectId = 'shop') => ({
   events: ['config.changed', 'webhook.disabled'],
 });
 const target = (webhookId: string) => ({ projectId: 'shop', webhookId });
-const [noon, five] = ['2026-01-02T12:00:00.000Z', '2026-01-02T12:00:05.000Z'];
+const [noon, fiveSecondsLater] = ['2026-01-02T12:00:00.000Z', '2026-01-02T12:00:05.000Z'];
 const delivery = (index: number, nextAttemptAt: string | null) => ({
   index,
   type: 'config.changed',
@@ -31,16 +31,16 @@ const delivery = (index: number, nextAttemptAt: string | null) => ({
   nextAttemptAt,
 });
 
-const paused = (pausedUntil: string | null) => ({
+const progressPausedUntil = (pausedUntil: string | null) => ({
   webhooks: [
-    { webhookId: 'first', position: 95, failingSince: noon, pausedUntil, deliveries: [delivery(94, five)] },
+    { webhookId: 'first', position: 95, failingSince: noon, pausedUntil, deliveries: [delivery(94, fiveSecondsLater)] },
     { webhookId: 'gone', position: 90, failingSince: null, pausedUntil, deliveries: [] },
   ],
 });
 
 export const webhookPauseSteps: readonly GoldenStep[] = [
-  step('webhook-progress-paused', recordWebhookProgress, paused(five)),
-  step('webhook-progress-resumed', recordWebhookProgress, paused(null)),
+  step('webhook-progress-paused', recordWebhookProgress, progressPausedUntil(fiveSecondsLater)),
+  step('webhook-progress-resumed', recordWebhookProgress, progressPausedUntil(null)),
 ];
 
 export const webhookSteps: readonly GoldenStep[] = [
@@ -54,7 +54,12 @@ export const webhookSteps: readonly GoldenStep[] = [
   step('webhook-test-paused', testWebhook, target('second'), 'root'),
   step('webhook-progress', recordWebhookProgressV1, {
     webhooks: [
-      { webhookId: 'first', position: 90, failingSince: noon, deliveries: [delivery(88, null), delivery(89, five)] },
+      {
+        webhookId: 'first',
+        position: 90,
+        failingSince: noon,
+        deliveries: [delivery(88, null), delivery(89, fiveSecondsLater)],
+      },
       { webhookId: 'gone', position: 90, failingSince: null, deliveries: [] },
     ],
   }),

@@ -23,94 +23,105 @@ import { text } from './texts';
 
 /** Only a few groups, so that users are often in one that has a role. */
 const groups = ['operators', 'shop/developers', '/Shop "Ω"'];
-const aGroup = (a: GeneratorContext): string => (a.pick.chance(0.9) ? a.pick.of(groups) : text(a.pick, 'group'));
-const providerClaims = (a: GeneratorContext) => ({
-  groups: a.orNull(() => [aGroup(a), aGroup(a)]),
-  adminGroup: a.orNull(() => 'operators'),
+const aGroup = (context: GeneratorContext): string =>
+  context.pick.chance(0.9) ? context.pick.of(groups) : text(context.pick, 'group');
+const providerClaims = (context: GeneratorContext) => ({
+  groups: context.orNull(() => [aGroup(context), aGroup(context)]),
+  adminGroup: context.orNull(() => 'operators'),
 });
-const login = (a: GeneratorContext) => ({
-  familyId: a.newId('family'),
-  tokenHash: a.newId('token'),
-  ttlMs: a.pick.below(20_000),
+const login = (context: GeneratorContext) => ({
+  familyId: context.newId('family'),
+  tokenHash: context.newId('token'),
+  ttlMs: context.pick.below(20_000),
 });
 
 /** Picks an existing account or a new one. */
-function anAccount(a: GeneratorContext): { readonly issuer: string; readonly subject: string } {
-  const existing = [...a.state.withDeleted(accountRows).all()];
-  if (existing.length === 0 || a.pick.chance(0.4))
-    return { issuer: a.pick.of(['one', 'other']), subject: text(a.pick, 'subject') };
-  const { issuer, subject } = a.pick.of(existing);
+function anAccount(context: GeneratorContext): { readonly issuer: string; readonly subject: string } {
+  const existing = [...context.state.withDeleted(accountRows).all()];
+  if (existing.length === 0 || context.pick.chance(0.4))
+    return { issuer: context.pick.of(['one', 'other']), subject: text(context.pick, 'subject') };
+  const { issuer, subject } = context.pick.of(existing);
   return { issuer, subject };
 }
 
-/** Picks a provider session, usually with its current `askedAt`. */
-function aSession(a: GeneratorContext): { readonly userId: string; readonly askedAt: string } {
-  const existing = [...a.state.of(providerSessions).all()];
-  if (existing.length === 0 || a.pick.chance(0.1))
-    return { userId: a.userId(), askedAt: new Date(a.atMs).toISOString() };
-  const { userId, askedAt } = a.pick.of(existing);
-  return { userId, askedAt: a.pick.chance(0.9) ? askedAt : new Date(a.atMs + 1).toISOString() };
+/**
+ * Picks a provider session, usually with its current `askedAt` (the time at which the identity provider was last
+ * checked).
+ */
+function aSession(context: GeneratorContext): { readonly userId: string; readonly askedAt: string } {
+  const existing = [...context.state.of(providerSessions).all()];
+  if (existing.length === 0 || context.pick.chance(0.1))
+    return { userId: context.userId(), askedAt: new Date(context.atMs).toISOString() };
+  const { userId, askedAt } = context.pick.of(existing);
+  return { userId, askedAt: context.pick.chance(0.9) ? askedAt : new Date(context.atMs + 1).toISOString() };
 }
 
-function aGroupRole(a: GeneratorContext): { readonly projectId: string; readonly group: string } {
-  const existing = [...a.state.of(groupRoles).all()];
-  if (existing.length === 0 || a.pick.chance(0.3)) return { projectId: a.projectId(), group: aGroup(a) };
-  const { projectId, group } = a.pick.of(existing);
+function aGroupRole(context: GeneratorContext): { readonly projectId: string; readonly group: string } {
+  const existing = [...context.state.of(groupRoles).all()];
+  if (existing.length === 0 || context.pick.chance(0.3))
+    return { projectId: context.projectId(), group: aGroup(context) };
+  const { projectId, group } = context.pick.of(existing);
   return { projectId, group };
 }
 
-/** Picks a login grant, usually an existing one with its matching answer. */
-function aGrant(a: GeneratorContext): { readonly code: string; readonly answerHash: string | null } {
-  const existing = [...a.state.of(loginGrants).all()];
-  if (existing.length === 0 || a.pick.chance(0.1)) return { code: a.newId('code'), answerHash: null };
-  const { code, answerHash } = a.pick.of(existing);
-  return { code, answerHash: a.pick.chance(0.9) ? answerHash : 'a guess' };
+/** Picks a login grant, usually an existing one with its matching `answerHash`. */
+function aGrant(context: GeneratorContext): { readonly code: string; readonly answerHash: string | null } {
+  const existing = [...context.state.of(loginGrants).all()];
+  if (existing.length === 0 || context.pick.chance(0.1)) return { code: context.newId('code'), answerHash: null };
+  const { code, answerHash } = context.pick.of(existing);
+  return { code, answerHash: context.pick.chance(0.9) ? answerHash : 'a guess' };
 }
 
-const consumers: readonly ProposalGenerator[] = [
-  generatorFor(redeemLoginGrant, (a) => ({ ...aGrant(a), ...login(a) })),
+const rowConsumingGenerators: readonly ProposalGenerator[] = [
+  generatorFor(redeemLoginGrant, (context) => ({ ...aGrant(context), ...login(context) })),
   generatorFor(revokeGroupRole, aGroupRole),
 ];
 
 export const accounts: readonly ProposalGenerator[] = [
-  generatorFor(signIn, (a) => ({
-    ...anAccount(a),
-    email: text(a.pick, 'mail'),
-    name: a.orNull(() => text(a.pick, 'name')),
-    ...providerClaims(a),
-    ...login(a),
-    token: a.orNull(() => a.newId('sealed')),
-    newUserId: a.newId('user'),
-    newPasswordHash: a.pick.chance(0.9) ? a.newId('hash') : null,
+  generatorFor(signIn, (context) => ({
+    ...anAccount(context),
+    email: text(context.pick, 'mail'),
+    name: context.orNull(() => text(context.pick, 'name')),
+    ...providerClaims(context),
+    ...login(context),
+    token: context.orNull(() => context.newId('sealed')),
+    newUserId: context.newId('user'),
+    newPasswordHash: context.pick.chance(0.9) ? context.newId('hash') : null,
   })),
-  generatorFor(linkAccount, (a) => {
-    const userId = a.userId();
-    const hashes = { checkedPasswordHash: a.passwordHash(userId), nextPasswordHash: a.newId('hash') };
-    return { ...anAccount(a), userId, ...hashes };
+  generatorFor(linkAccount, (context) => {
+    const userId = context.userId();
+    const hashes = { checkedPasswordHash: context.passwordHash(userId), nextPasswordHash: context.newId('hash') };
+    return { ...anAccount(context), userId, ...hashes };
   }),
-  generatorFor(setAccountName, (a) => ({ ...anAccount(a), name: a.orNull(() => text(a.pick, 'name')) })),
-  generatorFor(renewAccount, (a) => ({ ...aSession(a), token: a.newId('sealed') })),
-  generatorFor(changeGroups, (a) => ({ ...aSession(a), ...providerClaims(a) })),
-  generatorFor(refuseAccount, (a) => ({ ...aSession(a), withTokens: a.pick.chance(0.5) })),
-  generatorFor(noteFailedCheck, (a) => {
-    const { userId, askedAt } = aSession(a);
-    return { userId, askedAt: a.orNull(() => askedAt), token: a.newId('sealed') };
+  generatorFor(setAccountName, (context) => ({
+    ...anAccount(context),
+    name: context.orNull(() => text(context.pick, 'name')),
+  })),
+  generatorFor(renewAccount, (context) => ({ ...aSession(context), token: context.newId('sealed') })),
+  generatorFor(changeGroups, (context) => ({ ...aSession(context), ...providerClaims(context) })),
+  generatorFor(refuseAccount, (context) => ({ ...aSession(context), withTokens: context.pick.chance(0.5) })),
+  generatorFor(noteFailedCheck, (context) => {
+    const { userId, askedAt } = aSession(context);
+    return { userId, askedAt: context.orNull(() => askedAt), token: context.newId('sealed') };
   }),
-  generatorFor(suspendAccount, (a) => ({ ...aSession(a), reason: a.pick.of(['rejected', 'unconfirmed'] as const) })),
-  generatorFor(resumeAccount, (a) => ({ userId: aSession(a).userId })),
-  generatorFor(unlinkUser, (a) => ({ userId: aSession(a).userId })),
-  generatorFor(grantLogin, (a) => ({
-    code: a.newId('code'),
-    answerHash: a.orNull(() => 'an answer'),
-    machine: text(a.pick, 'machine'),
+  generatorFor(suspendAccount, (context) => ({
+    ...aSession(context),
+    reason: context.pick.of(['rejected', 'unconfirmed'] as const),
   })),
-  generatorFor(setGroupRole, (a) => ({
-    ...aGroupRole(a),
-    role: a.role(),
-    when: a.pick.of(['new', 'held'] as const),
+  generatorFor(resumeAccount, (context) => ({ userId: aSession(context).userId })),
+  generatorFor(unlinkUser, (context) => ({ userId: aSession(context).userId })),
+  generatorFor(grantLogin, (context) => ({
+    code: context.newId('code'),
+    answerHash: context.orNull(() => 'an answer'),
+    machine: text(context.pick, 'machine'),
   })),
-  ...consumers,
+  generatorFor(setGroupRole, (context) => ({
+    ...aGroupRole(context),
+    role: context.role(),
+    when: context.pick.of(['new', 'held'] as const),
+  })),
+  ...rowConsumingGenerators,
 ];
 
 /** Weighted higher, because the rows that these commands need are short-lived. */
-export const frequentAccounts: readonly ProposalGenerator[] = [...consumers, ...consumers];
+export const frequentAccounts: readonly ProposalGenerator[] = [...rowConsumingGenerators, ...rowConsumingGenerators];

@@ -10,12 +10,12 @@ export interface Proposal {
   readonly actor?: string;
 }
 
-export type ProposalGenerator = (world: GeneratorContext) => Proposal;
+export type ProposalGenerator = (context: GeneratorContext) => Proposal;
 
 export function generatorFor<Payload extends object, Result extends CommandResult>(
   command: CommandDefinition<Payload, Result>,
-  payload: (world: GeneratorContext) => Payload,
+  payload: (context: GeneratorContext) => Payload,
 ): ProposalGenerator {
   const isSystem = command.requires.rule === 'the-system';
-  return (world) => ({ command: command as unknown as CommandDefinition, payload: payload(world), isSystem });
+  return (context) => ({ command: command as unknown as CommandDefinition, payload: payload(context), isSystem });
 }

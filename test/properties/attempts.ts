@@ -49,200 +49,262 @@ import type { GeneratorContext } from './generator-context';
 import { frequentTokens, tokens } from './token-attempts';
 import { frequentWebhooks, webhooks } from './webhook-attempts';
 
-const hashes = (world: GeneratorContext) => ({ apiKeyHash: world.newId('key'), apiKeyHint: 'hint' });
+const apiKeyFields = (context: GeneratorContext) => ({ apiKeyHash: context.newId('key'), apiKeyHint: 'hint' });
 
 const users: readonly ProposalGenerator[] = [
-  generatorFor(createFirstAdmin, (a) => ({
-    userId: a.newId('user'),
-    email: text(a.pick, 'mail'),
-    passwordHash: a.newId('hash'),
+  generatorFor(createFirstAdmin, (context) => ({
+    userId: context.newId('user'),
+    email: text(context.pick, 'mail'),
+    passwordHash: context.newId('hash'),
   })),
-  generatorFor(createUser, (a) => ({
-    userId: a.newId('user'),
-    email: text(a.pick, 'mail'),
-    name: a.orNull(() => text(a.pick, 'name')),
-    passwordHash: a.newId('hash'),
-    isAdmin: a.pick.chance(0.3),
+  generatorFor(createUser, (context) => ({
+    userId: context.newId('user'),
+    email: text(context.pick, 'mail'),
+    name: context.orNull(() => text(context.pick, 'name')),
+    passwordHash: context.newId('hash'),
+    isAdmin: context.pick.chance(0.3),
   })),
-  generatorFor(updateUser, (a) => ({
-    userId: a.userId(),
-    ifMatch: a.ifMatch('users'),
-    ...a.maybe('email', () => text(a.pick, 'mail')),
-    ...a.maybe('name', () => a.orNull(() => text(a.pick, 'name'))),
-    ...a.maybe('isAdmin', () => a.pick.chance(0.5)),
-    ...a.maybe('passwordHash', () => a.newId('hash')),
-    ...a.maybe('checkedPasswordHash', () => a.passwordHash()),
+  generatorFor(updateUser, (context) => ({
+    userId: context.userId(),
+    ifMatch: context.ifMatch('users'),
+    ...context.maybe('email', () => text(context.pick, 'mail')),
+    ...context.maybe('name', () => context.orNull(() => text(context.pick, 'name'))),
+    ...context.maybe('isAdmin', () => context.pick.chance(0.5)),
+    ...context.maybe('passwordHash', () => context.newId('hash')),
+    ...context.maybe('checkedPasswordHash', () => context.passwordHash()),
   })),
-  generatorFor(hardDeleteUser, (a) => ({ userId: a.userId(), ifMatch: a.ifMatch('users') })),
-  generatorFor(resetPassword, (a) => ({ userId: a.userId(), passwordHash: a.newId('hash'), nodeId: 'node-1' })),
-  generatorFor(beginSession, (a) => {
-    const userId = a.userId();
-    const session = { familyId: a.newId('family'), userId, tokenHash: a.newId('token'), ttlMs: a.pick.below(20_000) };
-    return { ...session, checkedPasswordHash: a.passwordHash(userId) };
+  generatorFor(hardDeleteUser, (context) => ({ userId: context.userId(), ifMatch: context.ifMatch('users') })),
+  generatorFor(resetPassword, (context) => ({
+    userId: context.userId(),
+    passwordHash: context.newId('hash'),
+    nodeId: 'node-1',
+  })),
+  generatorFor(beginSession, (context) => {
+    const userId = context.userId();
+    const session = {
+      familyId: context.newId('family'),
+      userId,
+      tokenHash: context.newId('token'),
+      ttlMs: context.pick.below(20_000),
+    };
+    return { ...session, checkedPasswordHash: context.passwordHash(userId) };
   }),
-  generatorFor(renewSession, (a) => {
-    const familyId = a.familyId();
-    const renewal = { familyId, nextHash: a.newId('token'), ttlMs: a.pick.below(20_000) };
-    return { ...renewal, presentedHash: a.tokenHash(familyId) };
+  generatorFor(renewSession, (context) => {
+    const familyId = context.familyId();
+    const renewal = { familyId, nextHash: context.newId('token'), ttlMs: context.pick.below(20_000) };
+    return { ...renewal, presentedHash: context.tokenHash(familyId) };
   }),
-  generatorFor(endSession, (a) => ({ familyId: a.familyId() })),
-  generatorFor(purgeExpiredSessions, (a) => ({ familyIds: [a.familyId(), a.familyId(), a.familyId()] })),
+  generatorFor(endSession, (context) => ({ familyId: context.familyId() })),
+  generatorFor(purgeExpiredSessions, (context) => ({
+    familyIds: [context.familyId(), context.familyId(), context.familyId()],
+  })),
 ];
 
 const userDeletions: readonly ProposalGenerator[] = [
-  generatorFor(deleteUser, (a) => ({ userId: a.userId(), ifMatch: a.ifMatch('users') })),
-  generatorFor(restoreUser, (a) => ({ userId: a.deletedId('users'), ...a.maybe('email', () => text(a.pick, 'mail')) })),
+  generatorFor(deleteUser, (context) => ({ userId: context.userId(), ifMatch: context.ifMatch('users') })),
+  generatorFor(restoreUser, (context) => ({
+    userId: context.deletedId('users'),
+    ...context.maybe('email', () => text(context.pick, 'mail')),
+  })),
 ];
 
-/** Both deletion commands miss half of the time, because configs need projects that survive for a while. */
-const deletion = (a: GeneratorContext) => ({
-  projectId: a.pick.chance(0.5) ? a.projectId() : 'nothing',
-  ifMatch: a.ifMatch('projects'),
+/**
+ * Half of the time, the two project deletion commands target a nonexistent project, because configs need projects that
+ * survive for a while.
+ */
+const deletion = (context: GeneratorContext) => ({
+  projectId: context.pick.chance(0.5) ? context.projectId() : 'nothing',
+  ifMatch: context.ifMatch('projects'),
 });
 
 const projectRestores: readonly ProposalGenerator[] = [
-  generatorFor(restoreProject, (a) => ({
-    projectId: a.deletedId('projects'),
-    ...a.maybe('name', () => text(a.pick, 'project')),
+  generatorFor(restoreProject, (context) => ({
+    projectId: context.deletedId('projects'),
+    ...context.maybe('name', () => text(context.pick, 'project')),
   })),
 ];
 
 const projects: readonly ProposalGenerator[] = [
-  generatorFor(createProject, (a) => ({
-    projectId: a.newId('project'),
-    name: text(a.pick, 'project'),
-    description: a.orNull(() => text(a.pick, 'words')),
-    ...hashes(a),
+  generatorFor(createProject, (context) => ({
+    projectId: context.newId('project'),
+    name: text(context.pick, 'project'),
+    description: context.orNull(() => text(context.pick, 'words')),
+    ...apiKeyFields(context),
   })),
-  generatorFor(updateProject, (a) => ({
-    projectId: a.projectId(),
-    ifMatch: a.ifMatch('projects'),
-    ...a.maybe('name', () => text(a.pick, 'project')),
-    ...a.maybe('description', () => a.orNull(() => text(a.pick, 'words'))),
+  generatorFor(updateProject, (context) => ({
+    projectId: context.projectId(),
+    ifMatch: context.ifMatch('projects'),
+    ...context.maybe('name', () => text(context.pick, 'project')),
+    ...context.maybe('description', () => context.orNull(() => text(context.pick, 'words'))),
   })),
-  generatorFor(createEnvironment, (a) => ({
-    projectId: a.projectId(),
-    environmentId: a.newId('project'),
-    name: text(a.pick, 'environment'),
-    description: a.orNull(() => text(a.pick, 'words')),
-    ...hashes(a),
+  generatorFor(createEnvironment, (context) => ({
+    projectId: context.projectId(),
+    environmentId: context.newId('project'),
+    name: text(context.pick, 'environment'),
+    description: context.orNull(() => text(context.pick, 'words')),
+    ...apiKeyFields(context),
   })),
   generatorFor(hardDeleteProject, deletion),
   generatorFor(deleteProject, deletion),
   ...projectRestores,
-  generatorFor(regenerateApiKey, (a) => ({
-    projectId: a.projectId(),
-    ifMatch: a.ifMatch('projects'),
-    graceMs: a.pick.of([0, 1, 5_000, 604_800_000]),
-    ...hashes(a),
+  generatorFor(regenerateApiKey, (context) => ({
+    projectId: context.projectId(),
+    ifMatch: context.ifMatch('projects'),
+    graceMs: context.pick.of([0, 1, 5_000, 604_800_000]),
+    ...apiKeyFields(context),
   })),
-  generatorFor(expireApiKeys, (a) => ({ projectId: a.projectId() })),
-  generatorFor(grantRole, (a) => ({ projectId: a.projectId(), userId: a.userId(), role: a.role() })),
-  generatorFor(changeRole, (a) => ({ ...a.pickMembership(), role: a.role(), ifMatch: a.ifMatch('roles') })),
-  generatorFor(revokeRole, (a) => ({ ...a.pickMembership(), ifMatch: a.ifMatch('roles') })),
+  generatorFor(expireApiKeys, (context) => ({ projectId: context.projectId() })),
+  generatorFor(grantRole, (context) => ({
+    projectId: context.projectId(),
+    userId: context.userId(),
+    role: context.role(),
+  })),
+  generatorFor(changeRole, (context) => ({
+    ...context.pickMembership(),
+    role: context.role(),
+    ifMatch: context.ifMatch('roles'),
+  })),
+  generatorFor(revokeRole, (context) => ({ ...context.pickMembership(), ifMatch: context.ifMatch('roles') })),
 ];
 
-const schemaDeletion = (a: GeneratorContext) => {
-  const schemaId = a.unusedSchemaId();
-  return { schemaId, ...a.schemaPrecondition(schemaId) };
+const schemaDeletion = (context: GeneratorContext) => {
+  const schemaId = context.unusedSchemaId();
+  return { schemaId, ...context.schemaPrecondition(schemaId) };
 };
 
-/** These are also generated with a note. */
+/** Each of these commands also gets a variant with a note: see `withNotes`. */
 const schemas: readonly ProposalGenerator[] = [
-  generatorFor(createSchema, (a) => ({
-    schemaId: a.newId('schema'),
-    ...a.schemaNames(),
-    ...a.schemaFields(),
-    ...a.maybe('projectId', a.projectId),
+  generatorFor(createSchema, (context) => ({
+    schemaId: context.newId('schema'),
+    ...context.schemaNames(),
+    ...context.schemaFields(),
+    ...context.maybe('projectId', context.projectId),
   })),
-  generatorFor(updateSchema, (a) => {
-    const schemaId = a.schemaId();
-    const change = { schemaId, ...a.schemaPrecondition(schemaId), ...a.maybe('name', () => text(a.pick, 'schema')) };
-    const inspected = { ...a.schemaFields(), schemaUri: a.schemaUri(schemaId), checkedIndex: a.checkedIndex() };
-    return { ...change, ...inspected, ...a.maybe('projectId', () => a.orNull(a.projectId)) };
+  generatorFor(updateSchema, (context) => {
+    const schemaId = context.schemaId();
+    const change = {
+      schemaId,
+      ...context.schemaPrecondition(schemaId),
+      ...context.maybe('name', () => text(context.pick, 'schema')),
+    };
+    const inspected = {
+      ...context.schemaFields(),
+      schemaUri: context.schemaUri(schemaId),
+      checkedIndex: context.checkedIndex(),
+    };
+    return { ...change, ...inspected, ...context.maybe('projectId', () => context.orNull(context.projectId)) };
   }),
   generatorFor(hardDeleteSchema, schemaDeletion),
   generatorFor(deleteSchema, schemaDeletion),
 ];
 
 const schemaRestores: readonly ProposalGenerator[] = [
-  generatorFor(restoreSchema, (a) => {
-    const { references, closure, schemaUri } = a.schemaFields();
-    const schemaId = a.deletedId('schemas');
-    const version = a.state.withDeleted(schemaRows).get(schemaId)?.version ?? 1;
-    return { schemaId, version, schemaUri, references, closure, ...a.maybe('name', () => text(a.pick, 'schema')) };
+  generatorFor(restoreSchema, (context) => {
+    const { references, closure, schemaUri } = context.schemaFields();
+    const schemaId = context.deletedId('schemas');
+    const version = context.state.withDeleted(schemaRows).get(schemaId)?.version ?? 1;
+    return {
+      schemaId,
+      version,
+      schemaUri,
+      references,
+      closure,
+      ...context.maybe('name', () => text(context.pick, 'schema')),
+    };
   }),
 ];
 
 const configs: readonly ProposalGenerator[] = [
-  generatorFor(createConfig, (a) => ({ projectId: a.projectId(), key: a.key(), ...a.contentFields() })),
-  generatorFor(updateConfig, (a) => {
-    const place = a.pickConfig();
-    const content = { ...a.contentFields(place), ...(a.pick.chance(0.2) && secretReferenceFields(a, place.projectId)) };
-    const update = { ...place, ...content, ...a.configPrecondition(place) };
-    const isRollback = a.pick.chance(0.2);
-    return { ...update, namesSchema: a.pick.chance(0.5), ...(isRollback && { targetVersion: 1 + a.pick.below(5) }) };
+  generatorFor(createConfig, (context) => ({
+    projectId: context.projectId(),
+    key: context.key(),
+    ...context.contentFields(),
+  })),
+  generatorFor(updateConfig, (context) => {
+    const configRef = context.pickConfig();
+    const content = {
+      ...context.contentFields(configRef),
+      ...(context.pick.chance(0.2) && secretReferenceFields(context, configRef.projectId)),
+    };
+    const update = { ...configRef, ...content, ...context.configPrecondition(configRef) };
+    const isRollback = context.pick.chance(0.2);
+    return {
+      ...update,
+      namesSchema: context.pick.chance(0.5),
+      ...(isRollback && { targetVersion: 1 + context.pick.below(5) }),
+    };
   }),
-  generatorFor(rollbackConfig, (a) => {
-    const place = a.pickConfig();
-    const target = { ...a.configPrecondition(place), targetVersion: 1 + a.pick.below(5) };
-    return { ...place, ...a.contentFields(place), ...target };
+  generatorFor(rollbackConfig, (context) => {
+    const configRef = context.pickConfig();
+    const target = { ...context.configPrecondition(configRef), targetVersion: 1 + context.pick.below(5) };
+    return { ...configRef, ...context.contentFields(configRef), ...target };
   }),
-  generatorFor(deleteConfig, (a) => {
-    const place = a.pickConfig();
-    return { ...place, ...a.configPrecondition(place) };
+  generatorFor(deleteConfig, (context) => {
+    const configRef = context.pickConfig();
+    return { ...configRef, ...context.configPrecondition(configRef) };
   }),
 ];
 
 /** Items refer to distinct configs, as the API guarantees. Some are based on stale state. */
 const changesets: readonly ProposalGenerator[] = [applyChangesetV1, applyChangeset].map((command) =>
-  generatorFor(command, (a) => {
-    const targets = Array.from({ length: 1 + a.pick.below(4) }, () => a.pickConfig());
-    const items = [...new Map(targets.map((place) => [`${place.projectId} ${place.key}`, place])).values()].map(
-      (place) => anItem(a, place),
-    );
-    const identity = { changesetId: a.newId('changeset'), title: text(a.pick, 'changeset') };
-    const extraFields = { reverts: a.orNull(() => 'another'), ...a.maybe('reads', () => [a.projectId()]) };
-    return { ...identity, note: a.orNull(() => text(a.pick, 'words')), ...extraFields, items };
+  generatorFor(command, (context) => {
+    const targets = Array.from({ length: 1 + context.pick.below(4) }, () => context.pickConfig());
+    const items = [
+      ...new Map(targets.map((configRef) => [`${configRef.projectId} ${configRef.key}`, configRef])).values(),
+    ].map((configRef) => anItem(context, configRef));
+    const identity = { changesetId: context.newId('changeset'), title: text(context.pick, 'changeset') };
+    const extraFields = {
+      reverts: context.orNull(() => 'another'),
+      ...context.maybe('reads', () => [context.projectId()]),
+    };
+    return { ...identity, note: context.orNull(() => text(context.pick, 'words')), ...extraFields, items };
   }),
 );
 
-function anItem(a: GeneratorContext, place: { readonly projectId: string; readonly key: string }): ChangesetItem {
-  const exists = a.state.of(configRows).get(place.projectId, place.key) !== undefined;
-  const operation = exists && a.pick.chance(0.9) ? a.pick.of(['update', 'rollback', 'delete'] as const) : 'create';
+function anItem(
+  context: GeneratorContext,
+  configRef: { readonly projectId: string; readonly key: string },
+): ChangesetItem {
+  const exists = context.state.of(configRows).get(configRef.projectId, configRef.key) !== undefined;
+  const operation =
+    exists && context.pick.chance(0.9) ? context.pick.of(['update', 'rollback', 'delete'] as const) : 'create';
   const precondition = {
-    ...a.configPrecondition(place),
-    ...a.maybe('baseVersion', () => a.orNull(() => 1 + a.pick.below(5))),
+    ...context.configPrecondition(configRef),
+    ...context.maybe('baseVersion', () => context.orNull(() => 1 + context.pick.below(5))),
   };
-  if (operation === 'delete') return { operation, ...place, ...precondition };
-  const item = { ...place, ...a.contentFields(place), ...precondition };
+  if (operation === 'delete') return { operation, ...configRef, ...precondition };
+  const item = { ...configRef, ...context.contentFields(configRef), ...precondition };
   if (operation === 'create') return { operation, ...item, expectedVersion: null };
-  if (operation === 'update') return { operation, ...item, namesSchema: a.pick.chance(0.5) };
-  return { operation, ...item, targetVersion: 1 + a.pick.below(5) };
+  if (operation === 'update') return { operation, ...item, namesSchema: context.pick.chance(0.5) };
+  return { operation, ...item, targetVersion: 1 + context.pick.below(5) };
 }
 
-const noteField = (a: GeneratorContext) => ({ note: text(a.pick, 'words') });
+const noteField = (context: GeneratorContext) => ({ note: text(context.pick, 'words') });
 
 const schemaCycles: readonly ProposalGenerator[] = [
-  generatorFor(createSchemaCycle, (a) => {
-    const ids = Array.from({ length: 2 + a.pick.below(2) }, () => a.newId('schema'));
+  generatorFor(createSchemaCycle, (context) => {
+    const ids = Array.from({ length: 2 + context.pick.below(2) }, () => context.newId('schema'));
     const created = ids.map((schemaId) => {
-      const { references, ...inspected } = a.schemaFields();
-      return { schemaId, ...a.schemaNames(), ...inspected, references: [...references, ...ids] };
+      const { references, ...inspected } = context.schemaFields();
+      return { schemaId, ...context.schemaNames(), ...inspected, references: [...references, ...ids] };
     });
-    return { schemas: created, ...a.maybe('projectId', a.projectId), ...a.maybe('note', () => text(a.pick, 'words')) };
+    return {
+      schemas: created,
+      ...context.maybe('projectId', context.projectId),
+      ...context.maybe('note', () => text(context.pick, 'words')),
+    };
   }),
 ];
 
 const holds: readonly ProposalGenerator[] = [
-  generatorFor(holdSchema, (a) => ({ schemaId: a.schemaId(), forMs: a.pick.of([0, 5_000]) })),
+  generatorFor(holdSchema, (context) => ({ schemaId: context.schemaId(), forMs: context.pick.of([0, 5_000]) })),
 ];
 
 /** Derives generators for the same commands with a note. */
 const withNotes = (generators: readonly ProposalGenerator[]): readonly ProposalGenerator[] =>
-  generators.map((generate) => (world) => {
-    const { command, payload } = generate(world);
-    return { command: withNote(command), payload: { ...payload, ...noteField(world) } };
+  generators.map((generate) => (context) => {
+    const { command, payload } = generate(context);
+    return { command: withNote(command), payload: { ...payload, ...noteField(context) } };
   });
 
 /** One generator for every command. */
@@ -267,7 +329,10 @@ export const generators: readonly ProposalGenerator[] = [
   ...withNotes(configs),
 ];
 
-/** Weighted by need: configs depend on projects and schemas, and their history gets the most checks. */
+/**
+ * All generators, with some repeated to raise their weight. Configs are weighted highest, because their history gets
+ * the most checks.
+ */
 export const weightedGenerators: readonly ProposalGenerator[] = [
   ...generators,
   ...generators,
@@ -296,13 +361,13 @@ export const weightedGenerators: readonly ProposalGenerator[] = [
 ];
 
 /** Builds three commands that swap the unique values of two users or two projects. */
-export function swapUniqueValues(a: GeneratorContext): readonly Proposal[] {
-  const temporary = `between ${a.newId('exchange')}`;
-  const change = a.pick.of([
+export function swapUniqueValues(context: GeneratorContext): readonly Proposal[] {
+  const temporary = `between ${context.newId('exchange')}`;
+  const change = context.pick.of([
     (userId: string, email: string) => ({ command: updateUser, payload: { userId, email, ifMatch: null } }),
     (projectId: string, name: string) => ({ command: updateProject, payload: { projectId, name, ifMatch: null } }),
   ]);
-  const pairs = change('', '').command === updateUser ? a.twoUsers() : a.twoProjects();
+  const pairs = change('', '').command === updateUser ? context.twoUsers() : context.twoProjects();
   if (!pairs) return [];
   const [[one, valueOfOne], [other, valueOfOther]] = pairs;
   return [change(one, temporary), change(other, valueOfOne), change(one, valueOfOther)].map(({ command, payload }) => ({

@@ -12,29 +12,29 @@ import { generatorFor } from './attempt';
 import type { GeneratorContext } from './generator-context';
 import { text } from './texts';
 
-const node = (a: GeneratorContext) => ({
-  nodeId: a.nodeId(),
-  incarnation: a.pick.of(['first', 'first', 'second']),
-  raftAddress: text(a.pick, 'address'),
-  apiAddress: text(a.pick, 'url'),
+const node = (context: GeneratorContext) => ({
+  nodeId: context.nodeId(),
+  incarnation: context.pick.of(['first', 'first', 'second']),
+  raftAddress: text(context.pick, 'address'),
+  apiAddress: text(context.pick, 'url'),
   version: '1.0.0',
-  clusterVersion: a.pick.chance(0.05) ? 1 : newestClusterVersion,
+  clusterVersion: context.pick.chance(0.05) ? 1 : newestClusterVersion,
 });
 
 export const cluster: readonly ProposalGenerator[] = [
   generatorFor(announceMember, node),
   generatorFor(addMember, node),
-  generatorFor(promoteMember, (a) => ({ nodeId: a.nodeId() })),
-  generatorFor(demoteMember, (a) => ({ nodeId: a.nodeId() })),
-  generatorFor(removeMember, (a) => ({ nodeId: a.nodeId() })),
+  generatorFor(promoteMember, (context) => ({ nodeId: context.nodeId() })),
+  generatorFor(demoteMember, (context) => ({ nodeId: context.nodeId() })),
+  generatorFor(removeMember, (context) => ({ nodeId: context.nodeId() })),
   // While any node supports only a lower version, the command is recorded but changes nothing.
-  generatorFor(raiseVersion, (a) => ({
-    clusterVersion: a.pick.of([1, 2, newestClusterVersion, newestClusterVersion]),
+  generatorFor(raiseVersion, (context) => ({
+    clusterVersion: context.pick.of([1, 2, newestClusterVersion, newestClusterVersion]),
   })),
-  generatorFor(succeedCluster, (a) => ({
-    clusterId: a.pick.of(['first', 'second']),
-    succession: a.pick.of(['restored', 'recovered'] as const),
-    lastIndex: a.pick.below(1_000),
+  generatorFor(succeedCluster, (context) => ({
+    clusterId: context.pick.of(['first', 'second']),
+    succession: context.pick.of(['restored', 'recovered'] as const),
+    lastIndex: context.pick.below(1_000),
   })),
-  generatorFor(transferLeadership, (a) => ({ to: a.orNull(() => a.nodeId()) })),
+  generatorFor(transferLeadership, (context) => ({ to: context.orNull(() => context.nodeId()) })),
 ];

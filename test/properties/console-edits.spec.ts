@@ -8,7 +8,7 @@ type Value = null | boolean | number | string | readonly Value[] | { readonly [n
 type Container = Value[] | Record<string, Value>;
 
 /** The whitespace style of a JSON text. */
-interface Shape {
+interface Formatting {
   readonly lineBreak: '' | '\n' | '\r\n';
   readonly indent: string;
   readonly afterColon: string;
@@ -38,7 +38,7 @@ const objectOf = (fields: readonly (readonly [string, Value])[]): { [name: strin
   JSON.parse(`{${fields.map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`);
 
 const blanks = fc.constantFrom('', ' ', '\t', '   ');
-const shapes: fc.Arbitrary<Shape> = fc.record({
+const shapes: fc.Arbitrary<Formatting> = fc.record({
   lineBreak: fc.constantFrom('', '\n', '\r\n'),
   indent: fc.constantFrom('', ' ', '  ', '    ', '\t'),
   afterColon: blanks,
@@ -47,7 +47,7 @@ const shapes: fc.Arbitrary<Shape> = fc.record({
   inBrackets: blanks,
 });
 
-function write(value: Value, shape: Shape, depth = 0): string {
+function write(value: Value, shape: Formatting, depth = 0): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const { lineBreak, indent, afterColon, afterComma, trailing, inBrackets } = shape;
   const parts = Array.isArray(value)
@@ -72,13 +72,13 @@ const pathsIn = (value: Value, path: Path = []): readonly Path[] => [
 ];
 
 /** Applies the equivalent of a text edit to a copy of the value. */
-function changed(value: Value, path: Path, change: (container: Container) => Container): Value {
+function changeAtPath(value: Value, path: Path, change: (container: Container) => Container): Value {
   const copy = structuredClone(value) as Container;
   const [segment, ...inner] = path;
   if (segment === undefined) return change(copy);
-  return objectOrList(copy, (name, child) => (name === String(segment) ? changed(child, inner, change) : child));
+  return mapChildren(copy, (name, child) => (name === String(segment) ? changeAtPath(child, inner, change) : child));
 }
-const objectOrList = (container: Container, next: (name: string, child: Value) => Value): Value =>
+const mapChildren = (container: Container, next: (name: string, child: Value) => Value): Value =>
   Array.isArray(container)
     ? container.map((item, segment) => next(String(segment), item))
     : objectOf(Object.entries(container).map(([name, child]) => [name, next(name, child)]));
@@ -89,16 +89,16 @@ interface Edit {
 }
 
 /** Builds one edit of each kind that is possible at this path. */
-function editsOf(text: string, value: Value, path: Path, added: Value, shape: Shape): readonly Edit[] {
+function editsOf(text: string, value: Value, path: Path, added: Value, shape: Formatting): readonly Edit[] {
   const parentPath = path.slice(0, -1);
   const segment = path.at(-1);
   const current = path.reduce<Value>((child, part) => (child as Record<string | number, Value>)[part] ?? null, value);
   const addedText = write(added, shape);
   const apply = (edits: ReturnType<typeof setValue>): string => applyEdits(text, edits);
-  const inParent = (change: (container: Container) => Container): Value => changed(value, parentPath, change);
+  const inParent = (change: (container: Container) => Container): Value => changeAtPath(value, parentPath, change);
   const edits: Edit[] = [];
   const replaced = (container: Container): Container =>
-    objectOrList(container, (name, child) => (name === String(segment) ? added : child)) as Container;
+    mapChildren(container, (name, child) => (name === String(segment) ? added : child)) as Container;
   edits.push({
     text: apply(setValue(text, path, addedText)),
     expected: segment === undefined ? added : inParent(replaced),
@@ -112,24 +112,30 @@ function editsOf(text: string, value: Value, path: Path, added: Value, shape: Sh
   }
   if (Array.isArray(current)) {
     for (const at of new Set([0, current.length])) {
-      const longer = (container: Container): Container => (container as Value[]).toSpliced(at, 0, added);
-      edits.push({ text: apply(insertItem(text, [...path, at], addedText)), expected: changed(value, path, longer) });
+      const withInsertedItem = (container: Container): Container => (container as Value[]).toSpliced(at, 0, added);
+      edits.push({
+        text: apply(insertItem(text, [...path, at], addedText)),
+        expected: changeAtPath(value, path, withInsertedItem),
+      });
     }
     if (current.length > 1) {
       const swapped = (container: Container): Container => {
         const [first, second, ...rest] = container as Value[];
         return [second ?? null, first ?? null, ...rest];
       };
-      edits.push({ text: apply(swapItems(text, path, [0, 1])), expected: changed(value, path, swapped) });
+      edits.push({ text: apply(swapItems(text, path, [0, 1])), expected: changeAtPath(value, path, swapped) });
     }
   } else if (typeof current === 'object' && current !== null) {
-    const wider = (container: Container): Container => objectOf([...Object.entries(container), ['new', added]]);
-    edits.push({ text: apply(setValue(text, [...path, 'new'], addedText)), expected: changed(value, path, wider) });
-    const deeper = (container: Container): Container =>
+    const withNewField = (container: Container): Container => objectOf([...Object.entries(container), ['new', added]]);
+    edits.push({
+      text: apply(setValue(text, [...path, 'new'], addedText)),
+      expected: changeAtPath(value, path, withNewField),
+    });
+    const withNestedField = (container: Container): Container =>
       objectOf([...Object.entries(container), ['new', { in: [added] }]]);
     edits.push({
       text: apply(setValue(text, [...path, 'new', 'in', 0], addedText)),
-      expected: changed(value, path, deeper),
+      expected: changeAtPath(value, path, withNestedField),
     });
   }
   return edits;
@@ -146,8 +152,8 @@ describe('editing JSON text with any formatting', () => {
       const path = paths[seed % paths.length] ?? [];
       for (const edit of editsOf(text, value, path, added, shape)) {
         edits++;
-        const read = JSON.stringify(JSON.parse(edit.text));
-        if (read !== JSON.stringify(edit.expected))
+        const actual = JSON.stringify(JSON.parse(edit.text));
+        if (actual !== JSON.stringify(edit.expected))
           throw new Error(`${text} became ${edit.text} at /${path.join('/')}`);
       }
     });

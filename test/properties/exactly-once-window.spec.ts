@@ -64,8 +64,14 @@ describe('a retried request', () => {
   it('gets its outcome from a window installed by a snapshot, and is marked as repeated if it may come from another attempt', async () => {
     const { node, commitOthers } = aNode();
     await commitOthers(1);
-    const [mine, keyed] = [{ ...request('p1', 'shop'), fingerprint: 'create shop' }, request('p2', 'mall')];
-    const results = [node.propose(mine), node.propose({ ...keyed, fingerprint: 'of method, path and body' })];
+    const [plainRequest, idempotentRequest] = [
+      { ...request('p1', 'shop'), fingerprint: 'create shop' },
+      request('p2', 'mall'),
+    ];
+    const results = [
+      node.propose(plainRequest),
+      node.propose({ ...idempotentRequest, fingerprint: 'of method, path and body' }),
+    ];
     node.installSnapshot();
     expect(await Promise.all(results)).toMatchObject([{ repeated: false }, { repeated: true }]);
     const lost = node.propose(request('p3', 'shop', 'create another shop'));

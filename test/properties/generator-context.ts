@@ -18,8 +18,8 @@ interface ConfigRef {
   readonly projectId: string;
   readonly key: string;
 }
-type Named = readonly [id: string, value: string];
-type NamedPair = readonly [Named, Named];
+type IdAndValue = readonly [id: string, value: string];
+type IdAndValuePair = readonly [IdAndValue, IdAndValue];
 
 const keys = ['a', 'a.b', 'B', 'constructor', `z${'-'.repeat(254)}`];
 
@@ -29,26 +29,26 @@ export class GeneratorContext {
     readonly pick: Pick,
     readonly state: StateView,
     readonly index: number,
-    private readonly minted: GeneratedIds,
-    private readonly number: number,
+    private readonly generatedIds: GeneratedIds,
+    private readonly sequenceNumber: number,
     /** The time of the latest entry, in milliseconds since the epoch. */
     readonly atMs = 0,
   ) {}
 
   #idCount = 0;
   newId(kind: string): string {
-    const id = `${kind}-${this.number}-${++this.#idCount}`;
-    this.minted.set(kind, [...(this.minted.get(kind) ?? []), id]);
+    const id = `${kind}-${this.sequenceNumber}-${++this.#idCount}`;
+    this.generatedIds.set(kind, [...(this.generatedIds.get(kind) ?? []), id]);
     return id;
   }
 
   /** Stores data that is not in the state, for use by later proposals. */
   remember(name: string, value: object): void {
-    this.minted.set(name, [...(this.minted.get(name) ?? []), JSON.stringify(value)]);
+    this.generatedIds.set(name, [...(this.generatedIds.get(name) ?? []), JSON.stringify(value)]);
   }
 
   recall<Value extends object>(name: string): readonly Value[] {
-    return (this.minted.get(name) ?? []).map((text) => JSON.parse(text) as Value);
+    return (this.generatedIds.get(name) ?? []).map((text) => JSON.parse(text) as Value);
   }
 
   orNull<T>(make: () => T): T | null {
@@ -61,7 +61,7 @@ export class GeneratorContext {
 
   /** Usually an existing ID, sometimes a deleted one, and rarely an unknown one that is hard to store. */
   #id(kind: string, existing: readonly string[]): string {
-    const generated = this.minted.get(kind) ?? [];
+    const generated = this.generatedIds.get(kind) ?? [];
     if (existing.length > 0 && this.pick.chance(0.85)) return this.pick.of(existing);
     if (generated.length > 0 && this.pick.chance(0.8)) return this.pick.of(generated);
     if (this.pick.chance(0.7)) return 'nothing';
@@ -162,26 +162,26 @@ export class GeneratorContext {
 
   /** The schema versions to validate against for these references. Sometimes deliberately stale. */
   closureOf(schemaIds: readonly string[]) {
-    const known = schemaIds.filter((id) => this.state.of(schemas).get(id));
-    const unknown = schemaIds.filter((id) => !known.includes(id)).map((schemaId) => ({ schemaId, version: 1 }));
-    const found = known.flatMap((id) => closureOf(this.state, id)).map(versionOf);
+    const existingIds = schemaIds.filter((id) => this.state.of(schemas).get(id));
+    const unknown = schemaIds.filter((id) => !existingIds.includes(id)).map((schemaId) => ({ schemaId, version: 1 }));
+    const currentVersions = existingIds.flatMap((id) => closureOf(this.state, id)).map(versionOf);
     const lag = this.pick.chance(0.1) ? 1 : 0;
-    return [...unknown, ...found.map(({ schemaId, version }) => ({ schemaId, version: version - lag }))];
+    return [...unknown, ...currentVersions.map(({ schemaId, version }) => ({ schemaId, version: version - lag }))];
   }
 
   checkedIndex = (): number => Math.max(0, this.index - (this.pick.chance(0.7) ? 0 : this.pick.below(20)));
 
   /** Content for the config's current schema, or sometimes for another schema. */
-  contentFields(place?: ConfigRef) {
-    const current = place && this.state.of(configs).get(place.projectId, place.key)?.schemaId;
+  contentFields(configRef?: ConfigRef) {
+    const current = configRef && this.state.of(configs).get(configRef.projectId, configRef.key)?.schemaId;
     const schemaId = current !== undefined && this.pick.chance(0.8) ? current : this.schemaId();
     return { content: json(this.pick), schemaId, closure: this.closureOf([schemaId]) };
   }
 
   pickConfig(): ConfigRef {
-    const places = [...this.state.of(configs).all(), ...this.state.of(configTombstones).all()];
-    if (places.length === 0 || this.pick.chance(0.1)) return { projectId: this.projectId(), key: this.key() };
-    const { projectId, key } = this.pick.of(places);
+    const configRefs = [...this.state.of(configs).all(), ...this.state.of(configTombstones).all()];
+    if (configRefs.length === 0 || this.pick.chance(0.1)) return { projectId: this.projectId(), key: this.key() };
+    const { projectId, key } = this.pick.of(configRefs);
     return { projectId, key };
   }
 
@@ -198,15 +198,15 @@ export class GeneratorContext {
     };
   }
 
-  twoUsers = (): NamedPair | undefined =>
+  twoUsers = (): IdAndValuePair | undefined =>
     this.#pickTwo([...this.state.of(users).all()].map(({ id, email }) => [id, email] as const));
   /** Uses display names, because an environment's stored name also includes its parent. */
-  twoProjects = (): NamedPair | undefined =>
+  twoProjects = (): IdAndValuePair | undefined =>
     this.#pickTwo(
       [...this.state.of(projects).all()].map((project) => [project.id, parseProjectName(project).name] as const),
     );
 
-  #pickTwo(named: readonly Named[]): NamedPair | undefined {
+  #pickTwo(named: readonly IdAndValue[]): IdAndValuePair | undefined {
     const one = named.length < 2 ? undefined : this.pick.of(named);
     const others = named.filter((other) => other !== one);
     return one && [one, this.pick.of(others)];

@@ -15,7 +15,8 @@ function goldenHistory(): { machine: StateMachine; applied: Applied[] } {
 }
 
 const names = Object.keys(invariants);
-const broken = (past: MachineHistory): readonly string[] => names.filter((name) => invariants[name]?.(past).length);
+const violatedInvariants = (history: MachineHistory): readonly string[] =>
+  names.filter((name) => invariants[name]?.(history).length);
 
 /** Modifies a row directly, bypassing the state machine. */
 function alter({ machine }: MachineHistory, table: string, change: object): void {
@@ -39,9 +40,9 @@ describe('the invariants', () => {
   const faults: readonly (readonly [
     string,
     string,
-    (past: ReturnType<typeof goldenHistory>) => MachineHistory | void,
+    (history: ReturnType<typeof goldenHistory>) => MachineHistory | void,
   ])[] = [
-    ['a duplicate project name', 'keys are unique', (past) => alter(past, 'projects', { id: 'twin' })],
+    ['a duplicate project name', 'keys are unique', (history) => alter(history, 'projects', { id: 'twin' })],
     [
       'a config of a missing project',
       'every reference',
@@ -52,7 +53,11 @@ describe('the invariants', () => {
       'versions have no gap',
       ({ machine, applied }) => ({ machine, applied: withoutHistory(applied, 'config_revisions', 38) }),
     ],
-    ['a config that is behind its revisions', 'versions have no gap', (past) => alter(past, 'configs', { version: 0 })],
+    [
+      'a config that is behind its revisions',
+      'versions have no gap',
+      (history) => alter(history, 'configs', { version: 0 }),
+    ],
     [
       'a tombstone for an existing config',
       'a deleted key leaves',
@@ -72,15 +77,15 @@ describe('the invariants', () => {
     [
       'a schema owned by an environment',
       'a schema belongs',
-      (past) => {
-        const [environment] = past.machine.state.table('environments').rows() as Iterable<{ projectId?: string }>;
-        alter(past, 'schemas', { projectId: environment?.projectId });
+      (history) => {
+        const [environment] = history.machine.state.table('environments').rows() as Iterable<{ projectId?: string }>;
+        alter(history, 'schemas', { projectId: environment?.projectId });
       },
     ],
     [
       'the loss of the last administrator',
       'at least one administrator',
-      (past) => alter(past, 'users', { isAdmin: false, id: 'root' }),
+      (history) => alter(history, 'users', { isAdmin: false, id: 'root' }),
     ],
     [
       'a missing audit record',
@@ -97,13 +102,17 @@ describe('the invariants', () => {
       'a changeset is atomic',
       ({ machine, applied }) => ({ machine, applied: withoutHistory(applied, 'config_revisions', 88) }),
     ],
-    ['a row change that bypassed the hash', 'the running hash', (past) => alter(past, 'configs', { content: '0' })],
-    ['a row with the wrong modIndex', 'every row names', (past) => alter(past, 'configs', { modIndex: 1 })],
+    [
+      'a row change that bypassed the hash',
+      'the running hash',
+      (history) => alter(history, 'configs', { content: '0' }),
+    ],
+    ['a row with the wrong modIndex', 'every row names', (history) => alter(history, 'configs', { modIndex: 1 })],
   ];
 
   it.each(faults)('detect %s', (_fault, name, tamper) => {
-    const past = goldenHistory();
-    expect(broken(tamper(past) ?? past).filter((found) => found.startsWith(name))).toHaveLength(1);
+    const history = goldenHistory();
+    expect(violatedInvariants(tamper(history) ?? history).filter((found) => found.startsWith(name))).toHaveLength(1);
   });
 
   it('are each covered by a fault above', () => {

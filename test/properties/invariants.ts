@@ -26,7 +26,7 @@ export function historyOf<Row>({ applied }: MachineHistory, table: string): read
 
 const json = JSON.stringify;
 
-function uniqueKeys({ machine }: MachineHistory): string[] {
+function checkUniqueKeys({ machine }: MachineHistory): string[] {
   return [...machine.state.tables].flatMap((table) => {
     const { name, key, unique, indexes } = table.definition;
     const rows = [...table.rows()];
@@ -57,7 +57,7 @@ function uniqueKeys({ machine }: MachineHistory): string[] {
   });
 }
 
-function references({ machine: { state } }: MachineHistory): string[] {
+function checkReferences({ machine: { state } }: MachineHistory): string[] {
   return state.references.flatMap(({ from, index, to }) =>
     [...state.table(from.name).rows()]
       .filter((row) => !hasNull(row, from.indexes[index] ?? []))
@@ -67,7 +67,7 @@ function references({ machine: { state } }: MachineHistory): string[] {
 }
 
 /** Groups history rows by their owner, in log order. */
-function grouped<Row extends { readonly version: number }>(rows: readonly Row[], name: (row: Row) => string) {
+function groupRows<Row extends { readonly version: number }>(rows: readonly Row[], name: (row: Row) => string) {
   const groups = new Map<string, Row[]>();
   for (const row of rows) groups.set(name(row), [...(groups.get(name(row)) ?? []), row]);
   return groups;
@@ -75,11 +75,11 @@ function grouped<Row extends { readonly version: number }>(rows: readonly Row[],
 
 const configName = ({ projectId, key }: { readonly projectId: string; readonly key: string }) => `${projectId}/${key}`;
 const revisionsOf = (history: MachineHistory) =>
-  grouped(historyOf<ConfigRevisionEntity>(history, 'config_revisions'), configName);
+  groupRows(historyOf<ConfigRevisionEntity>(history, 'config_revisions'), configName);
 
-function versions(history: MachineHistory): string[] {
+function checkVersions(history: MachineHistory): string[] {
   const byConfig = revisionsOf(history);
-  const bySchema = grouped(
+  const bySchema = groupRows(
     historyOf<{ schemaId: string; version: number }>(history, 'schema_versions'),
     (row) => row.schemaId,
   );
@@ -101,7 +101,7 @@ function versions(history: MachineHistory): string[] {
   return [...gaps, ...outdated];
 }
 
-function tombstones(history: MachineHistory): string[] {
+function checkTombstones(history: MachineHistory): string[] {
   const { state } = history.machine;
   const allTombstones = [...state.withDeleted(configTombstones).all()];
   const both = allTombstones
@@ -118,7 +118,7 @@ function tombstones(history: MachineHistory): string[] {
 }
 
 /** Every revision records the base version, so the newest one must match the state. */
-function bases(history: MachineHistory): string[] {
+function checkBaseVersions(history: MachineHistory): string[] {
   const { state } = history.machine;
   return [...revisionsOf(history)].flatMap(([name, rows]) => {
     const last = rows.at(-1);
@@ -128,19 +128,22 @@ function bases(history: MachineHistory): string[] {
   });
 }
 
-/** The owning project may have been deleted. */
-function owners({ machine: { state } }: MachineHistory): string[] {
+/**
+ * A schema must not belong to an environment. The lookup includes deleted rows, because the owning project may have
+ * been deleted.
+ */
+function checkSchemaOwners({ machine: { state } }: MachineHistory): string[] {
   return [...state.withDeleted(schemas).all()]
     .filter(({ projectId }) => projectId && state.withDeleted(environments).get(projectId))
     .map(({ id }) => `${id}: belongs to an environment`);
 }
 
-function administrator({ machine: { state } }: MachineHistory): string[] {
+function checkAdministratorExists({ machine: { state } }: MachineHistory): string[] {
   const all = [...state.of(users).all()];
   return all.length === 0 || all.some(({ isAdmin }) => isAdmin) ? [] : ['no administrator is left'];
 }
 
-function auditChain(history: MachineHistory): string[] {
+function checkAuditChain(history: MachineHistory): string[] {
   let head = firstAuditHead;
   const broken: string[] = [];
   for (const record of historyOf<AuditRecordEntity>(history, 'audit_records')) {
@@ -156,26 +159,31 @@ function auditChain(history: MachineHistory): string[] {
 
 /** Returns the outcome stored for retries, which may have fewer fields than the original result. */
 function storedOutcomeOf(changes: Applied['changes']): Outcome | undefined {
-  const kept = changes.find(({ table }) => table.name === 'command_outcomes')?.after as { outcome: string } | undefined;
-  return kept && (JSON.parse(kept.outcome) as Outcome);
+  const outcomeRow = changes.find(({ table }) => table.name === 'command_outcomes')?.after as
+    | { outcome: string }
+    | undefined;
+  return outcomeRow && (JSON.parse(outcomeRow.outcome) as Outcome);
 }
 
 /** Every item that is not a no-op has its revision in the same entry, and the entry has no other revisions. */
-function atomicChangesets({ applied }: MachineHistory): string[] {
+function checkAtomicChangesets({ applied }: MachineHistory): string[] {
   return applied.flatMap(({ index, changes }) => {
     const rowsOf = <Row>(name: string): readonly Row[] =>
       changes.flatMap(({ table, after }) => (table.name === name ? [after as Row] : []));
     if (rowsOf('changesets').length === 0) return [];
-    const named = (rows: readonly (ConfigName & { readonly version: number })[]) =>
+    const formatVersions = (rows: readonly (ConfigName & { readonly version: number })[]) =>
       json(rows.map((row) => `${configName(row)} ${row.version}`).sort());
     const all = rowsOf<ChangesetItemEntity>('changeset_items');
     const changing = all.filter(({ version, previousVersion }) => version !== previousVersion);
-    const [items, revisions] = [named(changing), named(rowsOf('config_revisions'))];
+    const [items, revisions] = [formatVersions(changing), formatVersions(rowsOf('config_revisions'))];
     return items === revisions && all.length > 0 ? [] : [`${index}: items ${items}, revisions ${revisions}`];
   });
 }
 
-/** Every first outcome has one audit record, whether applied or rejected. Only these three codes write nothing. */
+/**
+ * The first outcome of a command has one audit record, whether it was applied or rejected. Only rejections with these
+ * codes write nothing.
+ */
 const unrecordedCodes = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
 
 /** Routine bookkeeping writes only an outcome and rows of these tables, without an audit record. */
@@ -188,33 +196,33 @@ const bookkeepingTables = new Set<string>([
   'accounts',
 ]);
 
-function exactlyOnce({ applied }: MachineHistory): string[] {
-  const first = new Map<string, Outcome>();
+function checkExactlyOnce({ applied }: MachineHistory): string[] {
+  const firstOutcomes = new Map<string, Outcome>();
   return applied.flatMap(({ index, commandId, outcome, duplicate, changes }) => {
     if (!outcome || commandId === null) return [];
     const countRows = (name: string): number => changes.filter(({ table }) => table.name === name).length;
-    const traces = countRows('audit_records') + countRows('command_outcomes');
+    const recordCount = countRows('audit_records') + countRows('command_outcomes');
     if (outcome.status === 'rejected' && unrecordedCodes.has(outcome.code))
       return changes.length === 0 ? [] : [`${index}: traces`];
-    const known = first.get(commandId);
+    const firstOutcome = firstOutcomes.get(commandId);
     if (duplicate)
-      return json(known) === json(outcome) && changes.length === 0 ? [] : [`${index}: not the first outcome`];
-    first.set(commandId, storedOutcomeOf(changes) ?? outcome);
-    if (known) return [`${index}: executed a second time`];
+      return json(firstOutcome) === json(outcome) && changes.length === 0 ? [] : [`${index}: not the first outcome`];
+    firstOutcomes.set(commandId, storedOutcomeOf(changes) ?? outcome);
+    if (firstOutcome) return [`${index}: executed a second time`];
     // The only other rows that a rejected command may write are the projects of a rejected changeset.
     const rejectedRows = countRows('refused_changesets');
-    const others = changes.length - traces - rejectedRows;
+    const others = changes.length - recordCount - rejectedRows;
     const isBookkeeping = changes.every(({ table }) => bookkeepingTables.has(table.name));
     // A deleted project is purged in batches, and only the final step is audited.
     const isPurgeBatch = changes.every(({ table, after }) => table.name === 'command_outcomes' || after === undefined);
     const isUnaudited = outcome.status === 'applied' && (isBookkeeping || isPurgeBatch);
-    return traces === (isUnaudited ? 1 : 2) && (outcome.status === 'applied' ? rejectedRows : others) === 0
+    return recordCount === (isUnaudited ? 1 : 2) && (outcome.status === 'applied' ? rejectedRows : others) === 0
       ? []
-      : [`${index}: ${traces} traces, ${others} rows`];
+      : [`${index}: ${recordCount} traces, ${others} rows`];
   });
 }
 
-function stateHash({ machine }: MachineHistory): string[] {
+function checkStateHash({ machine }: MachineHistory): string[] {
   const fresh = new RowHash();
   for (const table of machine.state.tables) {
     for (const row of table.rows()) fresh.change(table.definition as never, undefined, row);
@@ -222,7 +230,7 @@ function stateHash({ machine }: MachineHistory): string[] {
   return fresh.value === machine.position.rowHash ? [] : ['the running hash is not the hash of the rows'];
 }
 
-function modIndexes({ machine, applied }: MachineHistory): string[] {
+function checkModIndexes({ machine, applied }: MachineHistory): string[] {
   const last = new Map<string, number>();
   for (const { index, changes } of applied) {
     for (const { table, key } of changes) last.set(`${table.name} ${key}`, index);
@@ -236,18 +244,18 @@ function modIndexes({ machine, applied }: MachineHistory): string[] {
 
 /** The invariants that hold after every entry of every log. Each returns its violations. */
 export const invariants: Readonly<Record<string, (history: MachineHistory) => readonly string[]>> = {
-  'keys are unique and every index finds every row': uniqueKeys,
-  'every reference has its row': references,
-  'versions have no gap, and the newest is the state': versions,
-  'a deleted key leaves a tombstone with its last version, and nothing else does': tombstones,
-  'a base version matches that of the newest revision': bases,
-  'a schema belongs to a top-level project or has no owner': owners,
-  'at least one administrator exists': administrator,
-  'the audit chain is intact and ends at the head': auditChain,
-  'each command has one outcome and one audit record, and changes no rows if rejected': exactlyOnce,
-  'a changeset is atomic': atomicChangesets,
-  'the running hash is the hash of the rows': stateHash,
-  'every row names the entry that last changed it': modIndexes,
+  'keys are unique and every index finds every row': checkUniqueKeys,
+  'every reference has its row': checkReferences,
+  'versions have no gap, and the newest is the state': checkVersions,
+  'a deleted key leaves a tombstone with its last version, and nothing else does': checkTombstones,
+  'a base version matches that of the newest revision': checkBaseVersions,
+  'a schema belongs to a top-level project or has no owner': checkSchemaOwners,
+  'at least one administrator exists': checkAdministratorExists,
+  'the audit chain is intact and ends at the head': checkAuditChain,
+  'each command has one outcome and one audit record, and changes no rows if rejected': checkExactlyOnce,
+  'a changeset is atomic': checkAtomicChangesets,
+  'the running hash is the hash of the rows': checkStateHash,
+  'every row names the entry that last changed it': checkModIndexes,
 };
 
 export const violations = (history: MachineHistory): readonly string[] =>

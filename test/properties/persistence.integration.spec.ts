@@ -134,9 +134,9 @@ describe('random runs against PostgreSQL', () => {
       await dataSource.destroy();
       await database.drop();
     }
-    const { applied, rejected, refused, repeated } = tally;
+    const { applied, rejected, refused: unstorable, repeated } = tally;
     console.log(
-      `${applied} applied, ${rejected} rejected, ${repeated} repeated, ${refused} refused before the log; ${restarts} restarts, ${replayed} entries replayed after them`,
+      `${applied} applied, ${rejected} rejected, ${repeated} repeated, ${unstorable} refused before the log; ${restarts} restarts, ${replayed} entries replayed after them`,
     );
     expect(restarts).toBeGreaterThanOrEqual(numRuns);
     expect(replayed).toBeGreaterThan(0);

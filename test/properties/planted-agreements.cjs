@@ -1,4 +1,4 @@
-/** `node planted-agreements.cjs [part of a name]` runs the unmodified sources and then each mutant. */
+/** Usage: `node protection-mutants.cjs [name filter]`. Runs the unmodified sources and then each mutant. */
 const { load } = require('../sim/register.cjs');
 const { run } = require('./planted-agreements.ts');
 

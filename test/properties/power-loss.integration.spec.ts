@@ -11,18 +11,18 @@ import { Pick } from './pick';
 const seeds = cases(3);
 const crashesPerRun = 4;
 
-const text = (row: { index: unknown; key: unknown; version: unknown; content: unknown }): string =>
+const formatRevision = (row: { index: unknown; key: unknown; version: unknown; content: unknown }): string =>
   [row.index, row.key, row.version, row.content].map(String).join(' ');
 
 async function revisions(dataSource: DataSource): Promise<readonly string[]> {
   const rows = await dataSource.query<{ index: string; key: string; version: number; content: string }[]>(
     `SELECT mod_index AS index, key, version, content FROM config_revisions WHERE operation = 'update' ORDER BY mod_index`,
   );
-  return rows.map(text);
+  return rows.map(formatRevision);
 }
 
-const expected = ({ index, key, version, commandId }: Acknowledged): string =>
-  text({ index, key, version, content: JSON.stringify(commandId) });
+const expectedRevision = ({ index, key, version, commandId }: Acknowledged): string =>
+  formatRevision({ index, key, version, content: JSON.stringify(commandId) });
 
 describe('a node that loses power while it persists and compacts its log', () => {
   it('recovers automatically with every acknowledged command in PostgreSQL', async () => {
@@ -33,25 +33,28 @@ describe('a node that loses power while it persists and compacts its log', () =>
       const dataSource = await openedDataSource(database.url);
       const pick = new Pick(seed);
       const disk = new SimulatedDisk({ seed });
-      const known: Acknowledged[] = [];
+      const acknowledgedWrites: Acknowledged[] = [];
       let node = await NodeIncarnation.begin(disk, dataSource);
       await node.prepare();
       for (let number = 1; number <= crashesPerRun; number += 1) {
         disk.dieAfter(60 + pick.below(300));
         await node.writeUntilCrash(number);
-        known.push(...node.acknowledged);
+        acknowledgedWrites.push(...node.acknowledged);
         await node.persister?.stop();
         disk.losePower();
         node = await NodeIncarnation.begin(disk, dataSource);
         await node.persister?.waitForFlush(node.machine.position.index);
-        const found = new Set(await revisions(dataSource));
-        expect({ seed, lost: known.map(expected).filter((revision) => !found.has(revision)) }).toEqual({
+        const storedRevisions = new Set(await revisions(dataSource));
+        expect({
+          seed,
+          lost: acknowledgedWrites.map(expectedRevision).filter((revision) => !storedRevisions.has(revision)),
+        }).toEqual({
           seed,
           lost: [],
         });
         expect(await databaseRows(dataSource)).toEqual(stateRows(node.machine));
       }
-      acknowledged += known.length;
+      acknowledged += acknowledgedWrites.length;
       compactedRuns += node.log.status().firstIndex > 1 ? 1 : 0;
       await node.persister?.stop();
       await node.log.stop();

@@ -45,7 +45,8 @@ export async function setUpProtectedProject(node: ProposingNode): Promise<void> 
     await run(createUser, user);
     await run(grantRole, { projectId: 'guarded', userId, role: userId === 'ann' ? 'admin' : 'editor' });
   }
-  const checked = { schemaId: 'any', closure: [{ schemaId: 'any', version: 1 }], content: '1' };
-  for (const name of ['a', 'a.b', 'B']) await run(createConfig, { projectId: 'guarded', key: name, ...checked });
+  const validatedFields = { schemaId: 'any', closure: [{ schemaId: 'any', version: 1 }], content: '1' };
+  for (const name of ['a', 'a.b', 'B'])
+    await run(createConfig, { projectId: 'guarded', key: name, ...validatedFields });
   await run(setProtection, { projectId: 'guarded', approvals: 1, undoHours: 24, emergency: 'admin' });
 }

@@ -14,7 +14,7 @@ const choices = [
   ...changeRequestGenerators,
   ...Array.from({ length: 12 }, () => frequentChangeRequestGenerators).flat(),
 ];
-const bursts = 150;
+const burstCount = 150;
 
 export interface ProtectionResult {
   /** The number of changes to protected configs, by the reason they were allowed. */
@@ -32,7 +32,7 @@ export async function protectedRuns(maxRuns: number, firstSeed = 1): Promise<Pro
     const node = new ProposingNode();
     const checker = new ProtectionChecker();
     await setUpProtectedProject(node);
-    const list = Array.from({ length: bursts }, () => ({ seed: pick.below(2 ** 31), size: 1 + pick.below(4) }));
+    const list = Array.from({ length: burstCount }, () => ({ seed: pick.below(2 ** 31), size: 1 + pick.below(4) }));
     await new RandomRun(node, emptyTally(), choices).play(list);
     const [fault] = checker.follow(node.log, node.applied);
     for (const reason of Object.keys(reasons) as Reason[]) reasons[reason] += checker.reasons[reason];

@@ -8,14 +8,14 @@ import { ProtectionChecker } from './protection-checker';
 import { protectedRuns } from './protected-runs';
 
 /** Returns the reasons that never occurred. A run is meaningful only if it exercised all of them. */
-const missing = (reasons: Readonly<Record<Reason, number>>): readonly string[] =>
+const missingReasons = (reasons: Readonly<Record<Reason, number>>): readonly string[] =>
   Object.entries(reasons).flatMap(([reason, count]) => (count === 0 ? [reason] : []));
 
 describe('the configs of a protected project', () => {
   it('change only through an approved change request, an undo, an emergency or an expiry', async () => {
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
     const { reasons, fault } = await protectedRuns(cases(40), seed);
-    expect({ fault, missing: missing(reasons) }).toEqual({ fault: undefined, missing: [] });
+    expect({ fault, missing: missingReasons(reasons) }).toEqual({ fault: undefined, missing: [] });
   });
 
   it('follow the same rule in the golden log', () => {
@@ -28,6 +28,6 @@ describe('the configs of a protected project', () => {
       entries,
       entries.map((entry) => machine.apply(entry)),
     );
-    expect({ faults, missing: missing(checker.reasons) }).toEqual({ faults: [], missing: [] });
+    expect({ faults, missing: missingReasons(checker.reasons) }).toEqual({ faults: [], missing: [] });
   });
 });

@@ -4,7 +4,10 @@ import { decodeEnvelope } from '../../apps/server/src/consensus/envelope';
 import type { Applied } from '../../apps/server/src/consensus/state-machine';
 import type { RowChange } from '../../apps/server/src/consensus/state/transaction';
 
-/** The legitimate reasons for a change to a protected project. */
+/**
+ * The legitimate reasons for a change to a protected project: an approved change request, an undo, an emergency change
+ * (`urgent`), or the expiry of a temporary change (`ended`).
+ */
 export type Reason = 'approved' | 'undone' | 'urgent' | 'ended';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -29,14 +32,15 @@ interface ChangeRequest {
   readonly approvals: { readonly by: string | null; readonly approvalScope: string | undefined }[];
 }
 
-/** The last change of a config. It can be undone only if a change request or an emergency made it. */
+/** The last change of a config, which can be undone only if a change request or an emergency change made it. */
 interface LastChange {
+  /** The value that the change overwrote. */
   readonly replaced: string;
   readonly undoableSince: number;
 }
 
 const json = JSON.stringify;
-const keyed = (...values: readonly unknown[]): string => values.join('\u0000');
+const joinKey = (...values: readonly unknown[]): string => values.join('\u0000');
 const ranks = ['viewer', 'editor', 'admin'];
 const valueOf = (row: Row | undefined): string => (row ? json([row['schemaId'], row['content']]) : 'none');
 const parseTime = (text: unknown): number | null => (typeof text === 'string' ? Date.parse(text) : null);
@@ -74,7 +78,7 @@ export class ProtectionChecker {
   readonly #requests = new Map<string, ChangeRequest>();
   /** Maps each change request hash to the approval scope that it stood for. */
   readonly #scopeByHash = new Map<string, string>();
-  readonly #last = new Map<string, LastChange>();
+  readonly #lastChanges = new Map<string, LastChange>();
   #checkedCount = 0;
 
   /** Checks the entries that were applied since the last call. */
@@ -94,10 +98,13 @@ export class ProtectionChecker {
     const configs = changes.filter((change) => change.table.name === 'configs' && !isRotation(change));
     const isProtected = ({ before, after }: RowChange): boolean =>
       this.#find('protections', (after ?? before) as Row) !== undefined;
-    const guarded = configs.filter(isProtected);
-    const scope = guarded.length > 0 ? this.#classifyChangeset(command, guarded, changes) : undefined;
+    const protectedChanges = configs.filter(isProtected);
+    const changesetReason =
+      protectedChanges.length > 0 ? this.#classifyChangeset(command, protectedChanges, changes) : undefined;
     for (const change of configs) {
-      const reason = guarded.includes(change) ? (scope ?? this.#classifyChange(command, change, changes)) : 'free';
+      const reason = protectedChanges.includes(change)
+        ? (changesetReason ?? this.#classifyChange(command, change, changes))
+        : 'free';
       if (reason in this.reasons) this.reasons[reason as Reason] += 1;
       else if (reason !== 'free') this.faults.push(`${index}: ${command.type} changed ${change.key}: ${reason}`);
       this.#remember(command, change, reason);
@@ -114,21 +121,21 @@ export class ProtectionChecker {
   /** Classifies a changeset that is authorized as a whole. Any result other than a `Reason` describes a violation. */
   #classifyChangeset(
     command: Command,
-    guarded: readonly RowChange[],
+    protectedChanges: readonly RowChange[],
     changes: readonly RowChange[],
   ): string | undefined {
     const { type, version, payload } = command;
     if (type !== 'changeset.apply') return undefined;
-    if (version === 3) return this.#checkExpiry(command, guarded);
+    if (version === 3) return this.#checkExpiry(command, protectedChanges);
     if (payload['request'] !== undefined) return this.#checkPublish(command);
-    return payload['emergency'] === undefined ? undefined : this.#checkEmergency(command, guarded, changes);
+    return payload['emergency'] === undefined ? undefined : this.#checkEmergency(command, protectedChanges, changes);
   }
 
   #classifyChange(command: Command, change: RowChange, changes: readonly RowChange[]): string {
     // An emergency that qualifies as an undo is not recorded as an emergency.
     if (command.payload['emergency'] !== undefined && recordsEmergency(changes))
       return this.#checkEmergency(command, [change], changes);
-    const last = this.#last.get(change.key);
+    const last = this.#lastChanges.get(change.key);
     const hours = Number(this.#find('protections', (change.after ?? change.before) as Row)?.['undoHours']);
     const isInTime = last !== undefined && last.undoableSince + hours * 3_600_000 > command.at;
     if (isInTime && last.replaced === valueOf(change.after as Row)) return 'undone';
@@ -155,24 +162,24 @@ export class ProtectionChecker {
     return approvers.size >= needed ? 'approved' : `it had only ${approvers.size} of ${needed} approvals`;
   }
 
-  #checkExpiry({ payload, at }: Command, guarded: readonly RowChange[]): string {
+  #checkExpiry({ payload, at }: Command, protectedChanges: readonly RowChange[]): string {
     const request = this.#requests.get(String(payload['ends']));
     if (request?.stage !== 'published' || request.until === null || request.until > at)
       return 'the change had not expired';
-    const changed = new Set(request.items.map(({ projectId, key }) => keyed(projectId, key)));
-    return guarded.every(({ key }) => changed.has(key))
+    const changed = new Set(request.items.map(({ projectId, key }) => joinKey(projectId, key)));
+    return protectedChanges.every(({ key }) => changed.has(key))
       ? 'ended'
       : 'the expired change request did not include this config';
   }
 
   #checkEmergency(
     { actor, token, payload }: Command,
-    guarded: readonly RowChange[],
+    protectedChanges: readonly RowChange[],
     changes: readonly RowChange[],
   ): string {
     if (token !== undefined) return 'an API token made an emergency change';
     if (!recordsEmergency(changes) || !payload['emergency']) return 'the emergency was not recorded';
-    const isAllowed = guarded.every(({ before, after }) => {
+    const isAllowed = protectedChanges.every(({ before, after }) => {
       const row = (after ?? before) as Row;
       const role = String(this.#find('protections', row)?.['emergency']);
       return role !== 'nobody' && this.#hasRole(actor, String(row['projectId']), role);
@@ -182,7 +189,7 @@ export class ProtectionChecker {
 
   #remember({ at }: Command, { key, before }: RowChange, reason: string): void {
     const undoableSince = reason === 'approved' || reason === 'urgent' ? at : -Infinity;
-    this.#last.set(key, { replaced: valueOf(before as Row | undefined), undoableSince });
+    this.#lastChanges.set(key, { replaced: valueOf(before as Row | undefined), undoableSince });
   }
 
   #trackChangeRequest(command: Command, changes: readonly RowChange[]): void {
@@ -239,7 +246,7 @@ export class ProtectionChecker {
 
   #hasRolesFor(userId: string | null, items: readonly Item[]): boolean {
     return items.every(({ projectId, key, operation, schemaId }) => {
-      const existing = this.#rows.get('configs')?.get(keyed(projectId, key));
+      const existing = this.#rows.get('configs')?.get(joinKey(projectId, key));
       const isContentOnly = operation === 'update' && existing?.['schemaId'] === schemaId;
       return this.#hasRole(userId, projectId, isContentOnly ? 'editor' : 'admin');
     });
@@ -250,7 +257,7 @@ export class ProtectionChecker {
     if (!user || this.#rows.get('deletions')?.has(String(userId))) return false;
     const groups = this.#rowsOf('user_groups').filter((row) => row['userId'] === userId);
     if (user['isAdmin'] === true || groups.some((row) => row['isAdmin'] === true)) return true;
-    const existing = [this.#rows.get('roles')?.get(keyed(projectId, userId))];
+    const existing = [this.#rows.get('roles')?.get(joinKey(projectId, userId))];
     for (const row of this.#rowsOf('group_roles'))
       if (row['projectId'] === projectId && groups.some(({ group }) => group === row['group'])) existing.push(row);
     return existing.some((row) => ranks.indexOf(String(row?.['role'])) >= ranks.indexOf(needed));

@@ -49,7 +49,7 @@ const preflightErrors =
 export class RandomRun {
   readonly #generatedIds = new Map<string, string[]>();
   readonly #history: (Attempt & { readonly madeAt: number })[] = [];
-  #number = 0;
+  #attemptCount = 0;
 
   constructor(
     readonly node: ProposingNode,
@@ -76,19 +76,28 @@ export class RandomRun {
   #attempts(pick: Pick): readonly Attempt[] {
     const { machine } = this.node;
     const { index, lastAtMs } = machine.position;
-    const context = new GeneratorContext(pick, machine.state, index, this.#generatedIds, ++this.#number, lastAtMs);
+    const context = new GeneratorContext(
+      pick,
+      machine.state,
+      index,
+      this.#generatedIds,
+      ++this.#attemptCount,
+      lastAtMs,
+    );
     // Retry only recent commands. Once an outcome has left the deduplication window, a retry is prepared again with new
     // IDs, so it is not a duplicate.
-    const recent = this.#history.filter(({ madeAt }) => madeAt > index - machine.window.length / 2);
+    const recent = this.#history.filter(
+      ({ madeAt: proposedAtIndex }) => proposedAtIndex > index - machine.window.length / 2,
+    );
     if (recent.length > 0 && pick.chance(0.08)) {
       const retry = pick.of(recent);
       return [pick.chance(0.8) ? retry : { ...retry, fingerprint: 'another request' }];
     }
-    const first = machine.state.of(users).size === 0;
+    const hasNoUsers = machine.state.of(users).size === 0;
     const proposals: readonly Proposal[] = pick.chance(0.06)
       ? swapUniqueValues(context)
-      : [first && generators[0] ? generators[0](context) : pick.of(this.choices)(context)];
-    return proposals.map((proposal, n) => this.#attempt(proposal, context, `${this.#number}.${n}`));
+      : [hasNoUsers && generators[0] ? generators[0](context) : pick.of(this.choices)(context)];
+    return proposals.map((proposal, n) => this.#attempt(proposal, context, `${this.#attemptCount}.${n}`));
   }
 
   #attempt({ command, payload, isSystem = false, actor }: Proposal, context: GeneratorContext, name: string): Attempt {

@@ -9,23 +9,25 @@ import { generatorFor } from './attempt';
 import type { GeneratorContext } from './generator-context';
 
 /** Usually picks an item whose restore period has ended, if there is one. */
-function pickExpiredId(a: GeneratorContext, kind: Parameters<GeneratorContext['deletedId']>[0]): string {
-  const now = new Date(a.atMs).toISOString();
-  const expired = [...a.state.of(deletions).all()].filter((one) => one.kind === kind && one.restorableUntil <= now);
-  return expired.length > 0 && a.pick.chance(0.9) ? a.pick.of(expired).id : a.deletedId(kind);
+function pickExpiredId(context: GeneratorContext, kind: Parameters<GeneratorContext['deletedId']>[0]): string {
+  const now = new Date(context.atMs).toISOString();
+  const expired = [...context.state.of(deletions).all()].filter(
+    (one) => one.kind === kind && one.restorableUntil <= now,
+  );
+  return expired.length > 0 && context.pick.chance(0.9) ? context.pick.of(expired).id : context.deletedId(kind);
 }
 
 const projectRemovals: readonly ProposalGenerator[] = [
-  generatorFor(purgeProjectRows, (a) => ({ projectId: pickExpiredId(a, 'projects') })),
-  generatorFor(removeProject, (a) => ({ projectId: pickExpiredId(a, 'projects') })),
+  generatorFor(purgeProjectRows, (context) => ({ projectId: pickExpiredId(context, 'projects') })),
+  generatorFor(removeProject, (context) => ({ projectId: pickExpiredId(context, 'projects') })),
 ];
 
 /** Rarely accepted, because the one-day restore period has to pass first. */
 export const removals: readonly ProposalGenerator[] = [
   ...projectRemovals,
-  generatorFor(removeSchema, (a) => ({ schemaId: pickExpiredId(a, 'schemas') })),
-  generatorFor(removeUser, (a) => ({ userId: pickExpiredId(a, 'users') })),
-  generatorFor(removeWebhook, (a) => ({ webhookId: pickExpiredId(a, 'webhooks') })),
+  generatorFor(removeSchema, (context) => ({ schemaId: pickExpiredId(context, 'schemas') })),
+  generatorFor(removeUser, (context) => ({ userId: pickExpiredId(context, 'users') })),
+  generatorFor(removeWebhook, (context) => ({ webhookId: pickExpiredId(context, 'webhooks') })),
 ];
 
 /** Extra weight for projects: they are rarely deleted, and a run may end soon after the restore period. */

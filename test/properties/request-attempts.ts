@@ -37,49 +37,60 @@ interface ConfigRef {
 /** Only two values, so that a change often restores the previous value, as an undo must. */
 const values = ['1', '2'];
 
-function pickProtectedConfig(a: GeneratorContext): ConfigRef {
-  const existing = [...a.state.of(configs).all()].filter(({ projectId }) => a.state.of(protections).get(projectId));
-  return existing.length > 0 && a.pick.chance(0.8) ? a.pick.of(existing) : a.pickConfig();
+function pickProtectedConfig(context: GeneratorContext): ConfigRef {
+  const existing = [...context.state.of(configs).all()].filter(({ projectId }) =>
+    context.state.of(protections).get(projectId),
+  );
+  return existing.length > 0 && context.pick.chance(0.8) ? context.pick.of(existing) : context.pickConfig();
 }
 
 /** Updates or deletes the config, or creates it if it does not exist. */
-function randomChange(a: GeneratorContext, { projectId, key }: ConfigRef): ChangesetItem {
-  const existing = a.state.of(configs).get(projectId, key);
-  const place = { projectId, key };
-  const schemaId = existing && a.pick.chance(0.95) ? existing.schemaId : a.schemaId();
-  const checked = { schemaId, closure: a.closureOf([schemaId]) };
+function randomChange(context: GeneratorContext, { projectId, key }: ConfigRef): ChangesetItem {
+  const existing = context.state.of(configs).get(projectId, key);
+  const configRef = { projectId, key };
+  const schemaId = existing && context.pick.chance(0.95) ? existing.schemaId : context.schemaId();
+  const validatedFields = { schemaId, closure: context.closureOf([schemaId]) };
   if (!existing)
-    return { operation: 'create', ...place, ...checked, content: a.pick.of(values), expectedVersion: null };
+    return {
+      operation: 'create',
+      ...configRef,
+      ...validatedFields,
+      content: context.pick.of(values),
+      expectedVersion: null,
+    };
   const precondition = { expectedVersion: existing.version, ifMatch: null };
-  if (a.pick.chance(0.1)) return { operation: 'delete', ...place, ...precondition };
+  if (context.pick.chance(0.1)) return { operation: 'delete', ...configRef, ...precondition };
   const content = values.find((value) => value !== existing.content) ?? '1';
-  return { operation: 'update', ...place, ...checked, ...precondition, content, namesSchema: true };
+  return { operation: 'update', ...configRef, ...validatedFields, ...precondition, content, namesSchema: true };
 }
 
-function randomChanges(a: GeneratorContext): readonly ChangesetItem[] {
-  const places = [pickProtectedConfig(a), ...(a.pick.chance(0.2) ? [pickProtectedConfig(a)] : [])];
-  return [...new Map(places.map((place) => [`${place.projectId} ${place.key}`, place])).values()].map((place) =>
-    randomChange(a, place),
-  );
+function randomChanges(context: GeneratorContext): readonly ChangesetItem[] {
+  const configRefs = [
+    pickProtectedConfig(context),
+    ...(context.pick.chance(0.2) ? [pickProtectedConfig(context)] : []),
+  ];
+  return [
+    ...new Map(configRefs.map((configRef) => [`${configRef.projectId} ${configRef.key}`, configRef])).values(),
+  ].map((configRef) => randomChange(context, configRef));
 }
 
-const futureTime = (a: GeneratorContext): string =>
-  new Date(a.atMs + a.pick.of([30_000, 600_000, 3_600_000])).toISOString();
+const futureTime = (context: GeneratorContext): string =>
+  new Date(context.atMs + context.pick.of([30_000, 600_000, 3_600_000])).toISOString();
 
-function randomChangeRequest(a: GeneratorContext, requestId: string): ChangeRequestInput {
-  const publishAt = a.pick.chance(0.15) ? futureTime(a) : null;
+function randomChangeRequest(context: GeneratorContext, requestId: string): ChangeRequestInput {
+  const publishAt = context.pick.chance(0.15) ? futureTime(context) : null;
   const request = {
     requestId,
-    title: text(a.pick, 'request'),
-    note: a.orNull(() => text(a.pick, 'words')),
+    title: text(context.pick, 'request'),
+    note: context.orNull(() => text(context.pick, 'words')),
     publishAt,
-    until: a.pick.chance(0.4) ? futureTime(a) : null,
-    timeZone: a.orNull(() => 'Europe/Berlin'),
-    authors: a.pick.chance(0.2) ? [a.userId()] : [],
-    source: a.pick.chance(0.1) ? 'main' : null,
-    items: randomChanges(a),
+    until: context.pick.chance(0.4) ? futureTime(context) : null,
+    timeZone: context.orNull(() => 'Europe/Berlin'),
+    authors: context.pick.chance(0.2) ? [context.userId()] : [],
+    source: context.pick.chance(0.1) ? 'main' : null,
+    items: randomChanges(context),
   };
-  a.remember(`request ${requestId}`, request);
+  context.remember(`request ${requestId}`, request);
   return request;
 }
 
@@ -91,106 +102,128 @@ interface KnownChangeRequest {
 
 /** Picks a change request, usually with its current content. */
 function pickChangeRequest(
-  a: GeneratorContext,
+  context: GeneratorContext,
   matches = (_: ChangeRequestEntity): boolean => true,
 ): KnownChangeRequest | undefined {
-  const existing = [...a.state.of(changeRequests).all()].filter(
+  const existing = [...context.state.of(changeRequests).all()].filter(
     (request) => request.emergency === null && request.state !== 'published' && matches(request),
   );
-  if (existing.length === 0 || a.pick.chance(0.05)) return undefined;
-  const request = a.pick.of(existing);
-  const contents = a.recall<ChangeRequestInput>(`request ${request.id}`);
+  if (existing.length === 0 || context.pick.chance(0.05)) return undefined;
+  const request = context.pick.of(existing);
+  const contents = context.recall<ChangeRequestInput>(`request ${request.id}`);
   const current = contents.find((content) => hashChangeRequest(content) === request.hash);
-  return { request, content: current && a.pick.chance(0.7) ? current : a.pick.of(contents) };
+  return { request, content: current && context.pick.chance(0.7) ? current : context.pick.of(contents) };
 }
 
-const idOf = (known: KnownChangeRequest | undefined) => known?.request.id ?? 'nothing';
-const decisionOn = (a: GeneratorContext, known = pickChangeRequest(a)) => ({
-  requestId: idOf(known),
-  hash: known ? hashChangeRequest(known.content) : 'none',
-  note: a.orNull(() => text(a.pick, 'words')),
+const idOf = (picked: KnownChangeRequest | undefined) => picked?.request.id ?? 'nothing';
+const decisionOn = (context: GeneratorContext, picked = pickChangeRequest(context)) => ({
+  requestId: idOf(picked),
+  hash: picked ? hashChangeRequest(picked.content) : 'none',
+  note: context.orNull(() => text(context.pick, 'words')),
 });
 
 /** Usually sent by the author. */
-const anEdit: ProposalGenerator = (a) => {
-  const known = pickChangeRequest(a);
-  const proposal = generatorFor(editChangeRequest, () => randomChangeRequest(a, idOf(known)))(a);
-  return { ...proposal, ...(known?.request.createdBy && a.pick.chance(0.8) && { actor: known.request.createdBy }) };
+const anEdit: ProposalGenerator = (context) => {
+  const picked = pickChangeRequest(context);
+  const proposal = generatorFor(editChangeRequest, () => randomChangeRequest(context, idOf(picked)))(context);
+  return {
+    ...proposal,
+    ...(picked?.request.createdBy && context.pick.chance(0.8) && { actor: picked.request.createdBy }),
+  };
 };
 
 /** Sent by project members as well as system administrators. */
-const anApproval: ProposalGenerator = (a) => {
-  const known = pickChangeRequest(a);
-  const members = known ? [...a.state.of(roles).list('byProject', [known.request.projectId])] : [];
-  const proposal = generatorFor(approveChangeRequest, () => decisionOn(a, known))(a);
-  return { ...proposal, ...(members.length > 0 && a.pick.chance(0.7) && { actor: a.pick.of(members).userId }) };
+const anApproval: ProposalGenerator = (context) => {
+  const picked = pickChangeRequest(context);
+  const members = picked ? [...context.state.of(roles).list('byProject', [picked.request.projectId])] : [];
+  const proposal = generatorFor(approveChangeRequest, () => decisionOn(context, picked))(context);
+  return {
+    ...proposal,
+    ...(members.length > 0 && context.pick.chance(0.7) && { actor: context.pick.of(members).userId }),
+  };
 };
 
-const aPublication = generatorFor(applyChangeset, (a) => {
-  const known = pickChangeRequest(a, ({ approvals }) => approvals !== '') ?? pickChangeRequest(a);
-  const { title = 'nothing', note = null, items: requested } = known?.content ?? {};
-  const items = requested && a.pick.chance(0.9) ? requested : randomChanges(a);
-  const checked = items.map((item) =>
-    'schemaId' in item ? { ...item, closure: a.closureOf([item.schemaId]) } : item,
+const aPublication = generatorFor(applyChangeset, (context) => {
+  const picked = pickChangeRequest(context, ({ approvals }) => approvals !== '') ?? pickChangeRequest(context);
+  const { title = 'nothing', note = null, items: requested } = picked?.content ?? {};
+  const items = requested && context.pick.chance(0.9) ? requested : randomChanges(context);
+  const validatedItems = items.map((item) =>
+    'schemaId' in item ? { ...item, closure: context.closureOf([item.schemaId]) } : item,
   ) as readonly ChangesetItem[];
-  const changeset = { changesetId: idOf(known), title, note, reverts: null };
-  return { ...changeset, items: checked, request: a.pick.of(['now', 'now', 'due'] as const) };
+  const changeset = { changesetId: idOf(picked), title, note, reverts: null };
+  return { ...changeset, items: validatedItems, request: context.pick.of(['now', 'now', 'due'] as const) };
 });
 
 /** Revokes the write access of an approver or the author of a change request. */
-const anAccessRevocation: ProposalGenerator = (a) => {
-  const known = pickChangeRequest(a, ({ approvals }) => approvals !== '');
-  const userIds = known ? [...known.request.approvals.split(','), known.request.createdBy ?? ''] : [a.userId()];
-  const [userId, projectId] = [a.pick.of(userIds), known?.request.projectId ?? a.projectId()];
-  if (a.state.of(roles).get(projectId, userId))
-    return generatorFor(revokeRole, () => ({ projectId, userId, ifMatch: null }))(a);
-  return generatorFor(updateUser, () => ({ userId, isAdmin: false, ifMatch: null }))(a);
+const anAccessRevocation: ProposalGenerator = (context) => {
+  const picked = pickChangeRequest(context, ({ approvals }) => approvals !== '');
+  const userIds = picked
+    ? [...picked.request.approvals.split(','), picked.request.createdBy ?? '']
+    : [context.userId()];
+  const [userId, projectId] = [context.pick.of(userIds), picked?.request.projectId ?? context.projectId()];
+  if (context.state.of(roles).get(projectId, userId))
+    return generatorFor(revokeRole, () => ({ projectId, userId, ifMatch: null }))(context);
+  return generatorFor(updateUser, () => ({ userId, isAdmin: false, ifMatch: null }))(context);
 };
 
-const emergencyFields = (a: GeneratorContext) => ({
-  emergency: { id: a.newId('emergency'), reason: text(a.pick, 'reason') || 'none' },
+const emergencyFields = (context: GeneratorContext) => ({
+  emergency: { id: context.newId('emergency'), reason: text(context.pick, 'reason') || 'none' },
 });
 
 /**
  * A direct change to a protected config. One in three is an emergency change. The rest are allowed only if they are an
  * undo.
  */
-const aDirectChange: ProposalGenerator = (a) => {
-  const undoable = [...a.state.of(undoableChanges).all()];
-  const place = undoable.length > 0 && a.pick.chance(0.6) ? a.pick.of(undoable) : pickProtectedConfig(a);
-  const { operation, ...item } = randomChange(a, place);
-  const extra = a.pick.chance(0.33) ? emergencyFields(a) : {};
-  if (operation === 'update') return generatorFor(updateConfig, () => ({ ...item, ...extra }) as never)(a);
-  if (operation === 'delete') return generatorFor(deleteConfig, () => ({ ...item, ...extra }) as never)(a);
-  const changeset = { changesetId: a.newId('changeset'), title: 'alone', note: null, reverts: null };
-  return generatorFor(applyChangeset, () => ({ ...changeset, items: [{ operation, ...item }] as never }))(a);
+const aDirectChange: ProposalGenerator = (context) => {
+  const undoable = [...context.state.of(undoableChanges).all()];
+  const configRef =
+    undoable.length > 0 && context.pick.chance(0.6) ? context.pick.of(undoable) : pickProtectedConfig(context);
+  const { operation, ...item } = randomChange(context, configRef);
+  const extra = context.pick.chance(0.33) ? emergencyFields(context) : {};
+  if (operation === 'update') return generatorFor(updateConfig, () => ({ ...item, ...extra }) as never)(context);
+  if (operation === 'delete') return generatorFor(deleteConfig, () => ({ ...item, ...extra }) as never)(context);
+  const changeset = { changesetId: context.newId('changeset'), title: 'alone', note: null, reverts: null };
+  return generatorFor(applyChangeset, () => ({ ...changeset, items: [{ operation, ...item }] as never }))(context);
 };
 
-const anEmergencyChangeset = generatorFor(applyChangeset, (a) => ({
-  changesetId: a.newId('changeset'),
-  title: text(a.pick, 'changeset'),
+const anEmergencyChangeset = generatorFor(applyChangeset, (context) => ({
+  changesetId: context.newId('changeset'),
+  title: text(context.pick, 'changeset'),
   note: null,
   reverts: null,
-  items: randomChanges(a),
+  items: randomChanges(context),
   emergency: 'Checkout is down.',
 }));
 
-const anExpiry = generatorFor(expireChanges, (a) => {
-  const temporary = [...a.state.of(changeRequests).all()].filter(
+const anExpiry = generatorFor(expireChanges, (context) => {
+  const temporary = [...context.state.of(changeRequests).all()].filter(
     (request) => request.until && request.state === 'published',
   );
-  const ends = temporary.length > 0 && a.pick.chance(0.95) ? a.pick.of(temporary).id : 'nothing';
-  const items = [...a.state.of(temporaryChanges).list('byRequest', [ends])].map((place) => randomChange(a, place));
-  return { changesetId: a.newId('changeset'), title: 'End', note: null, reverts: ends, items, ends, kept: [] };
+  const expiredRequestId =
+    temporary.length > 0 && context.pick.chance(0.95) ? context.pick.of(temporary).id : 'nothing';
+  const items = [...context.state.of(temporaryChanges).list('byRequest', [expiredRequestId])].map((configRef) =>
+    randomChange(context, configRef),
+  );
+  return {
+    changesetId: context.newId('changeset'),
+    title: 'End',
+    note: null,
+    reverts: expiredRequestId,
+    items,
+    ends: expiredRequestId,
+    kept: [],
+  };
 });
 
-const aProtection = generatorFor(setProtection, (a) => ({
-  projectId: a.pick.chance(0.7) ? pickProtectedConfig(a).projectId : a.projectId(),
-  approvals: a.pick.of([1, 1, 1, 2]),
-  undoHours: a.pick.of([0, 1, 24]),
-  emergency: a.pick.of(['admin', 'editor', 'nobody'] as const),
+const aProtection = generatorFor(setProtection, (context) => ({
+  projectId: context.pick.chance(0.7) ? pickProtectedConfig(context).projectId : context.projectId(),
+  approvals: context.pick.of([1, 1, 1, 2]),
+  undoHours: context.pick.of([0, 1, 24]),
+  emergency: context.pick.of(['admin', 'editor', 'nobody'] as const),
 }));
-const aNewChangeRequest = generatorFor(openChangeRequest, (a) => randomChangeRequest(a, a.newId('request')));
+const aNewChangeRequest = generatorFor(openChangeRequest, (context) =>
+  randomChangeRequest(context, context.newId('request')),
+);
 
 /** One generator for each change request and protection command. */
 export const changeRequestGenerators: readonly ProposalGenerator[] = [
@@ -199,21 +232,21 @@ export const changeRequestGenerators: readonly ProposalGenerator[] = [
   anApproval,
   anExpiry,
   aProtection,
-  generatorFor(rejectChangeRequest, (a) => decisionOn(a)),
-  generatorFor(withdrawChangeRequest, (a) => ({
-    requestId: idOf(pickChangeRequest(a)),
-    note: a.orNull(() => text(a.pick, 'words')),
+  generatorFor(rejectChangeRequest, (context) => decisionOn(context)),
+  generatorFor(withdrawChangeRequest, (context) => ({
+    requestId: idOf(pickChangeRequest(context)),
+    note: context.orNull(() => text(context.pick, 'words')),
   })),
-  generatorFor(stopChangeRequest, (a) => ({
-    ...decisionOn(a),
-    as: a.pick.of(['failed', 'withdrawn'] as const),
-    problem: text(a.pick, 'problem'),
+  generatorFor(stopChangeRequest, (context) => ({
+    ...decisionOn(context),
+    as: context.pick.of(['failed', 'withdrawn'] as const),
+    problem: text(context.pick, 'problem'),
   })),
-  generatorFor(acknowledgeEmergency, (a) => {
-    const emergencies = [...a.state.of(changeRequests).all()].filter(({ emergency }) => emergency !== null);
-    return { requestId: emergencies.length > 0 ? a.pick.of(emergencies).id : 'nothing', note: null };
+  generatorFor(acknowledgeEmergency, (context) => {
+    const emergencies = [...context.state.of(changeRequests).all()].filter(({ emergency }) => emergency !== null);
+    return { requestId: emergencies.length > 0 ? context.pick.of(emergencies).id : 'nothing', note: null };
   }),
-  generatorFor(removeProtection, (a) => ({ projectId: pickProtectedConfig(a).projectId })),
+  generatorFor(removeProtection, (context) => ({ projectId: pickProtectedConfig(context).projectId })),
 ];
 
 /** Extra weight for the steps that lead to publishing, because each depends on the previous one. */

@@ -66,11 +66,11 @@ const schemas = storedSchemas().map(({ name, text }) => {
 
 describe('editing a schema in the table view', () => {
   it('changes only the edited value, and undo restores the exact text', () => {
-    const any = fc
+    const textAndEdit = fc
       .constantFrom(...schemas)
       .chain(({ text, edits }) => fc.tuple(fc.constant(text), fc.constantFrom(...edits)));
     let changes = 0;
-    const property = fc.property(any, ([text, { change, within }]) => {
+    const property = fc.property(textAndEdit, ([text, { change, within }]) => {
       const document = new EditedDocument(text);
       document.edit(change(text));
       if (document.text === text) return;

@@ -61,11 +61,12 @@ describe('the state machine under random commands', () => {
     const run = async (list: Parameters<RandomRun['play']>[0]): Promise<void> => {
       const node = new ProposingNode(undefined, (changes) => rows.findUnstorable(changes));
       const checker = new ProtectionChecker();
-      let played = 0;
+      let burstCount = 0;
       if (list.length % 2 === 0) await setUpProtectedProject(node);
       await new RandomRun(node, tally, choices).play(list, () => {
         // Each check scans the whole history, so long runs only check every tenth burst.
-        if (++played % 10 === 0 || played < 10 || played === list.length) expect(violations(node)).toEqual([]);
+        if (++burstCount % 10 === 0 || burstCount < 10 || burstCount === list.length)
+          expect(violations(node)).toEqual([]);
         expect(checker.follow(node.log, node.applied)).toEqual([]);
       });
       expect(() => rows.of(node.applied)).not.toThrow();
@@ -84,13 +85,13 @@ describe('the state machine under random commands', () => {
       await fc.assert(fc.asyncProperty(bursts(150), run), { numRuns, seed: seed + rounds });
       choices = favorUnaccepted(commands);
     }
-    const { applied, rejected, repeated, refused } = tally;
+    const { applied, rejected, repeated, refused: unstorable } = tally;
     console.log(
       `${applied} applied, ${rejected} rejected (${[...codes].sort().join(' ')}), ${repeated} duplicates, ` +
-        `${refused} rejected before the log`,
+        `${unstorable} rejected before the log`,
     );
     // The test is only meaningful if every command was accepted at least once and every other outcome occurred too.
     expect([...commands.keys()].sort()).toEqual(everyCommand());
-    for (const count of [rejected, repeated, refused]) expect(count).toBeGreaterThan(numRuns);
+    for (const count of [rejected, repeated, unstorable]) expect(count).toBeGreaterThan(numRuns);
   });
 });

@@ -7,33 +7,38 @@ import { generatorFor } from './attempt';
 import type { GeneratorContext } from './generator-context';
 import { text } from './texts';
 
-function pickToken(a: GeneratorContext): { readonly userId: string; readonly tokenId: string } {
-  const existing = [...a.state.of(tokensTable).all()];
-  if (existing.length === 0 || a.pick.chance(0.1)) return { userId: a.userId(), tokenId: 'nothing' };
-  const { id: tokenId, userId } = a.pick.of(existing);
+function pickToken(context: GeneratorContext): { readonly userId: string; readonly tokenId: string } {
+  const existing = [...context.state.of(tokensTable).all()];
+  if (existing.length === 0 || context.pick.chance(0.1)) return { userId: context.userId(), tokenId: 'nothing' };
+  const { id: tokenId, userId } = context.pick.of(existing);
   return { userId, tokenId };
 }
 
 /** Users can only create tokens for themselves, so `actor` is usually the owner. */
-const aToken: ProposalGenerator = (a) => {
-  const userId = a.actor();
+const aToken: ProposalGenerator = (context) => {
+  const userId = context.actor();
   const limits = {
-    projectId: a.pick.chance(0.3) ? a.projectId() : null,
-    role: a.pick.chance(0.3) ? a.role() : null,
+    projectId: context.pick.chance(0.3) ? context.projectId() : null,
+    role: context.pick.chance(0.3) ? context.role() : null,
   };
   const secret = {
-    tokenId: a.newId('token-id'),
-    tokenHash: a.newId('token'),
-    ttlMs: a.pick.chance(0.2) ? 30_000 : 7_776_000_000,
+    tokenId: context.newId('token-id'),
+    tokenHash: context.newId('token'),
+    ttlMs: context.pick.chance(0.2) ? 30_000 : 7_776_000_000,
   };
-  const proposal = generatorFor(createToken, () => ({ userId, ...secret, name: text(a.pick, 'token'), ...limits }))(a);
-  return { ...proposal, ...(a.pick.chance(0.9) && { actor: userId }) };
+  const proposal = generatorFor(createToken, () => ({
+    userId,
+    ...secret,
+    name: text(context.pick, 'token'),
+    ...limits,
+  }))(context);
+  return { ...proposal, ...(context.pick.chance(0.9) && { actor: userId }) };
 };
 
 export const tokens: readonly ProposalGenerator[] = [
   aToken,
   generatorFor(revokeToken, pickToken),
-  generatorFor(recordTokenUse, (a) => ({ tokenIds: [pickToken(a).tokenId, pickToken(a).tokenId] })),
+  generatorFor(recordTokenUse, (context) => ({ tokenIds: [pickToken(context).tokenId, pickToken(context).tokenId] })),
 ];
 
 /** Extra weight, because token callers need an existing token and a cluster version that supports tokens. */

@@ -20,93 +20,108 @@ import { generatorFor } from './attempt';
 import type { GeneratorContext } from './generator-context';
 import { text } from './texts';
 
-function pickWebhook(a: GeneratorContext): { readonly projectId: string; readonly webhookId: string } {
-  const existing = [...a.state.of(webhooksTable).all()];
-  if (existing.length === 0 || a.pick.chance(0.1)) return { projectId: a.projectId(), webhookId: 'nothing' };
-  const { id, projectId } = a.pick.of(existing);
+function pickWebhook(context: GeneratorContext): { readonly projectId: string; readonly webhookId: string } {
+  const existing = [...context.state.of(webhooksTable).all()];
+  if (existing.length === 0 || context.pick.chance(0.1))
+    return { projectId: context.projectId(), webhookId: 'nothing' };
+  const { id, projectId } = context.pick.of(existing);
   return { projectId, webhookId: id };
 }
 
-const ifMatch = (a: GeneratorContext): number | null => (a.pick.chance(0.9) ? null : a.pick.below(100));
-const events = (a: GeneratorContext) => eventTypes.slice(a.pick.below(eventTypes.length));
+const ifMatch = (context: GeneratorContext): number | null =>
+  context.pick.chance(0.9) ? null : context.pick.below(100);
+const events = (context: GeneratorContext) => eventTypes.slice(context.pick.below(eventTypes.length));
 /** A small range, so that deliveries often share an index. */
-const index = (a: GeneratorContext): number => 1 + a.pick.below(10);
+const index = (context: GeneratorContext): number => 1 + context.pick.below(10);
 const timestamp = '2026-01-01T00:00:01.000Z';
 
-const delivery = (a: GeneratorContext) => ({
-  index: index(a),
+const delivery = (context: GeneratorContext) => ({
+  index: index(context),
   type: 'config.changed',
-  attempts: 1 + a.pick.below(9),
+  attempts: 1 + context.pick.below(9),
   lastAttemptAt: timestamp,
-  lastResult: a.pick.of(['200', 'timeout']),
-  nextAttemptAt: a.orNull(() => timestamp),
-  ...(a.pick.chance(0.5) && { lastDurationMs: 120 }),
+  lastResult: context.pick.of(['200', 'timeout']),
+  nextAttemptAt: context.orNull(() => timestamp),
+  ...(context.pick.chance(0.5) && { lastDurationMs: 120 }),
 });
 
-const progress = (a: GeneratorContext) => ({
-  webhookId: pickWebhook(a).webhookId,
-  position: a.pick.below(100),
-  failingSince: a.orNull(() => timestamp),
-  deliveries: [delivery(a), delivery(a)],
+const progress = (context: GeneratorContext) => ({
+  webhookId: pickWebhook(context).webhookId,
+  position: context.pick.below(100),
+  failingSince: context.orNull(() => timestamp),
+  deliveries: [delivery(context), delivery(context)],
 });
 
-const creation = (a: GeneratorContext) => ({
-  projectId: a.projectId(),
-  webhookId: a.newId('webhook'),
+const creation = (context: GeneratorContext) => ({
+  projectId: context.projectId(),
+  webhookId: context.newId('webhook'),
   url: 'https://hooks.example.com/',
-  events: events(a),
-  description: a.orNull(() => text(a.pick, 'words')),
-  secret: a.newId('secret'),
+  events: events(context),
+  description: context.orNull(() => text(context.pick, 'words')),
+  secret: context.newId('secret'),
 });
-const change = (a: GeneratorContext) => ({
-  ...pickWebhook(a),
-  ifMatch: ifMatch(a),
-  ...a.maybe('url', () => 'https://hooks.example.com/other'),
-  ...a.maybe('description', () => a.orNull(() => text(a.pick, 'words'))),
-  ...a.maybe('events', () => events(a)),
-  ...a.maybe('enabled', () => a.pick.chance(0.7)),
+const change = (context: GeneratorContext) => ({
+  ...pickWebhook(context),
+  ifMatch: ifMatch(context),
+  ...context.maybe('url', () => 'https://hooks.example.com/other'),
+  ...context.maybe('description', () => context.orNull(() => text(context.pick, 'words'))),
+  ...context.maybe('events', () => events(context)),
+  ...context.maybe('enabled', () => context.pick.chance(0.7)),
 });
-const newerSettings = (a: GeneratorContext) => ({
-  ...a.maybe('format', () => a.pick.of(webhookFormats)),
-  ...a.maybe('includeEnvironments', () => a.pick.chance(0.5)),
+const newerSettings = (context: GeneratorContext) => ({
+  ...context.maybe('format', () => context.pick.of(webhookFormats)),
+  ...context.maybe('includeEnvironments', () => context.pick.chance(0.5)),
 });
 
 const aWebhook = generatorFor(createWebhookV1, creation);
 const aTest = generatorFor(testWebhook, pickWebhook);
-const aRedelivery = generatorFor(redeliverWebhook, (a) => {
+const aRedelivery = generatorFor(redeliverWebhook, (context) => {
   const enabled = (webhookId: string) => {
-    const webhook = a.state.of(webhooksTable).get(webhookId);
+    const webhook = context.state.of(webhooksTable).get(webhookId);
     return webhook?.disabledReason === null ? webhook : undefined;
   };
-  const existing = [...a.state.of(webhookDeliveries).all()].filter(({ webhookId }) => enabled(webhookId));
-  if (existing.length === 0 || a.pick.chance(0.2)) return { ...pickWebhook(a), index: index(a) };
-  const { webhookId, index: at } = a.pick.of(existing);
+  const existing = [...context.state.of(webhookDeliveries).all()].filter(({ webhookId }) => enabled(webhookId));
+  if (existing.length === 0 || context.pick.chance(0.2)) return { ...pickWebhook(context), index: index(context) };
+  const { webhookId, index: at } = context.pick.of(existing);
   return { projectId: enabled(webhookId)?.projectId ?? 'nothing', webhookId, index: at };
 });
 
 export const webhooks: readonly ProposalGenerator[] = [
   aWebhook,
-  generatorFor(createWebhook, (a) => ({ ...creation(a), ...newerSettings(a) })),
+  generatorFor(createWebhook, (context) => ({ ...creation(context), ...newerSettings(context) })),
   generatorFor(updateWebhookV1, change),
-  generatorFor(updateWebhook, (a) => ({ ...change(a), ...newerSettings(a) })),
-  generatorFor(hardDeleteWebhook, (a) => ({ ...pickWebhook(a), ifMatch: ifMatch(a) })),
-  generatorFor(deleteWebhook, (a) => ({ ...pickWebhook(a), ifMatch: ifMatch(a) })),
-  generatorFor(restoreWebhook, (a) => {
-    const webhookId = a.deletedId('webhooks');
-    return { webhookId, projectId: a.state.withDeleted(webhooksTable).get(webhookId)?.projectId ?? a.projectId() };
+  generatorFor(updateWebhook, (context) => ({ ...change(context), ...newerSettings(context) })),
+  generatorFor(hardDeleteWebhook, (context) => ({ ...pickWebhook(context), ifMatch: ifMatch(context) })),
+  generatorFor(deleteWebhook, (context) => ({ ...pickWebhook(context), ifMatch: ifMatch(context) })),
+  generatorFor(restoreWebhook, (context) => {
+    const webhookId = context.deletedId('webhooks');
+    return {
+      webhookId,
+      projectId: context.state.withDeleted(webhooksTable).get(webhookId)?.projectId ?? context.projectId(),
+    };
   }),
-  generatorFor(rotateWebhookSecret, (a) => ({ ...pickWebhook(a), secret: a.newId('secret'), ifMatch: ifMatch(a) })),
-  generatorFor(encryptWebhookUrls, (a) => {
-    const webhookId = a.pick.chance(0.5) ? a.deletedId('webhooks') : pickWebhook(a).webhookId;
-    const modIndex = ifMatch(a) ?? a.state.withDeleted(webhooksTable).get(webhookId)?.modIndex ?? 0;
+  generatorFor(rotateWebhookSecret, (context) => ({
+    ...pickWebhook(context),
+    secret: context.newId('secret'),
+    ifMatch: ifMatch(context),
+  })),
+  generatorFor(encryptWebhookUrls, (context) => {
+    const webhookId = context.pick.chance(0.5) ? context.deletedId('webhooks') : pickWebhook(context).webhookId;
+    const modIndex = ifMatch(context) ?? context.state.withDeleted(webhooksTable).get(webhookId)?.modIndex ?? 0;
     return { items: [{ webhookId, modIndex, url: 'https://hooks.example.com/#a~encrypted' }] };
   }),
   aTest,
   aRedelivery,
-  generatorFor(disableWebhook, (a) => ({ ...pickWebhook(a), reason: a.pick.of(['gone', 'failing'] as const) })),
-  generatorFor(recordWebhookProgressV1, (a) => ({ webhooks: [progress(a), progress(a)] })),
-  generatorFor(recordWebhookProgress, (a) => ({
-    webhooks: [progress(a), progress(a)].map((one) => ({ ...one, pausedUntil: a.orNull(() => timestamp) })),
+  generatorFor(disableWebhook, (context) => ({
+    ...pickWebhook(context),
+    reason: context.pick.of(['gone', 'failing'] as const),
+  })),
+  generatorFor(recordWebhookProgressV1, (context) => ({ webhooks: [progress(context), progress(context)] })),
+  generatorFor(recordWebhookProgress, (context) => ({
+    webhooks: [progress(context), progress(context)].map((one) => ({
+      ...one,
+      pausedUntil: context.orNull(() => timestamp),
+    })),
   })),
 ];
 

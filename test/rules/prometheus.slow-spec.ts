@@ -81,7 +81,7 @@ async function aPrometheus(directory: string, nodes: readonly NodeProcess[]) {
     if (status !== 'success') throw new Error(`${expr}: ${JSON.stringify(data)}`);
     return (data as { result: readonly unknown[] }).result.length > 0;
   };
-  return { child, query, returns: hasResults };
+  return { child, query, hasResults };
 }
 
 describeUnless(skipReason, 'a Prometheus that scrapes three nodes', () => {
@@ -135,7 +135,7 @@ describeUnless(skipReason, 'a Prometheus that scrapes three nodes', () => {
       ]),
     ];
     expect(queries.length).toBeGreaterThan(90);
-    for (const expr of queries) await eventually(expr, () => prometheus.returns(expr).catch(() => false));
+    for (const expr of queries) await eventually(expr, () => prometheus.hasResults(expr).catch(() => false));
     const { data } = await prometheus.query('rules');
     const { groups } = data as { groups: readonly { rules: readonly { name: string; health: string }[] }[] };
     const unhealthy = groups.flatMap((group) => group.rules).filter(({ health }) => health !== 'ok');

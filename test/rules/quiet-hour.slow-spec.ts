@@ -71,9 +71,9 @@ describeUnless(
       cluster.lose('b');
       cluster.lose('c');
       cluster.runFor(10);
-      const found = firingAlerts(cluster);
-      expect(found).toContain('ConfigGuardianMajorityLost');
-      expect(found).toContain('ConfigGuardianMemberDown');
+      const report = firingAlerts(cluster);
+      expect(report).toContain('ConfigGuardianMajorityLost');
+      expect(report).toContain('ConfigGuardianMemberDown');
     });
   },
 );

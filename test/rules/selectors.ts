@@ -37,11 +37,11 @@ export function selectorsOf(expression: string): readonly Selector[] {
 
 /** Parses `/metrics` output into a map from each queryable name to its labels. */
 export function parseMetrics(text: string): ReadonlyMap<string, ReadonlySet<string>> {
-  const found = new Map<string, Set<string>>();
+  const labelsByName = new Map<string, Set<string>>();
   for (const [, name = '', type] of text.matchAll(/^# TYPE (\S+) (\w+)$/gm))
     for (const suffix of type === 'histogram' ? ['_bucket', '_sum', '_count'] : [''])
-      found.set(name + suffix, new Set());
+      labelsByName.set(name + suffix, new Set());
   for (const [, name = '', inBraces = ''] of text.matchAll(/^(\w+)(?:\{(.*)\})? \S+$/gm))
-    for (const [, label = ''] of inBraces.matchAll(/(\w+)="/g)) found.get(name)?.add(label);
-  return found;
+    for (const [, label = ''] of inBraces.matchAll(/(\w+)="/g)) labelsByName.get(name)?.add(label);
+  return labelsByName;
 }

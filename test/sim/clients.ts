@@ -7,15 +7,15 @@ import type { Machine } from './machine';
  * reads.
  */
 export class Clients {
-  private readonly chance: Random;
+  private readonly random: Random;
   private commands = 0;
   private isRunning = true;
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly meanWait: number,
+    private readonly meanWaitMs: number,
   ) {
-    this.chance = cluster.world.chance.fork();
+    this.random = cluster.world.chance.fork();
     this.next(() => this.propose());
     this.next(() => this.read());
   }
@@ -26,7 +26,7 @@ export class Clients {
 
   /** A unique command, from a few bytes to several sectors long. */
   command(): Buffer {
-    const size = this.chance.happens(0.15) ? this.chance.between(600, 1500) : this.chance.between(8, 200);
+    const size = this.random.happens(0.15) ? this.random.between(600, 1500) : this.random.between(8, 200);
     const bytes = Buffer.alloc(size, this.commands & 0xff);
     bytes.writeDoubleLE(++this.commands);
     return bytes;
@@ -46,7 +46,7 @@ export class Clients {
 
   private read(): void {
     const { world } = this.cluster;
-    const machine = this.chance.pick(this.cluster.running());
+    const machine = this.random.pick(this.cluster.running());
     if (machine === undefined) return;
     const floor = world.checker.reads.begin();
     machine.run((member) => {
@@ -60,14 +60,14 @@ export class Clients {
   private pickTarget(): Machine | undefined {
     const running = this.cluster.running();
     const leading = running.filter(({ view }) => view.role === 'leader');
-    return this.chance.pick(leading.length > 0 && this.chance.happens(0.9) ? leading : running);
+    return this.random.pick(leading.length > 0 && this.random.happens(0.9) ? leading : running);
   }
 
   private next(act: () => void): void {
-    this.cluster.world.later(this.chance.wait(this.meanWait), () => {
+    this.cluster.world.later(this.random.wait(this.meanWaitMs), () => {
       if (!this.isRunning) return;
       // Sometimes send several at once, so that they share a batch.
-      for (let times = this.chance.happens(0.2) ? this.chance.between(2, 6) : 1; times > 0; times--) act();
+      for (let times = this.random.happens(0.2) ? this.random.between(2, 6) : 1; times > 0; times--) act();
       this.next(act);
     });
   }

@@ -38,12 +38,12 @@ export class Cluster {
 
   /** The running leader with the highest term. */
   leader(): Machine | undefined {
-    let found: Machine | undefined;
+    let leader: Machine | undefined;
     for (const machine of this.machines) {
       if (machine.member === null || machine.view.role !== 'leader') continue;
-      if (found === undefined || machine.view.term > found.view.term) found = machine;
+      if (leader === undefined || machine.view.term > leader.view.term) leader = machine;
     }
-    return found;
+    return leader;
   }
 
   /**
@@ -52,17 +52,18 @@ export class Cluster {
    */
   possibleConfigurations(): Configuration[] {
     const { committed, entries } = this.world.checker;
-    const found = [committed.configuration];
+    const configurations = [committed.configuration];
     for (const { view, member } of this.machines) {
       const { log } = view.durable;
       for (let index = Math.max(committed.lastIndex, log.base) + 1; index <= log.lastIndex; index++) {
         const entry = entries.find(index, log.termAt(index)!)?.configuration;
-        if (entry != null) found.push(entry);
+        if (entry != null) configurations.push(entry);
       }
       if (member === null) continue;
-      for (const entry of view.configurations) if (entry.index > committed.lastIndex) found.push(entry.configuration);
+      for (const entry of view.configurations)
+        if (entry.index > committed.lastIndex) configurations.push(entry.configuration);
     }
-    return found;
+    return configurations;
   }
 
   /** Voters in any possible configuration that are permanently lost. */
@@ -77,17 +78,17 @@ export class Cluster {
    */
   canLose(machine: Machine): boolean {
     const { checker } = this.world;
-    const only = this.onlyConfiguration(machine);
-    if (only === null || only.outgoing.length > 0) return false;
+    const configuration = this.onlyConfiguration(machine);
+    if (configuration === null || configuration.outgoing.length > 0) return false;
     if (this.lostVoters().length > 0 || machine.damaged) return false;
-    if (!isVoter(only, machine.id)) return true;
-    return checker.isDurableOnQuorum(only, checker.committed.lastIndex, machine.id);
+    if (!isVoter(configuration, machine.id)) return true;
+    return checker.isDurableOnQuorum(configuration, checker.committed.lastIndex, machine.id);
   }
 
   /** Whether a former member is definitely out of the cluster, so that its machine can be reused for a new member. */
   isSpare(machine: Machine): boolean {
-    const only = this.onlyConfiguration(machine);
-    if (only === null || membersOf(only).includes(machine.id)) return false;
+    const configuration = this.onlyConfiguration(machine);
+    if (configuration === null || membersOf(configuration).includes(machine.id)) return false;
     return machine.view.log.lastIndex > 0 && machine.member !== null && !machine.damaged;
   }
 

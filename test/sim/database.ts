@@ -49,9 +49,9 @@ export class Database implements AppliedState {
     this.checkpoint();
   }
 
-  losePower(chance: Random): boolean {
+  losePower(random: Random): boolean {
     const before = this.commits.length;
-    this.commits.length = 1 + chance.below(before);
+    this.commits.length = 1 + random.below(before);
     return this.commits.length < before;
   }
 

@@ -52,9 +52,9 @@ const runNode: Runner = async (thread, seed, mutant) => ({
 
 /** Tries the recorded seed first. It catches the mutant again unless a code change has altered the run. */
 function* seedsFor({ name }: Mutant, caughtBy: KnownSeeds): Iterable<number> {
-  const known = caughtBy[name];
-  if (known !== undefined) yield known;
-  for (let seed = 1; seed <= seeds; seed++) if (seed !== known) yield seed;
+  const knownSeed = caughtBy[name];
+  if (knownSeed !== undefined) yield knownSeed;
+  for (let seed = 1; seed <= seeds; seed++) if (seed !== knownSeed) yield seed;
 }
 
 async function testMutant(
@@ -71,9 +71,9 @@ async function testMutant(
       exceptions += outcome.exceptions;
       const { failure } = outcome;
       // An exception does not count: an invariant has to catch the mutant.
-      const thrown =
+      const wasException =
         failure?.invariant === 'exception' || (failure?.invariant === 'Progress' && outcome.exceptions > 0);
-      if (failure === null || thrown) continue;
+      if (failure === null || wasException) continue;
       const where = `seed ${String(seed).padStart(3)}, event ${String(outcome.events).padStart(5)}`;
       return { mutant, caughtBy: seed, line: `${where}  ${failure.invariant.padEnd(27)} ${mutant.name}` };
     }

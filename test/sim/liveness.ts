@@ -41,11 +41,11 @@ export function checkLiveness(cluster: Cluster, clients: Clients): number {
 }
 
 function shutDownMinority(cluster: Cluster): void {
-  const { chance } = cluster.world;
+  const { chance: random } = cluster.world;
   const down = new Set<Machine>();
   const possible = cluster.possibleConfigurations();
-  for (const machine of chance.shuffle(cluster.machines)) {
-    if (chance.happens(0.6)) continue;
+  for (const machine of random.shuffle(cluster.machines)) {
+    if (random.happens(0.6)) continue;
     down.add(machine);
     if (!possible.every((configuration) => hasMajority(cluster, configuration, down))) down.delete(machine);
   }

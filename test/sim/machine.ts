@@ -41,8 +41,8 @@ export class Machine implements MemberHost {
   private generation = 0;
   private incarnation = 0;
   private recovering = false;
-  private waiting: (() => void)[] = [];
-  private readonly chance: Random;
+  private pausedWork: (() => void)[] = [];
+  private readonly random: Random;
 
   constructor(
     readonly name: string,
@@ -50,7 +50,7 @@ export class Machine implements MemberHost {
     private readonly network: () => Network,
     initialConfiguration: Configuration | null,
   ) {
-    this.chance = world.chance.fork();
+    this.random = world.chance.fork();
     this.replace(initialConfiguration ?? EMPTY_CONFIGURATION);
   }
 
@@ -63,7 +63,7 @@ export class Machine implements MemberHost {
     this.id = memberId(this.name, String.fromCharCode(97 + this.incarnation++));
     this.view = this.world.checker.newMember(this.id);
     const { durable } = this.view;
-    this.disk = new WatchedDisk(this.chance.below(2 ** 31), (bytes) => {
+    this.disk = new WatchedDisk(this.random.below(2 ** 31), (bytes) => {
       // Ignore writes during recovery: it rewrites what it has read, and the model is rebuilt from the recovered log.
       if (!this.recovering) durable.synced(bytes);
     });
@@ -80,7 +80,7 @@ export class Machine implements MemberHost {
     if (member === null) return;
     if (this.paused) {
       const { generation } = this;
-      this.waiting.push(() => this.generation === generation && this.run(work));
+      this.pausedWork.push(() => this.generation === generation && this.run(work));
       return;
     }
     try {
@@ -102,12 +102,12 @@ export class Machine implements MemberHost {
   resume(): void {
     if (!this.paused) return;
     this.paused = false;
-    const { waiting } = this;
-    this.waiting = [];
-    for (const work of waiting) work();
+    const { pausedWork } = this;
+    this.pausedWork = [];
+    for (const work of pausedWork) work();
   }
 
-  /** Kills the process. With `power`, the machine loses power too. */
+  /** Kills the process. With `losesPower`, the machine loses power too. */
   crash(losesPower: boolean): void {
     const { counts } = this.world;
     this.stop();
@@ -118,7 +118,7 @@ export class Machine implements MemberHost {
     }
     counts['power-loss']++;
     if (this.disk.losePower()) counts['lost-write']++;
-    if (this.database.losePower(this.chance)) counts['lost-apply']++;
+    if (this.database.losePower(this.random)) counts['lost-apply']++;
   }
 
   shutDown(): void {
@@ -153,14 +153,14 @@ export class Machine implements MemberHost {
     });
   }
 
-  delay(of: 'disk' | 'database'): number {
-    return of === 'disk' ? this.chance.between(0, this.diskDelay) : this.chance.between(0, 5);
+  delay(device: 'disk' | 'database'): number {
+    return device === 'disk' ? this.random.between(0, this.diskDelay) : this.random.between(0, 5);
   }
 
   aboutToWrite(installs: boolean): void {
     // Snapshot installs are rare and have many steps, so interrupt them more often.
-    if (installs && this.world.isEnabled('power-loss') && this.chance.happens(0.25))
-      this.disk.dieAfter(this.chance.below(6));
+    if (installs && this.world.isEnabled('power-loss') && this.random.happens(0.25))
+      this.disk.dieAfter(this.random.below(6));
   }
 
   send(message: Message): void {
@@ -188,7 +188,7 @@ export class Machine implements MemberHost {
       this.id,
       `starts: log ${log.firstIndex} to ${log.lastIndex}, applied ${this.database.position().index}`,
     );
-    this.tick(this.chance.between(1, this.tickPeriod));
+    this.tick(this.random.between(1, this.tickPeriod));
     this.run(() => undefined);
   }
 
@@ -207,7 +207,7 @@ export class Machine implements MemberHost {
     this.generation++;
     this.member = null;
     this.paused = false;
-    this.waiting = [];
+    this.pausedWork = [];
   }
 
   private handleCrash(error: unknown): void {
@@ -216,8 +216,8 @@ export class Machine implements MemberHost {
     if (!poisoned && !this.world.options.survivesExceptions) throw error;
     if (!poisoned) this.world.exceptions++;
     this.world.trace(this.id, `dies: ${String(error)}`);
-    this.crash(poisoned && this.world.isEnabled('power-loss') && this.chance.happens(0.7));
-    this.world.later(this.chance.between(10, 400), () => this.restart());
+    this.crash(poisoned && this.world.isEnabled('power-loss') && this.random.happens(0.7));
+    this.world.later(this.random.between(10, 400), () => this.restart());
   }
 
   /** Refusing to start is correct only if the disk is damaged. An I/O error just leads to another restart. */
@@ -225,7 +225,7 @@ export class Machine implements MemberHost {
     if (!(error instanceof LogDamaged)) {
       if (!(error instanceof Error && 'code' in error)) throw error;
       this.disk.kill();
-      this.world.later(this.chance.between(10, 200), () => this.restart());
+      this.world.later(this.random.between(10, 200), () => this.restart());
       return;
     }
     if (!this.damaged) throw new Violation('Acknowledged Is Durable', `${this.id} failed to start: ${error.message}`);

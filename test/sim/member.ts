@@ -13,7 +13,7 @@ export interface MemberHost {
   /** Schedules work. It is dropped if the process dies first. */
   later(delay: number, work: () => void): void;
   /** The current latency of the disk or the database. */
-  delay(of: 'disk' | 'database'): number;
+  delay(device: 'disk' | 'database'): number;
   /** Called before each disk write. `installs` is true if it includes a snapshot. */
   aboutToWrite(installs: boolean): void;
 }
@@ -65,7 +65,7 @@ export class Member {
     return proposal;
   }
 
-  /** Calls `done` with the applied index at which the read was served, or null if the read must be retried. */
+  /** Calls `done` with the applied index that the read saw, or with null if the read must be retried. */
   read(done: (saw: number | null) => void): void {
     const request = this.node.readIndex();
     if (request.ok) this.reads.set(request.id, done);

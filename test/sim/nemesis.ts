@@ -11,17 +11,17 @@ import { TICK_MS } from './world';
  * overlap.
  */
 export class Nemesis {
-  private readonly chance: Random;
+  private readonly random: Random;
   private isRunning = true;
   private partitionCount = 0;
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly meanWait: number,
+    private readonly meanWaitMs: number,
   ) {
-    this.chance = cluster.world.chance.fork();
+    this.random = cluster.world.chance.fork();
     for (const machine of cluster.machines) {
-      machine.diskDelay = this.chance.pick([0, 4, 15])!;
+      machine.diskDelay = this.random.pick([0, 4, 15])!;
       this.scheduleMaintenance(machine);
     }
     this.changeConditions();
@@ -49,7 +49,7 @@ export class Nemesis {
   }
 
   private next(): void {
-    this.schedule(this.chance.wait(this.meanWait), () => {
+    this.schedule(this.random.wait(this.meanWaitMs), () => {
       this.injectFault();
       this.next();
     });
@@ -57,15 +57,15 @@ export class Nemesis {
 
   private changeConditions(): void {
     const { world, network } = this.cluster;
-    const upTo = (fault: Fault, max: number) => (world.isEnabled(fault) ? this.chance.next() * max : 0);
-    const storm: NetworkConditions = {
-      loss: this.chance.happens(0.3) ? upTo('loss', 0.3) : upTo('loss', 0.03),
+    const upTo = (fault: Fault, max: number) => (world.isEnabled(fault) ? this.random.next() * max : 0);
+    const faultyConditions: NetworkConditions = {
+      loss: this.random.happens(0.3) ? upTo('loss', 0.3) : upTo('loss', 0.03),
       duplicate: upTo('duplicate', 0.1),
       reorder: upTo('reorder', 0.5),
       delay: upTo('delay', 0.05),
     };
-    network.conditions = this.chance.happens(0.7) ? storm : RELIABLE;
-    this.schedule(this.chance.between(300, 1500), () => this.changeConditions());
+    network.conditions = this.random.happens(0.7) ? faultyConditions : RELIABLE;
+    this.schedule(this.random.between(300, 1500), () => this.changeConditions());
   }
 
   private injectFault(): void {
@@ -84,10 +84,10 @@ export class Nemesis {
       ['slow-disk', 2, () => this.slowDisk(victim)],
     ];
     const possible = faults.filter(([fault]) => world.isEnabled(fault));
-    let at = this.chance.next() * possible.reduce((sum, [, weight]) => sum + weight, 0);
+    let roll = this.random.next() * possible.reduce((sum, [, weight]) => sum + weight, 0);
     for (const [fault, weight, act] of possible) {
-      at -= weight;
-      if (at > 0) continue;
+      roll -= weight;
+      if (roll > 0) continue;
       world.trace(victim.id, `** ${fault}`);
       return act();
     }
@@ -96,15 +96,15 @@ export class Nemesis {
   /** Prefers the leader, where faults have the most impact. */
   private pickVictim(): Machine {
     const leader = this.cluster.leader();
-    if (leader !== undefined && this.chance.happens(0.5)) return leader;
-    return this.chance.pick(this.cluster.machines)!;
+    if (leader !== undefined && this.random.happens(0.5)) return leader;
+    return this.random.pick(this.cluster.machines)!;
   }
 
   private partition(): void {
     const { machines, network, world } = this.cluster;
     world.counts.partition++;
-    const shuffled = this.chance.shuffle(machines);
-    const size = this.chance.between(1, shuffled.length - 1);
+    const shuffled = this.random.shuffle(machines);
+    const size = this.random.between(1, shuffled.length - 1);
     for (const one of shuffled.slice(0, size)) {
       for (const other of shuffled.slice(size)) {
         network.block(one.name, other.name);
@@ -117,9 +117,9 @@ export class Nemesis {
   private oneWay(victim: Machine): void {
     const { machines, network, world } = this.cluster;
     world.counts['one-way']++;
-    const blocksInbound = this.chance.happens(0.5);
+    const blocksInbound = this.random.happens(0.5);
     for (const other of machines) {
-      if (other === victim || this.chance.happens(0.2)) continue;
+      if (other === victim || this.random.happens(0.2)) continue;
       if (blocksInbound) network.block(other.name, victim.name);
       else network.block(victim.name, other.name);
     }
@@ -127,9 +127,9 @@ export class Nemesis {
   }
 
   private healLater(): void {
-    const storm = ++this.partitionCount;
-    this.schedule(this.chance.between(100, 900), () => {
-      if (storm === this.partitionCount || this.chance.happens(0.5)) this.cluster.network.heal();
+    const partitionNumber = ++this.partitionCount;
+    this.schedule(this.random.between(100, 900), () => {
+      if (partitionNumber === this.partitionCount || this.random.happens(0.5)) this.cluster.network.heal();
     });
   }
 
@@ -137,22 +137,22 @@ export class Nemesis {
     if (victim.member === null || victim.paused) return;
     this.cluster.world.counts.pause++;
     victim.pause();
-    this.schedule(this.chance.between(50, 700), () => victim.resume());
+    this.schedule(this.random.between(50, 700), () => victim.resume());
   }
 
   private skew(victim: Machine): void {
     this.cluster.world.counts.skew++;
-    victim.tickPeriod = this.chance.pick([4, 7, 13, 20, 35])!;
-    this.schedule(this.chance.between(300, 2000), () => (victim.tickPeriod = TICK_MS));
+    victim.tickPeriod = this.random.pick([4, 7, 13, 20, 35])!;
+    this.schedule(this.random.between(300, 2000), () => (victim.tickPeriod = TICK_MS));
   }
 
   private powerLoss(victim: Machine): void {
     // Sometimes all machines fail at once, so only synced data survives.
-    const all = this.chance.happens(0.1);
+    const all = this.random.happens(0.1);
     for (const machine of all ? this.cluster.machines : [victim]) {
       if (machine.member === null) continue;
-      if (all || this.chance.happens(0.2)) this.crash(machine, true);
-      else machine.disk.dieAfter(this.chance.pick([0, 1, 1, 1, 2, 3, 4])!);
+      if (all || this.random.happens(0.2)) this.crash(machine, true);
+      else machine.disk.dieAfter(this.random.pick([0, 1, 1, 1, 2, 3, 4])!);
     }
   }
 
@@ -163,10 +163,10 @@ export class Nemesis {
   }
 
   private startLater(victim: Machine): void {
-    this.cluster.world.later(this.chance.between(10, 600), () => {
+    this.cluster.world.later(this.random.between(10, 600), () => {
       // Startup can be interrupted too, and the next start has to handle what it left behind.
-      if (this.isRunning && victim.member === null && this.chance.happens(0.15))
-        victim.disk.dieAfter(this.chance.below(4));
+      if (this.isRunning && victim.member === null && this.random.happens(0.15))
+        victim.disk.dieAfter(this.random.below(4));
       victim.restart();
     });
   }
@@ -174,7 +174,7 @@ export class Nemesis {
   private flipBit(victim: Machine): void {
     if (victim.member === null || !this.cluster.canLose(victim)) return;
     victim.crash(true);
-    victim.damaged = victim.disk.flipBit(this.chance);
+    victim.damaged = victim.disk.flipBit(this.random);
     if (victim.damaged) this.cluster.world.counts['bit-flip']++;
     this.startLater(victim);
   }
@@ -188,15 +188,15 @@ export class Nemesis {
 
   private slowDisk(victim: Machine): void {
     this.cluster.world.counts['slow-disk']++;
-    victim.diskDelay = this.chance.between(30, 300);
-    this.schedule(this.chance.between(200, 1500), () => (victim.diskDelay = 4));
+    victim.diskDelay = this.random.between(30, 300);
+    this.schedule(this.random.between(200, 1500), () => (victim.diskDelay = 4));
   }
 
   /** Routine maintenance, not a fault: checkpoints the database and compacts the log. */
   private scheduleMaintenance(machine: Machine): void {
-    this.cluster.world.later(this.chance.wait(150), () => {
-      if (this.chance.happens(0.6)) machine.database.checkpoint();
-      const keep = this.chance.pick([0, 5, 40, 200])!;
+    this.cluster.world.later(this.random.wait(150), () => {
+      if (this.random.happens(0.6)) machine.database.checkpoint();
+      const keep = this.random.pick([0, 5, 40, 200])!;
       machine.run((member) => {
         if (member.compactLog(keep)) this.cluster.world.counts['log compactions']++;
       });

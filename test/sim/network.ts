@@ -19,7 +19,7 @@ export type Outcome = 'arrived' | 'lost';
 /** The links between nodes. Delivery is fast and in order unless faults or a partition interfere. */
 export class Network {
   conditions = RELIABLE;
-  private readonly chance: Random;
+  private readonly random: Random;
   private readonly blockedLinks = new Set<string>();
   private readonly lastArrival = new Map<string, number>();
 
@@ -27,27 +27,27 @@ export class Network {
     private readonly world: World,
     private readonly deliver: (message: Message) => void,
   ) {
-    this.chance = world.chance.fork();
+    this.random = world.chance.fork();
   }
 
   /** Calls `done` once the message has arrived or is known to be lost. */
   send(message: Message, done?: (outcome: Outcome) => void): void {
-    const { world, chance, conditions } = this;
+    const { world, random, conditions } = this;
     const link = linkOf(nodeOf(message.from), nodeOf(message.to));
     if (this.blockedLinks.has(link)) return this.lose(message, 'cut off', done);
-    if (chance.happens(conditions.loss)) {
+    if (random.happens(conditions.loss)) {
       world.counts.loss++;
       return this.lose(message, 'lost', done);
     }
-    let delay = chance.between(1, 4) + (message.type === 'snapshot' ? chance.between(5, 60) : 0);
-    if (chance.happens(conditions.delay)) {
+    let delay = random.between(1, 4) + (message.type === 'snapshot' ? random.between(5, 60) : 0);
+    if (random.happens(conditions.delay)) {
       world.counts.delay++;
-      delay += chance.happens(0.4) ? chance.between(300, 3000) : chance.between(20, 200);
+      delay += random.happens(0.4) ? random.between(300, 3000) : random.between(20, 200);
     }
     this.scheduleArrival(link, message, delay, done);
-    if (!chance.happens(conditions.duplicate)) return;
+    if (!random.happens(conditions.duplicate)) return;
     world.counts.duplicate++;
-    world.later(delay + chance.between(1, 300), () => this.onArrival(message));
+    world.later(delay + random.between(1, 300), () => this.onArrival(message));
   }
 
   block(from: string, to: string): void {
@@ -63,7 +63,7 @@ export class Network {
     let at = world.now + delay;
     const last = this.lastArrival.get(link) ?? 0;
     if (at < last) {
-      if (delay < 10 && this.chance.happens(this.conditions.reorder)) world.counts.reorder++;
+      if (delay < 10 && this.random.happens(this.conditions.reorder)) world.counts.reorder++;
       else if (delay < 10 && last - world.now < 20) at = last;
     }
     if (at > last) this.lastArrival.set(link, at);
@@ -80,7 +80,7 @@ export class Network {
 
   private lose(message: Message, reason: string, done?: (outcome: Outcome) => void): void {
     if (this.world.tracing) this.world.trace(nodeOf(message.from), `   ${reason}: ${describeMessage(message)}`);
-    if (done !== undefined) this.world.later(this.chance.between(20, 200), () => done('lost'));
+    if (done !== undefined) this.world.later(this.random.between(20, 200), () => done('lost'));
   }
 }
 

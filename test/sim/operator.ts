@@ -6,14 +6,14 @@ import type { Machine } from './machine';
 
 /** Adds, promotes, demotes, removes and replaces members, and transfers leadership, one operation at a time. */
 export class Operator {
-  private readonly chance: Random;
+  private readonly random: Random;
   private isRunning = true;
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly meanWait: number,
+    private readonly meanWaitMs: number,
   ) {
-    this.chance = cluster.world.chance.fork();
+    this.random = cluster.world.chance.fork();
     this.next();
   }
 
@@ -22,7 +22,7 @@ export class Operator {
   }
 
   private next(): void {
-    this.cluster.world.later(this.chance.wait(this.meanWait), () => {
+    this.cluster.world.later(this.random.wait(this.meanWaitMs), () => {
       if (!this.isRunning) return;
       this.act();
       this.next();
@@ -33,12 +33,12 @@ export class Operator {
     this.reuseSpare();
     const leader = this.cluster.leader();
     if (leader === undefined) return;
-    if (this.chance.happens(0.25)) this.transfer(leader);
+    if (this.random.happens(0.25)) this.transfer(leader);
     else this.change(leader);
   }
 
   private transfer(leader: Machine): void {
-    const to = this.chance.pick(leader.view.configuration.voters);
+    const to = this.random.pick(leader.view.configuration.voters);
     if (to === undefined) return;
     leader.run((member) => {
       if (!member.node.transferLeadership(to).ok) return;
@@ -68,7 +68,7 @@ export class Operator {
     if (lost !== undefined) return this.replacement(lost);
     const changes = this.randomChanges(configuration);
     if (changes.length === 0) return null;
-    const transition = this.chance.happens(0.6) ? 'auto' : 'joint';
+    const transition = this.random.happens(0.6) ? 'auto' : 'joint';
     return { type: 'change', changes, transition };
   }
 
@@ -79,34 +79,34 @@ export class Operator {
       { type: 'remove', member: lost },
       { type: 'add-learner', member: successor.id },
     ];
-    return { type: 'change', changes, transition: this.chance.happens(0.7) ? 'auto' : 'joint' };
+    return { type: 'change', changes, transition: this.random.happens(0.7) ? 'auto' : 'joint' };
   }
 
   private randomChanges({ voters, learners }: Configuration): MemberChange[] {
-    const { chance, cluster } = this;
+    const { random, cluster } = this;
     // With one voter permanently lost, removing another could leave no majority.
     if (cluster.lostVoters().length > 0) return [];
     const target = cluster.world.options.nodes;
     const healthy = cluster.machines.filter(({ damaged }) => !damaged);
-    const spare = chance.pick(healthy.filter(({ id }) => !voters.includes(id) && !learners.includes(id)));
-    const voter = chance.pick(voters)!;
-    const learner = chance.pick(learners.filter((id) => healthy.some((machine) => machine.id === id)));
-    const removal: MemberChange = { type: chance.happens(0.5) ? 'remove' : 'add-learner', member: voter };
-    const mayShrink = voters.length > (chance.happens(0.2) ? 2 : target - 1);
-    if (learner !== undefined && chance.happens(0.25)) return [{ type: 'add-voter', member: learner }, removal];
-    if (learner !== undefined && (voters.length < target || chance.happens(0.3))) {
+    const spare = random.pick(healthy.filter(({ id }) => !voters.includes(id) && !learners.includes(id)));
+    const voter = random.pick(voters)!;
+    const learner = random.pick(learners.filter((id) => healthy.some((machine) => machine.id === id)));
+    const removal: MemberChange = { type: random.happens(0.5) ? 'remove' : 'add-learner', member: voter };
+    const mayShrink = voters.length > (random.happens(0.2) ? 2 : target - 1);
+    if (learner !== undefined && random.happens(0.25)) return [{ type: 'add-voter', member: learner }, removal];
+    if (learner !== undefined && (voters.length < target || random.happens(0.3))) {
       return [{ type: 'add-voter', member: learner }];
     }
-    if (mayShrink && chance.happens(0.5)) return [removal];
-    if (learner !== undefined && chance.happens(0.3)) return [{ type: 'remove', member: learner }];
-    if (spare !== undefined) return [{ type: chance.happens(0.75) ? 'add-learner' : 'add-voter', member: spare.id }];
+    if (mayShrink && random.happens(0.5)) return [removal];
+    if (learner !== undefined && random.happens(0.3)) return [{ type: 'remove', member: learner }];
+    if (spare !== undefined) return [{ type: random.happens(0.75) ? 'add-learner' : 'add-voter', member: spare.id }];
     return mayShrink ? [removal] : [];
   }
 
   /** Reuses the machine of a removed member, whose old messages may still be in flight. */
   private reuseSpare(): void {
-    if (!this.chance.happens(0.3)) return;
-    const machine = this.chance.pick(this.cluster.machines.filter((one) => this.cluster.isSpare(one)));
+    if (!this.random.happens(0.3)) return;
+    const machine = this.random.pick(this.cluster.machines.filter((one) => this.cluster.isSpare(one)));
     if (machine === undefined) return;
     this.cluster.world.trace(machine.id, 'is reset as a new member');
     machine.replace();

@@ -11,24 +11,24 @@ const root = join(__dirname, '..', '..');
 const { exclude: _, $schema: __, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));
 options.jsc.baseUrl = root;
 /** Caches unmodified sources, so each is compiled once however many mutants a thread runs. */
-const translated = new Map();
+const compiledSources = new Map();
 let mutant = null;
 
 process.setSourceMapsEnabled(true);
 Module._extensions['.ts'] = (module, filename) => {
-  const isPlanted = mutant?.file === relative(root, filename);
-  if (isPlanted || !translated.has(filename)) {
+  const isMutated = mutant?.file === relative(root, filename);
+  if (isMutated || !compiledSources.has(filename)) {
     const source = readFileSync(filename, 'utf8');
-    const { code } = transformSync(isPlanted ? withBug(source) : source, {
+    const { code } = transformSync(isMutated ? applyMutant(source) : source, {
       ...{ ...options, filename, swcrc: false, sourceMaps: 'inline' },
     });
-    if (isPlanted) return module._compile(code, filename);
-    translated.set(filename, code);
+    if (isMutated) return module._compile(code, filename);
+    compiledSources.set(filename, code);
   }
-  module._compile(translated.get(filename), filename);
+  module._compile(compiledSources.get(filename), filename);
 };
 
-function withBug(source) {
+function applyMutant(source) {
   const parts = source.split(mutant.find);
   if (parts.length !== 2)
     throw new Error(`mutant "${mutant.name}": expected 1 match in ${mutant.file}, found ${parts.length - 1}`);
@@ -36,11 +36,11 @@ function withBug(source) {
 }
 
 /** Reloads a program and all its sources, with the given mutant or none. Packages stay cached. */
-exports.load = (program, bug) => {
-  mutant = bug;
+exports.load = (program, nextMutant) => {
+  mutant = nextMutant;
   for (const filename of Object.keys(require.cache)) if (filename.endsWith('.ts')) delete require.cache[filename];
   const loaded = require(program);
-  if (bug && !(join(root, bug.file) in require.cache))
-    throw new Error(`mutant "${bug.name}": ${bug.file} is not part of the simulation`);
+  if (nextMutant && !(join(root, nextMutant.file) in require.cache))
+    throw new Error(`mutant "${nextMutant.name}": ${nextMutant.file} is not part of the simulation`);
   return loaded;
 };

@@ -31,11 +31,11 @@ export class Totals {
     this.longestRecovery = Math.max(this.longestRecovery, outcome.recovery);
   }
 
-  /** The outcome with the lowest value of `of`. */
-  minBy(of: (outcome: Outcome) => number): Outcome | undefined {
-    let found = this.passed[0];
-    for (const outcome of this.passed) if (of(outcome) < of(found!)) found = outcome;
-    return found;
+  /** The outcome for which `valueOf` is lowest. */
+  minBy(valueOf: (outcome: Outcome) => number): Outcome | undefined {
+    let lowest = this.passed[0];
+    for (const outcome of this.passed) if (valueOf(outcome) < valueOf(lowest!)) lowest = outcome;
+    return lowest;
   }
 }
 
@@ -85,15 +85,15 @@ const hasDisabledFaults = ({ faults }: Arguments): boolean => faults.length < FA
 
 function belowMinimum(args: Arguments, totals: Totals): string[] {
   if (isShort(args)) return [];
-  const found: string[] = [];
+  const gaps: string[] = [];
   const [events, elections] = [totals.minBy(eventsOf), totals.minBy(electionsOf)];
   if (events !== undefined && events.events < MIN_EVENTS) {
-    found.push(`seed ${events.seed} had ${events.events} events, not ${MIN_EVENTS}`);
+    gaps.push(`seed ${events.seed} had ${events.events} events, not ${MIN_EVENTS}`);
   }
   if (elections !== undefined && elections.counts.elections < MIN_ELECTIONS && !hasDisabledFaults(args)) {
-    found.push(`seed ${elections.seed} had ${elections.counts.elections} elections, not ${MIN_ELECTIONS}`);
+    gaps.push(`seed ${elections.seed} had ${elections.counts.elections} elections, not ${MIN_ELECTIONS}`);
   }
-  return found;
+  return gaps;
 }
 
 /** With some faults disabled there may be nothing to restart or replace, so only the selected faults must occur. */

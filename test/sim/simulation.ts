@@ -27,7 +27,7 @@ export const MIN_ELECTIONS = 5;
 export function simulate(options: WorldOptions): Outcome {
   const cluster = new Cluster(options);
   const { world } = cluster;
-  let recovery = 0;
+  let recoveryMs = 0;
   let failure: Outcome['failure'] = null;
   try {
     const clients = new Clients(cluster, world.chance.between(8, 30));
@@ -40,7 +40,7 @@ export function simulate(options: WorldOptions): Outcome {
     operator.stop();
     clients.stop();
     nemesis.stop();
-    recovery = checkLiveness(cluster, clients);
+    recoveryMs = checkLiveness(cluster, clients);
     inspect(cluster);
   } catch (error) {
     if (error instanceof Violation) failure = { invariant: error.invariant, detail: error.detail };
@@ -54,7 +54,7 @@ export function simulate(options: WorldOptions): Outcome {
   counts.elections = checker.elections;
   counts.commits = checker.committed.lastIndex;
   counts.reads = checker.reads.checked;
-  return { seed: options.seed, events, milliseconds: now, counts, exceptions, hash, recovery, failure };
+  return { seed: options.seed, events, milliseconds: now, counts, exceptions, hash, recovery: recoveryMs, failure };
 }
 
 /** A seed with too few elections runs longer, up to four times its normal length. */

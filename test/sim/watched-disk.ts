@@ -2,7 +2,7 @@ import type { FileSystem, OpenFile } from '../../libs/raft-node/src/disk/file-sy
 import { SimulatedDisk } from '@config-guardian/raft-node/testing';
 import type { Random } from './random';
 
-interface Image {
+interface FileImage {
   durable: Buffer;
   unsynced: { readonly position: number; readonly bytes: Buffer }[];
   /** The offset of the last write. In a log's last segment, that is the start of the last batch. */
@@ -12,8 +12,8 @@ interface Image {
 /** Wraps the simulated disk and independently tracks the durable bytes of each file, as of its last sync. */
 export class WatchedDisk implements FileSystem {
   private readonly inner: SimulatedDisk;
-  private names = new Map<string, Image>();
-  private durableNames = new Map<string, Image>();
+  private images = new Map<string, FileImage>();
+  private durableImages = new Map<string, FileImage>();
 
   constructor(
     seed: number,
@@ -33,28 +33,28 @@ export class WatchedDisk implements FileSystem {
   create(path: string, size: number): OpenFile {
     const image = { durable: Buffer.alloc(size), unsynced: [], lastWrite: 0 };
     const file = this.watch(this.inner.create(path, size), image);
-    this.names.set(path, image);
+    this.images.set(path, image);
     return file;
   }
 
   open(path: string): OpenFile {
-    return this.watch(this.inner.open(path), this.names.get(path)!);
+    return this.watch(this.inner.open(path), this.images.get(path)!);
   }
 
   rename(from: string, to: string): void {
     this.inner.rename(from, to);
-    this.names.set(to, this.names.get(from)!);
-    this.names.delete(from);
+    this.images.set(to, this.images.get(from)!);
+    this.images.delete(from);
   }
 
   remove(path: string): void {
     this.inner.remove(path);
-    this.names.delete(path);
+    this.images.delete(path);
   }
 
   syncDirectory(directory: string): void {
     this.inner.syncDirectory(directory);
-    this.durableNames = new Map(this.names);
+    this.durableImages = new Map(this.images);
   }
 
   lock(directory: string): Promise<() => void> {
@@ -75,29 +75,29 @@ export class WatchedDisk implements FileSystem {
 
   /** Returns whether there was anything unsynced to lose. */
   losePower(): boolean {
-    const unsynced = [...this.names.values()].some((image) => image.unsynced.length > 0);
+    const unsynced = [...this.images.values()].some((image) => image.unsynced.length > 0);
     this.inner.losePower();
-    const images = new Map<string, Image>();
+    const images = new Map<string, FileImage>();
     for (const name of this.inner.list('/log')) {
       const path = `/log/${name}`;
       const file = this.inner.open(path);
-      const lastWrite = this.names.get(path)?.lastWrite ?? 0;
+      const lastWrite = this.images.get(path)?.lastWrite ?? 0;
       images.set(path, { durable: file.readAt(0, file.size), unsynced: [], lastWrite });
     }
-    this.names = images;
-    this.durableNames = new Map(images);
+    this.images = images;
+    this.durableImages = new Map(images);
     return unsynced;
   }
 
   /** Flips a random bit before the last batch. Returns false if there is nothing to flip yet. */
-  flipBit(chance: Random): boolean {
-    const paths = [...this.names.keys()].filter((path) => path.endsWith('.wal')).sort();
-    const path = chance.pick(paths);
+  flipBit(random: Random): boolean {
+    const paths = [...this.images.keys()].filter((path) => path.endsWith('.wal')).sort();
+    const path = random.pick(paths);
     if (path === undefined) return false;
-    const { durable, lastWrite } = this.names.get(path)!;
+    const { durable, lastWrite } = this.images.get(path)!;
     const bytes = path === paths.at(-1) ? lastWrite : durable.length;
     if (bytes === 0) return false;
-    const bit = chance.below(bytes * 8);
+    const bit = random.below(bytes * 8);
     this.inner.flipBit(path, bit);
     durable[bit >> 3]! ^= 1 << (bit & 7);
     return true;
@@ -106,7 +106,7 @@ export class WatchedDisk implements FileSystem {
   /** A copy of the disk with only the durable data, as after a worst-case crash. */
   asIfCrashed(): FileSystem {
     const copy = new SimulatedDisk({ seed: 0 });
-    for (const [path, image] of this.durableNames) {
+    for (const [path, image] of this.durableImages) {
       const file = copy.create(path, image.durable.length);
       file.writeAt(0, image.durable);
       file.sync();
@@ -115,7 +115,7 @@ export class WatchedDisk implements FileSystem {
     return copy;
   }
 
-  private watch(file: OpenFile, image: Image): OpenFile {
+  private watch(file: OpenFile, image: FileImage): OpenFile {
     return {
       size: file.size,
       readAt: (position, length) => file.readAt(position, length),

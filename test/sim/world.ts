@@ -23,7 +23,7 @@ export interface WorldOptions {
 /** All members of a cluster share these options. They vary by seed. */
 export type CoreOptions = Omit<RaftOptions, 'id' | 'storage' | 'random' | 'applied'>;
 
-/** Milliseconds of simulated time. */
+/** The length of one Raft tick, in milliseconds of simulated time. */
 export const TICK_MS = 10;
 
 /** The state shared by all parts of a simulation: time, randomness, counters and the invariant checker. */
@@ -86,18 +86,18 @@ export class World {
 }
 
 /** Limits small enough that each one is reached. */
-function randomOptions(chance: Random): CoreOptions {
-  const maxSizePerMsg = chance.between(200, 4000);
+function randomOptions(random: Random): CoreOptions {
+  const maxSizePerMsg = random.between(200, 4000);
   return {
     electionTicks: 10,
-    heartbeatTicks: chance.between(1, 3),
-    candidacyTicks: chance.pick([5, 10]),
-    preVote: chance.happens(0.75),
-    checkQuorum: chance.happens(0.75),
+    heartbeatTicks: random.between(1, 3),
+    candidacyTicks: random.pick([5, 10]),
+    preVote: random.happens(0.75),
+    checkQuorum: random.happens(0.75),
     maxSizePerMsg,
-    maxApplyingSize: chance.between(500, 8000),
-    maxUncommittedSize: chance.between(4000, 40_000),
-    maxInflightMsgs: chance.between(1, 16),
-    maxInflightBytes: maxSizePerMsg * chance.between(1, 8),
+    maxApplyingSize: random.between(500, 8000),
+    maxUncommittedSize: random.between(4000, 40_000),
+    maxInflightMsgs: random.between(1, 16),
+    maxInflightBytes: maxSizePerMsg * random.between(1, 8),
   };
 }

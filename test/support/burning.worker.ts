@@ -4,8 +4,8 @@ import { systemThreadId, ThreadClock } from '../../apps/server/src/common/thread
 const clock = new ThreadClock(systemThreadId());
 
 /**
- * For each phase, computes for the given milliseconds, sleeps if they are negative, or exhausts memory if they are
- * infinite.
+ * A worker that runs a job's phases in order. Each phase is a number of milliseconds: a positive one uses that much
+ * CPU time, a negative one sleeps, and Infinity allocates until memory runs out.
  */
 handleJobs(async (phases: readonly number[], nextPhase) => {
   for (const [phase, milliseconds] of phases.entries()) {

@@ -15,8 +15,8 @@ export class Changesets {
     readonly schema: TestSchema,
   ) {}
 
-  post(items: readonly Item[], more: object = {}, session: Pick<Session, 'accessToken'> = this.world.admin): Test {
-    return this.world.as(session, 'post', '/v1/changesets').send({ title: 'Move the port', items, ...more });
+  post(items: readonly Item[], overrides: object = {}, session: Pick<Session, 'accessToken'> = this.world.admin): Test {
+    return this.world.as(session, 'post', '/v1/changesets').send({ title: 'Move the port', items, ...overrides });
   }
 
   revert(id: string, body: object = {}, session: Pick<Session, 'accessToken'> = this.world.admin): Test {

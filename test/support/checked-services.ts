@@ -15,7 +15,8 @@ import { secretsOf } from './machine-secrets';
 import type { MachineWithLog } from './state-machine';
 
 /**
- * Shared by all services here. `closeValidator` stops its threads after a test file, and the next file gets a new one.
+ * The validator that all services built here share. `closeValidator` stops its threads after a test file, and creates
+ * a new one for the next file.
  */
 export let validator = new SchemaValidator();
 
@@ -24,40 +25,44 @@ export async function closeValidator(): Promise<void> {
   validator = new SchemaValidator();
   await closed.close();
 }
-const environment = parseSettings({ MAX_CONTENT_BYTES: '1KiB' });
+const settings = parseSettings({ MAX_CONTENT_BYTES: '1KiB' });
 
-/** Builds the services on one state machine. `beforeApply` runs between validating a proposal and applying it. */
+/**
+ * Builds the schema and config services on one state machine. `beforeApply` runs between validating a proposal and
+ * applying it. The services under `direct` skip that hook.
+ */
 export function services(
   machine: MachineWithLog,
   beforeApply: (round: number) => Promise<unknown> | undefined = () => undefined,
 ) {
   let round = 0;
-  const heldSchemas = new SchemaHolds(consensusOf(machine), machine.events);
+  const schemaLocks = new SchemaHolds(consensusOf(machine), machine.events);
   const build = (consensus: ReturnType<typeof consensusOf>) => {
-    const checks = new SchemaChecks(consensus, validator, heldSchemas, environment);
+    const checks = new SchemaChecks(consensus, validator, schemaLocks, settings);
     const history = {} as ConfigHistory;
     const secrets = secretsOf(consensus, machine.events);
     const impact = new SchemaImpact(consensus, checks, validator, secrets.values);
     return {
-      schemas: new SchemasService(consensus, {} as History, checks, environment),
-      changes: new SchemaChangesService(consensus, checks, impact, heldSchemas),
+      schemas: new SchemasService(consensus, {} as History, checks, settings),
+      changes: new SchemaChangesService(consensus, checks, impact, schemaLocks),
       configs: new ConfigsService(consensus, new ChangeValidator(consensus, checks, history, secrets.checked), history),
     };
   };
-  const quiet = consensusOf(machine);
-  const intercepted: ReturnType<typeof consensusOf> = Object.create(quiet, {
+  const directConsensus = consensusOf(machine);
+  const intercepted: ReturnType<typeof consensusOf> = Object.create(directConsensus, {
     execute: {
-      value: async (...proposal: Parameters<typeof quiet.execute>) => {
+      value: async (...proposal: Parameters<typeof directConsensus.execute>) => {
         await beforeApply(++round);
-        return quiet.execute(...proposal);
+        return directConsensus.execute(...proposal);
       },
     },
-  }) as typeof quiet;
-  return { ...build(intercepted), consensus: intercepted, quiet: build(quiet), rounds: () => round };
+  }) as typeof directConsensus;
+  return { ...build(intercepted), consensus: intercepted, quiet: build(directConsensus), rounds: () => round };
 }
 
 export const maximum = (limit: number): JsonValue => ({ type: 'integer', maximum: limit });
 export const named = (name: string, content: JsonValue) => ({ name, content });
+/** Resolves with the problem code if the promise rejects, and with `done` otherwise. */
 export const codeOf = (promise: Promise<unknown>) =>
   promise.then(
     () => 'done',

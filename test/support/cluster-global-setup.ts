@@ -1,7 +1,7 @@
 import setUpBuiltServer from './e2e-global-setup';
 import setUpPostgres from './jest-global-setup';
 
-/** If `CLUSTER_SERVER` names another build, there is nothing to build. */
+/** Builds the server and starts PostgreSQL. Skips the build if `CLUSTER_SERVER` points to an existing one. */
 export default async function setUp(): Promise<void> {
   await (process.env.CLUSTER_SERVER === undefined ? setUpBuiltServer() : setUpPostgres());
 }

@@ -18,7 +18,7 @@ const createdVersion = (item: object | undefined): boolean => {
   const { version, previousVersion } = item as ChangesetItemEntity;
   return version !== previousVersion;
 };
-const times = (count: unknown, type: string): string[] => Array.from({ length: Number(count) }, () => type);
+const repeatEvent = (count: unknown, type: string): string[] => Array.from({ length: Number(count) }, () => type);
 /** The number of roles that a command removed, in a project and its environments. */
 const revokedRoles = ({ changes }: Applied): number =>
   changes.filter(({ table, after }) => table.name === roles.name && after === undefined).length;
@@ -90,29 +90,29 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'user.restore': ['user.restored'],
   'user.reset-password': ['user.updated'],
   // A session beyond the limit evicts the least recently used one.
-  'session.begin': (_result, applied) => [...times(endedSessions(applied), 'session.ended'), 'session.begun'],
+  'session.begin': (_result, applied) => [...repeatEvent(endedSessions(applied), 'session.ended'), 'session.begun'],
   'account.sign-in': (_result, applied) => [
-    ...times(createdUsers(applied), 'user.created'),
-    ...times(endedSessions(applied), 'session.ended'),
+    ...repeatEvent(createdUsers(applied), 'user.created'),
+    ...repeatEvent(endedSessions(applied), 'session.ended'),
     'session.begun',
   ],
-  'login-grant.take': (_result, applied) => [...times(endedSessions(applied), 'session.ended'), 'session.begun'],
+  'login-grant.take': (_result, applied) => [...repeatEvent(endedSessions(applied), 'session.ended'), 'session.begun'],
   'session.renew': ({ reused }) => [reused === true ? 'session.ended' : 'session.renewed'],
   'session.end': ({ userId }) => (userId === null ? [] : ['session.ended']),
-  'session.purge-expired': ({ purged }) => times(purged, 'session.ended'),
+  'session.purge-expired': ({ purged }) => repeatEvent(purged, 'session.ended'),
   'project.create': ['project.created'],
   'environment.create': ['project.created'],
   'project.update': ['project.updated'],
   // Environments are deleted and restored with their project.
-  'project.delete': (_result, applied) => times(affectedProjects(applied), 'project.deleted'),
-  'project.restore': (_result, applied) => times(affectedProjects(applied), 'project.restored'),
+  'project.delete': (_result, applied) => repeatEvent(affectedProjects(applied), 'project.deleted'),
+  'project.restore': (_result, applied) => repeatEvent(affectedProjects(applied), 'project.restored'),
   'api-key.regenerate': ['api-key.regenerated'],
   'api-key.expire': ({ expired }) => (Number(expired) > 0 ? ['api-key.expired'] : []),
   'role.grant': ['role.granted'],
   'role.change': ['role.changed'],
-  'role.revoke': (_result, applied) => times(revokedRoles(applied), 'role.revoked'),
+  'role.revoke': (_result, applied) => repeatEvent(revokedRoles(applied), 'role.revoked'),
   'schema.create': ['schema.created'],
-  'schema.create-circle': ({ schemas }) => times((schemas as readonly unknown[]).length, 'schema.created'),
+  'schema.create-circle': ({ schemas }) => repeatEvent((schemas as readonly unknown[]).length, 'schema.created'),
   'schema.update': ['schema.updated'],
   'schema.delete': ['schema.deleted'],
   'schema.restore': ['schema.restored'],

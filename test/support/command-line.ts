@@ -9,8 +9,10 @@ import type { TestProject, World } from './world';
 
 /** `TEST_CG` selects another executable to test, such as the output of `npm run build:standalone`. */
 const program = (): readonly [string, ...string[]] => {
-  const { TEST_CG: other } = process.env;
-  return other === undefined ? [process.execPath, join(process.cwd(), 'dist', 'apps', 'cli', 'cg.js')] : [other];
+  const { TEST_CG: executable } = process.env;
+  return executable === undefined
+    ? [process.execPath, join(process.cwd(), 'dist', 'apps', 'cli', 'cg.js')]
+    : [executable];
 };
 
 export interface CommandOutput {
@@ -26,7 +28,7 @@ interface TerminalOutput extends CommandOutput {
   readonly written: string;
 }
 
-/** For `toMatchObject`. */
+/** An asymmetric matcher for a string that matches the pattern, typed as a string for use in `toMatchObject`. */
 export const like = (pattern: RegExp): string => expect.stringMatching(pattern) as string;
 
 type Variables = Readonly<Record<string, string>>;
@@ -56,8 +58,8 @@ export class CommandLine {
 
   /** Starts `cg` without waiting for it to exit. With `detached` it has no terminal, even if the tests have one. */
   start(args: readonly string[], variables: Variables = {}, detached = false): ChildProcess {
-    const [name, ...words] = program();
-    return spawn(name, [...words, ...args], { ...this.#options(variables), stdio: 'pipe', detached });
+    const [name, ...programArgs] = program();
+    return spawn(name, [...programArgs, ...args], { ...this.#options(variables), stdio: 'pipe', detached });
   }
 
   /** The command and spawn options of `cg`, for tests that start it through another program. */
@@ -76,21 +78,21 @@ export class CommandLine {
       ...this.#options({ SHELL: '/bin/sh', TERM: 'xterm-256color', ...variables }),
       stdio: 'pipe',
     });
-    const waiting = [...answers];
-    let seen = '';
+    const pendingAnswers = [...answers];
+    let outputSincePrompt = '';
     child.stdout.on('data', (text: Buffer) => {
-      seen += text.toString();
-      const [next] = waiting;
-      if (next === undefined || !seen.includes(next[0])) return;
+      outputSincePrompt += text.toString();
+      const [next] = pendingAnswers;
+      if (next === undefined || !outputSincePrompt.includes(next[0])) return;
       const [, typed] = next;
       if (typeof typed === 'string') child.stdin.write(typed);
-      else typed(seen);
-      seen = '';
-      waiting.shift();
+      else typed(outputSincePrompt);
+      outputSincePrompt = '';
+      pendingAnswers.shift();
     });
     const { code, out, err } = await waitForExit(child);
-    const written = out.replaceAll('\r\n', '\n');
-    return { code, out: written.replace(/\r\x1b\[K(?:[^\r\n]* …)?/g, ''), err, written };
+    const rawOutput = out.replaceAll('\r\n', '\n');
+    return { code, out: rawOutput.replace(/\r\x1b\[K(?:[^\r\n]* …)?/g, ''), err, written: rawOutput };
   }
 
   /** Runs a script in `bash`. `programs` are extra shell scripts to put on its PATH next to `cg`. */

@@ -32,7 +32,7 @@ export const noPrecondition = { expectedVersion: null, ifMatch: null };
  * A state machine with the system administrator `root`, the projects p1 and p2, and the users admin, editor and viewer
  * in p1.
  */
-export function aConfigMachine(...more: readonly Feature[]): MachineWithLog {
+export function aConfigMachine(...extraFeatures: readonly Feature[]): MachineWithLog {
   const machine = aMachine(
     usersFeature,
     rolesFeature,
@@ -44,7 +44,7 @@ export function aConfigMachine(...more: readonly Feature[]): MachineWithLog {
     secretsFeature,
     changesetsFeature,
     environmentsFeature,
-    ...more,
+    ...extraFeatures,
   );
   machine.run(createFirstAdmin, { userId: 'root', email: 'root@example.com', passwordHash: '-' });
   for (const projectId of ['p1', 'p2']) {

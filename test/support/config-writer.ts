@@ -23,21 +23,22 @@ export class ConfigWriter {
   acknowledged = 0;
   /** Response counts by status code. Requests without a response count as `none`. */
   readonly statusCounts = new Map<number | 'none', number>();
+  /** Descriptions of unexpected responses. The writer stops at the first one. */
   readonly faults: string[] = [];
-  #verified = 0;
+  #verifiedVersion = 0;
   #running: Promise<void> | undefined;
   #pausing = false;
   #abandoned = false;
 
   constructor(
     private readonly client: ApiClient,
-    private readonly configs: string,
+    private readonly configsPath: string,
     readonly key: string,
     private readonly options: { readonly expectsVersion: boolean; readonly padding?: string },
   ) {}
 
   async create(schemaId: string): Promise<void> {
-    await this.client.call('POST', this.configs, { key: this.key, schemaId, content: this.#content(0) });
+    await this.client.call('POST', this.configsPath, { key: this.key, schemaId, content: this.#content(0) });
   }
 
   start(): void {
@@ -66,7 +67,7 @@ export class ConfigWriter {
     const headers = { 'idempotency-key': `${this.key}-${n}`, ...(!this.options.expectsVersion && { 'if-match': '*' }) };
     for (;;) {
       const response = await this.client
-        .send('PUT', `${this.configs}/${this.key}`, body, headers)
+        .send('PUT', `${this.configsPath}/${this.key}`, body, headers)
         .catch(this.#onNoResponse);
       if (this.faults.length > 0) return;
       const status = response?.status ?? 'none';
@@ -90,7 +91,7 @@ export class ConfigWriter {
   }
 
   /** Retries while the node is overloaded. */
-  async #page(path: string): Promise<RevisionPage> {
+  async #fetchPage(path: string): Promise<RevisionPage> {
     for (;;) {
       const { status, headers, body } = await this.client.send<RevisionPage>('GET', path);
       if (status === 200) return body;
@@ -109,26 +110,29 @@ export class ConfigWriter {
    * while the writer is paused.
    */
   async verify(): Promise<readonly string[]> {
-    const found: Revision[] = [];
+    const revisions: Revision[] = [];
     // Keep pages of long revisions small enough for a busy node to send within its REQUEST_TIMEOUT.
     const limit = this.options.padding === undefined ? 200 : 20;
-    for (let cursor: string | null = ''; cursor !== null && (found.at(-1)?.version ?? Infinity) > this.#verified + 1;) {
-      const page = await this.#page(
-        `${this.configs}/${this.key}/revisions?limit=${limit}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`,
+    for (
+      let cursor: string | null = '';
+      cursor !== null && (revisions.at(-1)?.version ?? Infinity) > this.#verifiedVersion + 1;
+    ) {
+      const page = await this.#fetchPage(
+        `${this.configsPath}/${this.key}/revisions?limit=${limit}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`,
       );
-      found.push(...page.items);
+      revisions.push(...page.items);
       cursor = page.nextCursor;
     }
-    const fresh = found.filter(({ version }) => version > this.#verified).reverse();
+    const newRevisions = revisions.filter(({ version }) => version > this.#verifiedVersion).reverse();
     const expected = Array.from(
-      { length: this.acknowledged + 1 - this.#verified },
-      (_, index) => this.#verified + 1 + index,
+      { length: this.acknowledged + 1 - this.#verifiedVersion },
+      (_, index) => this.#verifiedVersion + 1 + index,
     );
-    const [versions, expectedVersions] = [fresh.map(({ version }) => version).join(), expected.join()];
-    const mismatched = fresh.filter(
+    const [versions, expectedVersions] = [newRevisions.map(({ version }) => version).join(), expected.join()];
+    const mismatched = newRevisions.filter(
       ({ version, content }) => content?.n !== version - 1 || content.writer !== this.key,
     );
-    this.#verified = this.acknowledged + 1;
+    this.#verifiedVersion = this.acknowledged + 1;
     return [
       ...this.faults,
       ...(versions === expectedVersions ? [] : [`${this.key}: versions ${versions} instead of ${expectedVersions}`]),

@@ -44,10 +44,10 @@ export function aConsensus(
   return { consensus: new ConsensusService(node as unknown as ConsensusNode), events };
 }
 
-let requests = 0;
+let requestCount = 0;
 
 export function aContext(overrides: Partial<RequestContext> = {}): RequestContext {
-  const id = `request-${++requests}`;
+  const id = `request-${++requestCount}`;
   return {
     requestId: id,
     trace: null,

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 
 const folder = join('dist', 'console');
 /** The assets that a page loads before it renders anything. */
-const loadedBy = (page: string): readonly string[] =>
+const assetsLoadedBy = (page: string): readonly string[] =>
   [...page.matchAll(/\/assets\/([\w.-]+\.(?:js|css))/g)].map(([, name = '']) => name);
 
 const gzippedSize = (names: readonly string[]): number =>
@@ -19,7 +19,7 @@ interface BundleSize {
 export function consoleBundleSize(): BundleSize {
   const all = readdirSync(join(folder, 'assets')).filter((name) => /\.(js|css)$/.test(name));
   return {
-    firstScreen: gzippedSize(loadedBy(readFileSync(join(folder, 'index.html'), 'utf8'))),
+    firstScreen: gzippedSize(assetsLoadedBy(readFileSync(join(folder, 'index.html'), 'utf8'))),
     everything: gzippedSize(all),
   };
 }
@@ -30,6 +30,8 @@ export const maxBundleSize: BundleSize = { firstScreen: 250_000, everything: 600
 /** The status codes of /console and of each asset that it loads. */
 export async function servedConsole(url: string): Promise<readonly number[]> {
   const page = await fetch(`${url}/console`);
-  const files = await Promise.all(loadedBy(await page.text()).map((name) => fetch(`${url}/console/assets/${name}`)));
+  const files = await Promise.all(
+    assetsLoadedBy(await page.text()).map((name) => fetch(`${url}/console/assets/${name}`)),
+  );
   return [page, ...files].map(({ status }) => status);
 }

@@ -6,7 +6,7 @@ import type { World } from './world';
 
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
-interface Finding {
+interface AxeViolation {
   readonly id: string;
   readonly impact: string | null;
   readonly nodes: readonly { readonly target: readonly string[]; readonly failureSummary?: string }[];
@@ -16,11 +16,11 @@ const phone = { width: 390, height: 844 };
 /** With the navigation open, a tablet has less room for content than a phone in landscape. */
 const tablet = { width: 820, height: 1180 };
 
-let launching: Promise<Browser> | undefined;
+let browserPromise: Promise<Browser> | undefined;
 
 /** The browser shared by suites that run together. Each user in it has separate cookies and storage. */
-export const sharedBrowser = (): Promise<Browser> => (launching ??= launchChromium());
-export const closeSharedBrowser = async (): Promise<void> => (await launching)?.close();
+export const sharedBrowser = (): Promise<Browser> => (browserPromise ??= launchChromium());
+export const closeSharedBrowser = async (): Promise<void> => (await browserPromise)?.close();
 
 /** A console user with an isolated browser context, who finds elements by their visible text. */
 export class ConsoleUser {
@@ -97,13 +97,13 @@ export class ConsoleUser {
   async a11yViolations(page = this.page): Promise<readonly string[]> {
     // Wait for transitions, because axe reads semi-transparent text as low contrast. Poll from outside, because the
     // page's CSP forbids evaluating code. An editor's blinking cursor never stops, so it is ignored.
-    const isMoving = `document.getAnimations().some(
+    const isAnimatingScript = `document.getAnimations().some(
       ({ playState, animationName = '' }) => playState === 'running' && !animationName.startsWith('cm-blink'))`;
-    await eventually('all animations have finished', async () => !(await page.evaluate<boolean>(isMoving)));
+    await eventually('all animations have finished', async () => !(await page.evaluate<boolean>(isAnimatingScript)));
     if (!(await page.evaluate<boolean>(`'axe' in window`))) await page.evaluate(axe);
     const violations = (await page.evaluate(
       `axe.run(document, { resultTypes: ['violations'] }).then(({ violations }) => violations)`,
-    )) as readonly Finding[];
+    )) as readonly AxeViolation[];
     return violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target.join(' ')}`));

@@ -9,7 +9,7 @@ const defaults: Readonly<Record<string, string>> = {
   standard_conforming_strings: 'off',
   search_path: 'team, public',
   default_transaction_read_only: 'on',
-  // The last two also apply to the session that changes them.
+  // The next two settings also affect the session that sets them, so they come last.
   transaction_timeout: "'500ms'",
   default_transaction_isolation: "'serializable'",
 };

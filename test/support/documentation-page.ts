@@ -16,7 +16,7 @@ export const withoutChromium: SkipReason =
     ? 'Chromium is not installed: install it (apt-get install --no-install-recommends chromium-headless-shell) or set CHROMIUM'
     : undefined;
 
-/** Containers often cannot run the browser's sandbox, and it only opens our own pages. */
+/** The sandbox is off because containers often cannot run it, and the browser opens only our own pages. */
 export const launchChromium = (args: readonly string[] = []): Promise<Browser> =>
   chromium.launch({ executablePath: chromiumPath, chromiumSandbox: false, args: [...args] });
 

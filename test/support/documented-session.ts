@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 export interface DocumentedStep {
   readonly commands: string;
   readonly output: string;
-  /** The program it needs in addition to a shell, e.g. `go` in `sh session go`. */
+  /** The program that the step needs in addition to a shell, e.g. `go` in `sh session go`. */
   readonly needs?: string;
   /** The range of the output block in the document. */
   readonly start: number;
@@ -16,14 +16,20 @@ export interface DocumentedStep {
 /** The URL used in the documents. Tests replace it with their own node's. */
 export const documentedUrl = 'http://127.0.0.1:8080';
 
-const step = /^```sh session(?: (\w+))?\n(.*?)^```\n(?:(\n```(?:json|text)\n)(.*?)^```\n)?/gms;
+const stepPattern = /^```sh session(?: (\w+))?\n(.*?)^```\n(?:(\n```(?:json|text)\n)(.*?)^```\n)?/gms;
 
-/** The steps of a document: the blocks marked `sh session`, in order, in one shell. */
+/** Parses the blocks marked `sh session` in a document. They are meant to run in order, in one shell. */
 export function sessionOf(markdown: string): readonly DocumentedStep[] {
-  return [...markdown.matchAll(step)].map((match) => {
+  return [...markdown.matchAll(stepPattern)].map((match) => {
     const [whole, needs, commands = '', opening, output = ''] = match;
     const end = match.index + whole.length - (opening === undefined ? 0 : '```\n'.length);
-    return { commands, output, ...(needs !== undefined && { needs }), start: end - output.length, end };
+    return {
+      commands,
+      output,
+      ...(needs !== undefined && { needs }),
+      start: end - output.length,
+      end,
+    };
   });
 }
 
@@ -51,7 +57,7 @@ export async function runSession(
     .map((text) => (text === '' || text.endsWith('\n') ? text : `${text}\n`));
 }
 
-const volatile: Readonly<Record<string, RegExp>> = {
+const volatilePatterns: Readonly<Record<string, RegExp>> = {
   time: /\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z|\b[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d\b/g,
   token: /\beyJ[\w.-]+/g,
   key: /\bcfg_[\w-]{43}/g,
@@ -75,15 +81,15 @@ export function normalised(outputs: readonly string[]): readonly string[] {
   const counts = new Map<string, number>();
   const nameOf = (kind: string, value: string): string => {
     if (kind === 'time') return '<time>';
-    const known = names.get(value);
-    if (known !== undefined) return known;
+    const existingName = names.get(value);
+    if (existingName !== undefined) return existingName;
     const count = (counts.get(kind) ?? 0) + 1;
     counts.set(kind, count);
     names.set(value, `<${kind} ${count}>`);
     return `<${kind} ${count}>`;
   };
   return outputs.map((output) =>
-    Object.entries(volatile).reduce(
+    Object.entries(volatilePatterns).reduce(
       (text, [kind, pattern]) => text.replace(pattern, (value) => nameOf(kind, value)),
       output.replace(heartbeat, ''),
     ),
@@ -93,11 +99,13 @@ export function normalised(outputs: readonly string[]): readonly string[] {
 /** Returns the document with the new output in place of the old one. */
 export function withOutputs(markdown: string, steps: readonly DocumentedStep[], printed: readonly string[]): string {
   return steps
-    .map((one, index) => ({ ...one, text: printed[index] ?? '' }))
+    .map((documentedStep, index) => ({ ...documentedStep, text: printed[index] ?? '' }))
     .reverse()
-    .reduce((text, { start, end, text: output, output: shown }) => {
+    .reduce((text, { start, end, text: output, output: documentedOutput }) => {
       const hasBlock =
-        shown !== '' || text.slice(0, start).endsWith('```json\n') || text.slice(0, start).endsWith('```text\n');
+        documentedOutput !== '' ||
+        text.slice(0, start).endsWith('```json\n') ||
+        text.slice(0, start).endsWith('```text\n');
       return hasBlock ? text.slice(0, start) + output + text.slice(end) : text;
     }, markdown);
 }

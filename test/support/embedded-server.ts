@@ -9,11 +9,11 @@ export class EmbeddedServer {
 
   /** The PID of the running or most recent postmaster. */
   get processId(): number {
-    return Number(this.#line(0));
+    return Number(this.#readPidFileLine(0));
   }
 
   get url(): string {
-    const [port, socket] = [this.#line(3), this.#line(4)];
+    const [port, socket] = [this.#readPidFileLine(3), this.#readPidFileLine(4)];
     return `postgresql://${superuser}@/${superuser}?host=${encodeURIComponent(socket)}&port=${port}`;
   }
 
@@ -29,7 +29,7 @@ export class EmbeddedServer {
     return rows.map(({ pid }) => Number(pid));
   }
 
-  #line(number: number): string {
+  #readPidFileLine(number: number): string {
     const file = join(this.dataDir, 'postgres', 'cluster', 'postmaster.pid');
     return readFileSync(file, 'utf8').split('\n')[number] ?? '';
   }

@@ -20,13 +20,13 @@ const timeoutMs = 120_000;
 export class EventStream {
   readonly events: StreamEvent[] = [];
   readonly comments: string[] = [];
-  /** The value that it would send as Last-Event-ID. */
+  /** The value that a reconnecting client would send as Last-Event-ID. */
   lastEventId: string | undefined;
   hasEnded = false;
   /** Resolves when the connection is closed. */
   readonly closed: Promise<void>;
-  #rest = '';
-  #waiting: (() => void)[] = [];
+  #unparsedText = '';
+  #waiters: (() => void)[] = [];
 
   private constructor(
     private readonly outgoing: ClientRequest,
@@ -71,7 +71,7 @@ export class EventStream {
         throw new Error(`timed out waiting for ${description}; events: ${JSON.stringify(this.events).slice(0, 2_000)}`);
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, remainingMs);
-        this.#waiting.push(() => {
+        this.#waiters.push(() => {
           clearTimeout(timer);
           resolve();
         });
@@ -94,8 +94,8 @@ export class EventStream {
   }
 
   #read(text: string): void {
-    const blocks = (this.#rest + text).split('\n\n');
-    this.#rest = blocks.pop() ?? '';
+    const blocks = (this.#unparsedText + text).split('\n\n');
+    this.#unparsedText = blocks.pop() ?? '';
     for (const block of blocks) this.#readBlock(block.split('\n'));
     this.#wakeWaiters();
   }
@@ -117,6 +117,6 @@ export class EventStream {
   }
 
   #wakeWaiters(): void {
-    for (const wake of this.#waiting.splice(0)) wake();
+    for (const wake of this.#waiters.splice(0)) wake();
   }
 }

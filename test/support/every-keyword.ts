@@ -8,7 +8,7 @@ export interface SampleSchema {
   readonly documents: readonly { readonly name: string; readonly text: string }[];
 }
 
-interface Part {
+interface PropertySample {
   readonly schema: object | boolean;
   /** Valid values. */
   readonly values: readonly unknown[];
@@ -17,10 +17,10 @@ interface Part {
 const isUntil2019 = (draft: Draft): boolean => draft !== '2020-12';
 
 /** One property for each way in which a schema can describe a value. */
-function parts(draft: Draft): Readonly<Record<string, Part>> {
+function commonProperties(draft: Draft): Readonly<Record<string, PropertySample>> {
   const definitionsKeyword = draft.startsWith('20') ? '$defs' : 'definitions';
   const port = { $ref: `#/${definitionsKeyword}/port` };
-  const others = { type: 'string' };
+  const stringSchema = { type: 'string' };
   const exclusive =
     draft === 'draft-04'
       ? { minimum: 0, exclusiveMinimum: true, maximum: 1, exclusiveMaximum: true }
@@ -61,7 +61,7 @@ function parts(draft: Draft): Readonly<Record<string, Part>> {
         maxProperties: 4,
         properties: { a: port },
         patternProperties: { '^x-': { type: 'boolean' } },
-        additionalProperties: others,
+        additionalProperties: stringSchema,
         dependencies: { b: ['a'], c: { required: ['b'] } },
       },
       values: [{ a: 1, 'x-a': true, b: 'b', c: 'c' }],
@@ -86,14 +86,14 @@ function parts(draft: Draft): Readonly<Record<string, Part>> {
   };
 }
 
-const since06: Readonly<Record<string, Part>> = {
+const since06: Readonly<Record<string, PropertySample>> = {
   constant: { schema: { const: 'always' }, values: ['always'] },
   containing: { schema: { type: 'array', contains: { const: 1 } }, values: [[0, 1]] },
   names: { schema: { propertyNames: { pattern: '^[a-z]$' } }, values: [{ a: 1 }] },
   anything: { schema: true, values: [{ a: [1, 'b', null, {}] }] },
 };
 
-const since07: Readonly<Record<string, Part>> = {
+const since07: Readonly<Record<string, PropertySample>> = {
   conditional: {
     schema: {
       properties: { kind: { enum: ['file', 'mail'] } },
@@ -108,7 +108,7 @@ const since07: Readonly<Record<string, Part>> = {
   },
 };
 
-const since2019: Readonly<Record<string, Part>> = {
+const since2019: Readonly<Record<string, PropertySample>> = {
   counted: { schema: { contains: { type: 'integer' }, minContains: 1, maxContains: 2 }, values: [['a', 1]] },
   dependent: {
     schema: {
@@ -130,7 +130,7 @@ const since2019: Readonly<Record<string, Part>> = {
 /** A schema with every keyword of a draft, and documents that together exercise all of it. */
 export function everyKeyword(draft: Draft): SampleSchema {
   const all = {
-    ...parts(draft),
+    ...commonProperties(draft),
     ...(draft !== 'draft-04' && since06),
     ...(draft !== 'draft-04' && draft !== 'draft-06' && since07),
     ...(draft.startsWith('20') && since2019),

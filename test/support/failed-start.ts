@@ -43,7 +43,10 @@ export async function startWithInvalidSettings(
   dataDir: string,
   variants: readonly Variables[],
 ): Promise<readonly FailedStart[]> {
-  const child = fork(join(__dirname, 'refused-settings.cjs'), { execArgv: [...preloadArgs()], stdio: 'inherit' });
+  const child = fork(join(__dirname, 'start-with-each-settings.cjs'), {
+    execArgv: [...preloadArgs()],
+    stdio: 'inherit',
+  });
   const results: FailedStart[] = [];
   try {
     for (const variables of variants) {

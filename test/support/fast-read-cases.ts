@@ -5,8 +5,8 @@ import type { RemoteWorld, TestProject } from './remote-world';
 export const allowedOrigin = 'https://console.example.com';
 
 /**
- * A node that serves simple reads on the fast path, bypassing the route, and the counters that show it did: the
- * responses look the same.
+ * A node that serves simple reads on a fast path that bypasses the NestJS route. Both paths return the same response,
+ * so tests tell them apart by a counter.
  */
 export interface FastPathFixture {
   readonly world: () => RemoteWorld;
@@ -14,9 +14,13 @@ export interface FastPathFixture {
   readonly project: () => TestProject;
   /** The number of reads served on the fast path. */
   readonly servedCount: () => Promise<number>;
-  /** Resolves with false if a busy machine made the read fall back to the route. Repeat the read in that case. */
-  readonly servedOneMore: (from: number) => Promise<boolean>;
-  readonly servedNoMore: (from: number) => Promise<void>;
+  /**
+   * Waits for the count to rise by one. Resolves with false if a busy machine made the read fall back to the route.
+   * Repeat the read in that case.
+   */
+  readonly servedOneMore: (countBefore: number) => Promise<boolean>;
+  /** Asserts that the count is still `countBefore`. */
+  readonly servedNoMore: (countBefore: number) => Promise<void>;
 }
 
 type CheckedSend = (send: () => PromiseLike<Response>) => Promise<Response>;
@@ -31,16 +35,16 @@ export function pathAssertions({ servedCount, servedOneMore, servedNoMore }: Fas
 } {
   const fast: CheckedSend = async (send) => {
     for (let attempt = 1; attempt <= 3; attempt++) {
-      const from = await servedCount();
+      const countBefore = await servedCount();
       const response = await send();
-      if (await servedOneMore(from)) return response;
+      if (await servedOneMore(countBefore)) return response;
     }
     throw new Error('the read fell back to the route three times');
   };
   const slow: CheckedSend = async (send) => {
-    const from = await servedCount();
+    const countBefore = await servedCount();
     const response = await send();
-    await servedNoMore(from);
+    await servedNoMore(countBefore);
     return response;
   };
   return { fast, slow };
@@ -48,10 +52,15 @@ export function pathAssertions({ servedCount, servedOneMore, servedNoMore }: Fas
 
 /** Strips the parts of a response that vary between requests. */
 export function toComparable({ status, headers, text }: Response) {
-  const { date: _date, 'x-request-id': requestId, 'x-config-age': age, ...same } = headers as Record<string, string>;
+  const {
+    date: _date,
+    'x-request-id': requestId,
+    'x-config-age': age,
+    ...stableHeaders
+  } = headers as Record<string, string>;
   expect(requestId).toMatch(/^[0-9a-f-]{36}$/);
-  // Only whether there is an age, because it grows between two responses.
-  return { status, headers: same, text, hasAge: age !== undefined && /^\d+$/.test(age) };
+  // Compare only whether the age header is present, because its value grows between two responses.
+  return { status, headers: stableHeaders, text, hasAge: age !== undefined && /^\d+$/.test(age) };
 }
 
 /** The shared tests for every fast-path implementation. */

@@ -20,7 +20,7 @@ export const keys = ['a', 'b', 'c', 'd'];
 export const testApiKeys = ['0', '1', '2'].map((n) => `cfg_${n.padStart(43, 'x')}`);
 
 /** A connection that accepts one chunk per event loop turn, so that the node experiences backpressure. */
-class SlowWire extends Duplex {
+class SlowConnection extends Duplex {
   constructor(private readonly deliver: (chunk: Buffer) => void) {
     super({ writableHighWaterMark: 64 });
   }
@@ -61,21 +61,21 @@ export class FedWorkers {
   readonly #deletedAt = new Set<number>();
   readonly #feed: ReadFeed;
   readonly #channels: WorkerChannel[] = [];
-  #applied: number;
+  #appliedIndex: number;
 
   constructor(
     readonly machine: MachineWithLog,
     servedConfigs = noSecrets,
   ) {
     this.gate.open();
-    this.#applied = machine.index;
-    const isApplied = () => this.#applied;
+    this.#appliedIndex = machine.index;
+    const getAppliedIndex = () => this.#appliedIndex;
     const node = {
       isStarted: true,
       machine: machine.machine,
       applied: {
         get value() {
-          return isApplied();
+          return getAppliedIndex();
         },
       },
       issuedIndexes: new IssuedIndexes('cluster-1', () => machine.machine),
@@ -84,21 +84,22 @@ export class FedWorkers {
       onApplied: (listener: (applied: Applied) => void) => this.#listeners.push(listener),
     };
     this.#feed = new ReadFeed(node as unknown as ConsensusNode, this.gate, this.#events, servedConfigs);
-    this.#states.set(machine.index, this.#state());
+    this.#states.set(machine.index, this.#serializeState());
   }
 
+  /** Adds a read worker. */
   join(): void {
-    const replica: Replica = new Replica((question, level) => {
-      this.#feed.confirm(channel, question, level);
+    const replica: Replica = new Replica((requestId, level) => {
+      this.#feed.confirm(channel, requestId, level);
       for (const pending of this.questions)
-        if (pending.replica === replica && this.questions.delete(pending)) pending.minIndex = this.#applied;
+        if (pending.replica === replica && this.questions.delete(pending)) pending.minIndex = this.#appliedIndex;
     });
     const reader = new FrameReader((received) => {
       const message = received as FromNode;
       if (message.type === 'changes') this.sentTogether.push(message.configs.length);
       replica.receive(message);
     });
-    const wire = new SlowWire((chunk) => reader.push(chunk));
+    const wire = new SlowConnection((chunk) => reader.push(chunk));
     const channel = new WorkerChannel(wire as unknown as Socket, {
       onMessage: () => undefined,
       onBehind: () => undefined,
@@ -118,36 +119,38 @@ export class FedWorkers {
   apply(writes: readonly (() => Applied)[]): void {
     const batch = writes.map((write) => write());
     for (const applied of batch) for (const listener of this.#listeners) listener(applied);
-    this.#applied = this.machine.index;
-    this.#states.set(this.#applied, this.#state());
+    this.#appliedIndex = this.machine.index;
+    this.#states.set(this.#appliedIndex, this.#serializeState());
   }
 
+  /** Signals that the whole state was replaced, as after installing a snapshot. */
   replace(): void {
-    this.#events.emitReplaced(this.#applied);
+    this.#events.emitReplaced(this.#appliedIndex);
   }
 
   get applied(): number {
-    return this.#applied;
+    return this.#appliedIndex;
   }
 
+  /** Asserts that the replica matches the state that the node had at the replica's index. */
   check(replica: Replica): void {
     if (!replica.isServing) return;
     // A worker keeps the configs of a deleted project, but no API key gives access to them.
     const isDeleted = this.#deletedAt.has(replica.index);
     const modIndexes = keys.map((key) => (isDeleted ? null : (replica.config('p1', key)?.modIndex ?? null)));
     const validKeys = testApiKeys.map((apiKey) => replica.projectOf(apiKey) !== undefined);
-    expect(JSON.stringify({ told: modIndexes, opens: validKeys })).toBe(this.#states.get(replica.index));
+    expect(JSON.stringify({ modIndexes, validKeys })).toBe(this.#states.get(replica.index));
   }
 
   close(): void {
     this.#feed.onModuleDestroy();
   }
 
-  #state(): string {
+  #serializeState(): string {
     const { state } = this.machine;
     if (state.of(projects).get('p1') === undefined) this.#deletedAt.add(this.machine.index);
     const modIndexes = keys.map((key) => state.of(configs).get('p1', key)?.modIndex ?? null);
     const validKeys = testApiKeys.map((apiKey) => state.of(apiKeys).get(hashApiKey(apiKey)) !== undefined);
-    return JSON.stringify({ told: modIndexes, opens: validKeys });
+    return JSON.stringify({ modIndexes, validKeys });
   }
 }

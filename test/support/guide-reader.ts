@@ -90,13 +90,13 @@ export class GuideReader {
       writeFileSync(join(this.directory, name), useFreePorts(content.replaceAll(documentedUrl, this.url)));
 
     const steps = stepsOf(markdown);
-    const started = steps.map((step, index) => {
+    const startSteps = steps.map((step, index) => {
       const commands = replaceWords(useFreePorts(step.commands), Object.entries(placeholders));
       if (isBackground(step)) return shellStep(startJob(commands, index));
       return shellStep(step.needs === 'setup' ? reportFailuresOnly(commands) : commands);
     });
-    const collected = steps.map((step, index) => shellStep(isBackground(step) ? collectJob(step, index) : ''));
-    const outputs = (await this.run([...before, ...started, ...collected, ...after])).slice(before.length);
+    const collectSteps = steps.map((step, index) => shellStep(isBackground(step) ? collectJob(step, index) : ''));
+    const outputs = (await this.run([...before, ...startSteps, ...collectSteps, ...after])).slice(before.length);
     const actual = steps.map((_, index) =>
       replaceWords(
         `${outputs[index]}${outputs[steps.length + index]}`.replace(unstableOutput, ''),

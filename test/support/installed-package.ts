@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { eventually } from './eventually';
 import { freePort } from './free-port';
 
-const run = promisify(execFile);
+const execFileAsync = promisify(execFile);
 
 /** An empty folder in which a user installs the package and starts a node, using the Node.js that runs the tests. */
 export class InstalledPackage {
@@ -25,7 +25,7 @@ export class InstalledPackage {
   /** Runs a command in the folder, and returns its combined stdout and stderr. */
   async run(command: string): Promise<string> {
     const options = { cwd: this.folder, env: this.#environment(), maxBuffer: 16 * 1024 ** 2 };
-    const running = run('bash', ['-euo', 'pipefail', '-c', `exec 2>&1\n${command}`], options);
+    const running = execFileAsync('bash', ['-euo', 'pipefail', '-c', `exec 2>&1\n${command}`], options);
     const { stdout } = await running.catch((error: Error & { stdout: string }) => {
       throw new Error(`${error.message}\n${error.stdout}`, { cause: error });
     });
@@ -56,7 +56,7 @@ export class InstalledPackage {
     );
   }
 
-  /** Stops the process, and waits until none of its children can write any more. */
+  /** Stops the process, and waits until its output is closed, which means that its children have exited too. */
   async stop(): Promise<void> {
     if (!this.#npx) return;
     const closed = this.#npx.stdout?.closed ? undefined : once(this.#npx, 'close');

@@ -5,7 +5,7 @@ const { default: Sequencer } = require('@jest/test-sequencer');
  * The slowest suites start first, so that short ones fill the cores at the end. Jest orders the rest by their previous
  * duration, which a fresh clone does not have.
  */
-const LONGEST = [
+const SLOWEST_SUITES = [
   'limits',
   'cli',
   'console-changes',
@@ -57,9 +57,9 @@ const rankIn = (list, name) => (list.includes(name) ? list.indexOf(name) : list.
 
 module.exports = class extends Sequencer {
   sort(tests) {
-    const project = ({ context }) => rankIn(PROJECTS, context.config.displayName.name);
-    const length = ({ path }) => rankIn(LONGEST, basename(path).split('.')[0]);
+    const projectRank = ({ context }) => rankIn(PROJECTS, context.config.displayName.name);
+    const durationRank = ({ path }) => rankIn(SLOWEST_SUITES, basename(path).split('.')[0]);
     // oxlint-disable-next-line typescript/no-misused-promises -- Jest's default sequencer sorts synchronously.
-    return [...super.sort(tests)].sort((a, b) => length(a) - length(b) || project(a) - project(b));
+    return [...super.sort(tests)].sort((a, b) => durationRank(a) - durationRank(b) || projectRank(a) - projectRank(b));
   }
 };

@@ -51,11 +51,11 @@ const join = (
   sent: open + parts.map(({ sent, blank }) => blank + sent + blank).join(',') + close,
   canonical: open + parts.map(({ canonical }) => canonical).join(',') + close,
 });
-const inherited = fc
+const prototypeKey = fc
   .constantFrom('"__proto__"', '"constructor"')
   .map((text): JsonSample => ({ sent: text, canonical: text }));
 const name = fc
-  .oneof({ weight: 9, arbitrary: string }, { weight: 1, arbitrary: inherited })
+  .oneof({ weight: 9, arbitrary: string }, { weight: 1, arbitrary: prototypeKey })
   // Excludes integer-like names, because JavaScript orders them first regardless of the text.
   .filter(({ canonical }) => !/^"\d+"$/.test(canonical));
 const { value } = fc.letrec<{ value: JsonSample }>((tie) => {
@@ -75,10 +75,10 @@ const { value } = fc.letrec<{ value: JsonSample }>((tie) => {
 /** Any valid JSON text that all parsers read the same way. */
 export const jsonTexts: fc.Arbitrary<JsonSample> = value;
 
-/** One content with very many values. The last one has the numbers that JavaScript distorts most. */
+/** Returns a JSON array of `count` random values, followed by a list of the numbers that JavaScript distorts most. */
 export function manyJsonTexts(count: number): JsonSample {
-  const hard = '[1.0,-0,1E400,9007199254740993,0.1000000000000000055511151231257827]';
-  const items = [...fc.sample(value, count), { sent: hard, canonical: hard }];
+  const lossyNumbers = '[1.0,-0,1E400,9007199254740993,0.1000000000000000055511151231257827]';
+  const items = [...fc.sample(value, count), { sent: lossyNumbers, canonical: lossyNumbers }];
   return join(
     '[',
     ']',

@@ -16,8 +16,8 @@ export const asRoot = { actor: 'root' };
  * A state machine with the system administrator `root` and the users `adam`, `edith`, `vic` and `stan`, whose passwords
  * hash to `<id>-hash`.
  */
-export function aMachineWithUsers(...more: readonly Feature[]): MachineWithLog {
-  const machine = aMachine(usersFeature, authFeature, rolesFeature, projectsFeature, ...more);
+export function aMachineWithUsers(...extraFeatures: readonly Feature[]): MachineWithLog {
+  const machine = aMachine(usersFeature, authFeature, rolesFeature, projectsFeature, ...extraFeatures);
   machine.run(createFirstAdmin, { userId: 'root', email: 'root@example.com', passwordHash: 'root-hash' });
   for (const userId of ['adam', 'edith', 'vic', 'stan']) {
     const user = { userId, email: `${userId}@example.com`, name: null, passwordHash: `${userId}-hash`, isAdmin: false };
@@ -26,9 +26,12 @@ export function aMachineWithUsers(...more: readonly Feature[]): MachineWithLog {
   return machine;
 }
 
-/** The same, plus the project `shop`, in which adam is admin, edith is editor, vic is viewer and stan has no role. */
-export function aMachineWithMembers(...more: readonly Feature[]): MachineWithLog {
-  const machine = aMachineWithUsers(...more);
+/**
+ * Like `aMachineWithUsers`, plus the project `shop`, in which adam is admin, edith is editor, vic is viewer and stan
+ * has no role.
+ */
+export function aMachineWithMembers(...extraFeatures: readonly Feature[]): MachineWithLog {
+  const machine = aMachineWithUsers(...extraFeatures);
   aProject(machine, 'shop');
   machine.run(grantRole, { projectId: 'shop', userId: 'adam', role: 'admin' }, asRoot);
   machine.run(grantRole, { projectId: 'shop', userId: 'edith', role: 'editor' }, asRoot);

@@ -8,7 +8,10 @@ import { createNodeDatabase } from './postgres';
 
 /** Tests and benchmarks run from the repository root. */
 const entry = join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
-/** The variable in which the global setup passes the module that each process preloads: see `pack-modules.ts`. */
+/**
+ * The environment variable through which the global setup names the module that each process preloads. See
+ * `pack-modules.ts`.
+ */
 export const preloadVariable = 'TEST_PRELOAD';
 
 /** The Node.js arguments for a process that runs the built server or one of its commands. */
@@ -69,18 +72,18 @@ export class NodeProcess {
     return this.#child !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
   }
 
-  /** All of its output, for failure messages. */
+  /** The combined stdout and stderr of the process, for failure messages. */
   get output(): string {
     return this.#output;
   }
 
-  /** Its stderr. */
+  /** The stderr of the process. */
   get errors(): string {
     return this.#errors;
   }
 
   /** Starts the process and waits until it is ready. */
-  async start(withinMs = waitTimeoutMs): Promise<void> {
+  async start(timeoutMs = waitTimeoutMs): Promise<void> {
     const child = this.launch();
     const hasStarted = (seen: (output: string) => string): Promise<boolean> => {
       seen(this.#output);
@@ -88,7 +91,7 @@ export class NodeProcess {
         throw new Error(`the node did not become ready (exit code ${child.exitCode}):\n${this.#output}`);
       return this.isReady();
     };
-    await eventually('the node is ready', hasStarted, withinMs);
+    await eventually('the node is ready', hasStarted, timeoutMs);
   }
 
   /** Starts the process without waiting. */

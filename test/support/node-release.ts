@@ -9,8 +9,8 @@ export async function nodeOf(release: (typeof supportedReleases)[number], folder
   const name = `node-${process.platform}-${process.arch}@${release}`;
   const printed = await folder.run(`npx --yes --package=${name} -- node -p process.execPath`);
   // npm may print other lines first.
-  const found = printed.trim().split('\n').at(-1) ?? '';
-  const version = await folder.run(`${found} --version`);
+  const binaryPath = printed.trim().split('\n').at(-1) ?? '';
+  const version = await folder.run(`${binaryPath} --version`);
   if (!version.startsWith(`v${release}.`)) throw new Error(`${name} installed Node.js ${version}`);
-  return found;
+  return binaryPath;
 }

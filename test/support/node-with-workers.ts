@@ -65,9 +65,9 @@ export class NodeWithWorkers implements FastPathFixture {
   readonly servedOneMore = async (from: number): Promise<boolean> => {
     const deadline = performance.now() + 15_000;
     while ((await this.servedCount()) === from && performance.now() < deadline) await wait(20);
-    const now = await this.servedCount();
-    expect(now).toBeLessThanOrEqual(from + 1);
-    return now > from;
+    const currentCount = await this.servedCount();
+    expect(currentCount).toBeLessThanOrEqual(from + 1);
+    return currentCount > from;
   };
 
   readonly servedNoMore = async (from: number): Promise<void> => {

@@ -48,9 +48,9 @@ const paths = Object.keys(document.paths).map((path) => ({
 
 function operationOf(method: string, url: string): { name: string; definition: DocumentedOperation } | undefined {
   const path = url.replace(/\?.*$/s, '');
-  const [found] = paths.filter(({ pattern }) => pattern.test(path)).sort((a, b) => a.places - b.places);
-  const definition = found && document.paths[found.path]?.[method === 'head' ? 'get' : method];
-  return definition && { name: `${method.toUpperCase()} ${found.path}`, definition };
+  const [bestMatch] = paths.filter(({ pattern }) => pattern.test(path)).sort((a, b) => a.places - b.places);
+  const definition = bestMatch && document.paths[bestMatch.path]?.[method === 'head' ? 'get' : method];
+  return definition && { name: `${method.toUpperCase()} ${bestMatch.path}`, definition };
 }
 
 /** The parts of a response that every client provides. */
@@ -61,7 +61,10 @@ export interface ReceivedResponse {
   readonly text: string;
 }
 
-/** The request itself did not fail, so code that expects failed requests must not catch this. */
+/**
+ * Thrown for a response that the OpenAPI document does not describe. The request itself succeeded, so code that
+ * tolerates failed requests must not swallow this error.
+ */
 export class UndocumentedResponse extends Error {}
 
 /** Throws if the OpenAPI document does not describe this response for the operation. */

@@ -92,13 +92,13 @@ export class OtlpReceiver {
 
   #writeForever(response: ServerResponse): void {
     const part = Buffer.alloc(64 * 1024, ' ');
-    const more = (): void => {
+    const writeUntilFull = (): void => {
       while (!response.destroyed) {
         this.endlessBytes += part.length;
-        if (!response.write(part)) return void response.once('drain', more);
+        if (!response.write(part)) return void response.once('drain', writeUntilFull);
       }
     };
-    more();
+    writeUntilFull();
   }
 
   static async start(): Promise<OtlpReceiver> {
@@ -112,13 +112,13 @@ export class OtlpReceiver {
   }
 
   /** Resolves with the trace's spans once all of `names` have arrived. Each is either `name` or `node name`. */
-  async trace(id: string, names: readonly string[], withinMs = waitTimeoutMs): Promise<readonly ReceivedSpan[]> {
+  async trace(id: string, names: readonly string[], timeoutMs = waitTimeoutMs): Promise<readonly ReceivedSpan[]> {
     const findSpans = (seen: (names: ReadonlySet<string>) => ReadonlySet<string>): false | readonly ReceivedSpan[] => {
       const spans = this.spans.filter(({ trace }) => trace === id);
       const arrived = seen(new Set(spans.flatMap(({ node, name }) => [name, `${node} ${name}`])));
       return names.every((name) => arrived.has(name)) && spans;
     };
-    return eventually(`the trace has ${names.join(', ')}`, findSpans, withinMs);
+    return eventually(`the trace has ${names.join(', ')}`, findSpans, timeoutMs);
   }
 
   async stop(): Promise<void> {

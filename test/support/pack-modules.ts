@@ -14,8 +14,8 @@ import { NodeProcess, preloadVariable } from './node-process';
 import { fastDirectory } from './postgres-directory';
 
 const root = join(__dirname, '..', '..');
-const parent = join(root, 'node_modules', '.cache', 'config-guardian');
-const helpers = ['pack-modules.ts', 'packed-modules.cjs', 'quick-passwords.cjs', 'record-modules.cjs'].map((name) =>
+const cacheDirectory = join(root, 'node_modules', '.cache', 'config-guardian');
+const helpers = ['pack-modules.ts', 'packed-modules.cjs', 'low-bcrypt-cost.cjs', 'record-modules.cjs'].map((name) =>
   join(__dirname, name),
 );
 
@@ -24,12 +24,12 @@ const helpers = ['pack-modules.ts', 'packed-modules.cjs', 'quick-passwords.cjs',
  * bundle stays valid until the installed or required packages change. Changed server files are compiled as usual.
  */
 export async function packModules(): Promise<void> {
-  const directory = join(parent, `modules-${key()}`);
+  const directory = join(cacheDirectory, `modules-${cacheKey()}`);
   if (!existsSync(directory)) await write(directory);
   process.env[preloadVariable] = join(directory, 'preload.cjs');
 }
 
-function key(): string {
+function cacheKey(): string {
   const hash = createHash('sha256').update(`${process.version} ${process.arch} ${root}`);
   for (const file of [...helpers, join(root, 'node_modules', '.package-lock.json')]) hash.update(readFileSync(file));
   return hash.update(requiredPackages().join()).digest('hex').slice(0, 16);
@@ -47,8 +47,8 @@ function requiredPackages(): readonly string[] {
 }
 
 async function write(directory: string): Promise<void> {
-  mkdirSync(parent, { recursive: true });
-  const tempDirectory = mkdtempSync(join(parent, 'draft-'));
+  mkdirSync(cacheDirectory, { recursive: true });
+  const tempDirectory = mkdtempSync(join(cacheDirectory, 'draft-'));
   try {
     await record(tempDirectory);
     // Another test run may have finished first.
@@ -64,7 +64,7 @@ async function record(tempDirectory: string): Promise<void> {
   const call = (helper: string, method: string): string =>
     `require(${JSON.stringify(join(__dirname, helper))}).${method}(__dirname);\n`;
   for (const text of [call('record-modules.cjs', 'into'), call('packed-modules.cjs', 'use')]) {
-    writeFileSync(preload, `${text}require(${JSON.stringify(join(__dirname, 'quick-passwords.cjs'))});\n`);
+    writeFileSync(preload, `${text}require(${JSON.stringify(join(__dirname, 'low-bcrypt-cost.cjs'))});\n`);
     process.env[preloadVariable] = preload;
     await startOnce();
   }

@@ -18,18 +18,18 @@ const sourceHashOf = (text) => text.slice(-66);
 exports.use = (directory) => {
   if (!isMainThread) return;
   const codeFile = join(directory, 'code');
-  const isWritten = existsSync(codeFile);
-  const code = isWritten ? deserialize(readFileSync(codeFile)) : new Map();
+  const hasCodeCache = existsSync(codeFile);
+  const code = hasCodeCache ? deserialize(readFileSync(codeFile)) : new Map();
   const compiled = new Map();
-  const compile = (text, filename, mark) => {
-    const known = code.get(filename);
-    const cachedData = known !== undefined && known.mark === mark ? known.data : undefined;
+  const compile = (text, filename, sourceHash) => {
+    const cacheEntry = code.get(filename);
+    const cachedData = cacheEntry !== undefined && cacheEntry.mark === sourceHash ? cacheEntry.data : undefined;
     const script = new vm.Script(text, { filename, cachedData, importModuleDynamically });
-    if (!isWritten) compiled.set(filename, { script, mark });
+    if (!hasCodeCache) compiled.set(filename, { script, mark: sourceHash });
     return script.runInThisContext();
   };
   const { links, own } = JSON.parse(readFileSync(join(directory, 'links.json'), 'utf8'));
-  const ours = new Set(own);
+  const projectFiles = new Set(own);
   const packages = {
     ...compile(readFileSync(join(directory, 'packages.js'), 'latin1'), join(directory, 'packages.js')),
     ...compile(
@@ -38,32 +38,35 @@ exports.use = (directory) => {
     ),
   };
 
-  const find = Module._resolveFilename;
+  const resolveFilename = Module._resolveFilename;
   Module._resolveFilename = function (request, parent, isMain, options) {
-    const known = options === undefined ? links[parent?.filename]?.[request] : undefined;
-    return known ?? find.call(this, request, parent, isMain, options);
+    const recordedPath = options === undefined ? links[parent?.filename]?.[request] : undefined;
+    return recordedPath ?? resolveFilename.call(this, request, parent, isMain, options);
   };
   const loadFromDisk = Module._extensions['.js'];
   const load = (module, filename) => {
     let body = packages[filename];
     if (body === undefined) {
-      if (!ours.has(filename)) return loadFromDisk(module, filename);
+      if (!projectFiles.has(filename)) return loadFromDisk(module, filename);
       const text = readFileSync(filename, 'utf8');
       body = compile(Module.wrap(text.replace(/^#!.*/, '')), filename, sourceHashOf(text));
     }
     body.call(module.exports, module.exports, requireOf(module, links[filename]), module, filename, dirname(filename));
   };
   for (const extension of ['.js', '.cjs', '.mjs']) Module._extensions[extension] = load;
-  if (isWritten) return;
+  if (hasCodeCache) return;
   process.on('exit', () => {
-    const entries = [...compiled].map(([name, { script, mark }]) => [name, { data: script.createCachedData(), mark }]);
+    const entries = [...compiled].map(([name, { script, mark: sourceHash }]) => [
+      name,
+      { data: script.createCachedData(), mark: sourceHash },
+    ]);
     writeFileSync(codeFile, serialize(new Map(entries)));
   });
 };
 
-function requireOf(module, known = {}) {
+function requireOf(module, resolvedPaths = {}) {
   const require = (request) => {
-    const cached = Module._cache[known[request]];
+    const cached = Module._cache[resolvedPaths[request]];
     return cached?.loaded ? cached.exports : module.require(request);
   };
   require.resolve = (request, options) => Module._resolveFilename(request, module, false, options);

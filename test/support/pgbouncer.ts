@@ -18,7 +18,7 @@ export const withoutPgBouncer = requiredInCi(missing && `${missing} (apt-get ins
 export type PoolMode = 'session' | 'transaction' | 'statement';
 
 export interface PoolerOptions {
-  /** With a key and certificate, it accepts only TLS connections. */
+  /** With a key and certificate, PgBouncer accepts only TLS connections. */
   readonly tls?: { readonly key: string; readonly cert: string };
   /** Whether a server session is closed when a client releases it, so that the next client gets a new one. */
   readonly opensSessionEachTime?: boolean;

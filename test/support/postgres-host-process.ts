@@ -12,12 +12,15 @@ const root = join(__dirname, '..', '..');
 /** The embedded PostgreSQL wrapper and the libraries that it uses. */
 const folders = ['apps/server/src/database/embedded-postgres', 'libs/raft-node/src', 'libs/raft/src'];
 
-/** Compiles the host and the wrapper on first use, so that plain Node.js can run them without Jest. */
+/**
+ * Compiles `postgres-host.ts` and the embedded PostgreSQL wrapper on first use, so that plain Node.js can run them
+ * without Jest.
+ */
 export function compiledHost(): { readonly program: string; remove(): void } {
   let out: string | undefined;
   return {
     get program() {
-      return join((out ??= compiled()), 'test/support/postgres-host.js');
+      return join((out ??= compileHost()), 'test/support/postgres-host.js');
     },
     remove: () => {
       if (out !== undefined) rmSync(out, { recursive: true, force: true });
@@ -25,7 +28,7 @@ export function compiledHost(): { readonly program: string; remove(): void } {
   };
 }
 
-function compiled(): string {
+function compileHost(): string {
   const out = mkdtempSync(join(tmpdir(), 'postgres-host-'));
   const { exclude: _, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8')) as SwcOptions;
   for (const source of [...folders.flatMap(sourcesIn), 'test/support/postgres-host.ts']) {
@@ -49,7 +52,7 @@ function sourcesIn(folder: string): readonly string[] {
 
 type Event = HostReport['event'];
 
-/** The host in its own process group, like a program started from a terminal. */
+/** Runs `postgres-host.ts` in its own process group, like a program started from a terminal. */
 export class HostProcess {
   readonly reports: HostReport[] = [];
   readonly ended: Promise<number | null>;
@@ -66,12 +69,12 @@ export class HostProcess {
     this.ended = new Promise((resolve) => this.child.once('close', (code) => resolve(code)));
     void this.ended.then(() => {
       this.closed = true;
-      this.changed();
+      this.wakeWatchers();
     });
     if (this.child.stdout !== null) {
       createInterface(this.child.stdout).on('line', (line) => {
         this.reports.push(JSON.parse(line) as HostReport);
-        this.changed();
+        this.wakeWatchers();
       });
     }
   }
@@ -101,7 +104,7 @@ export class HostProcess {
     }
   }
 
-  private changed(): void {
+  private wakeWatchers(): void {
     for (const wake of this.watchers) wake();
     this.watchers.clear();
   }

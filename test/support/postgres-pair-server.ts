@@ -35,10 +35,7 @@ export interface PairServerOptions {
   readonly isSynced: boolean;
 }
 
-/**
- * One of two PostgreSQL servers that fail over to each other. It is started, killed and copied the way an operator
- * would.
- */
+/** One of two PostgreSQL servers that fail over to each other. Tests start, kill and copy it as an operator would. */
 export class PairServer {
   readonly address: string;
   readonly #cluster: string;
@@ -139,8 +136,8 @@ export class PairServer {
    * Turns synchronous replication on or off. The checkpointer passes the setting on to sessions, so a later checkpoint
    * proves that it has taken effect.
    */
-  async waitForStandby(waits: boolean): Promise<void> {
-    const names = waits ? '*' : '';
+  async waitForStandby(isEnabled: boolean): Promise<void> {
+    const names = isEnabled ? '*' : '';
     await this.query(`ALTER SYSTEM SET synchronous_standby_names = '${names}'`);
     await this.query('SELECT pg_reload_conf()');
     await eventually(`${this.name} has reloaded its settings`, async () => {
@@ -154,8 +151,8 @@ export class PairServer {
    * Releases all commits that are waiting for an unresponsive standby, as an administrator might. Their changes become
    * visible although no other disk has them. Resolves with the number of such commits.
    */
-  async endWaits(how: 'pg_cancel_backend' | 'pg_terminate_backend'): Promise<number> {
-    const rows = await this.query(`SELECT ${how}(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'`);
+  async endWaits(signalFunction: 'pg_cancel_backend' | 'pg_terminate_backend'): Promise<number> {
+    const rows = await this.query(`SELECT ${signalFunction}(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'`);
     return rows.length;
   }
 

@@ -12,21 +12,21 @@ async function session(url: string): Promise<Client> {
   return client;
 }
 
-const commitWaits = (server: PairServer): Promise<true> =>
+const waitForBlockedCommit = (server: PairServer): Promise<true> =>
   eventually(`a commit on ${server.name} waits for a standby`, async () => {
     const rows = await server.query("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
     return rows.length === 1;
   });
 
-const notes = async (url: string): Promise<unknown[]> =>
+const readNotes = async (url: string): Promise<unknown[]> =>
   (await queryOnce(url, 'SELECT text FROM note ORDER BY text')).map(({ text }) => text);
 
 describe('a pair of PostgreSQL servers', () => {
   let pair: PostgresPair;
-  const opened: Client[] = [];
+  const openClients: Client[] = [];
   const open = async (url: string): Promise<Client> => {
     const client = await session(url);
-    opened.push(client);
+    openClients.push(client);
     return client;
   };
 
@@ -41,7 +41,7 @@ describe('a pair of PostgreSQL servers', () => {
   });
   afterAll(async () => {
     await pair.close();
-    await Promise.all(opened.map((client) => client.end().catch(() => undefined)));
+    await Promise.all(openClients.map((client) => client.end().catch(() => undefined)));
   });
 
   it('keeps acknowledged writes when the primary dies, and forms a pair again', async () => {
@@ -54,7 +54,7 @@ describe('a pair of PostgreSQL servers', () => {
       expect(old.isRunning).toBe(false);
       if (text === 'one') await pair.complete();
     }
-    expect(await notes(pair.urlOf(link))).toEqual(['one', 'two']);
+    expect(await readNotes(pair.urlOf(link))).toEqual(['one', 'two']);
   });
 
   it('does not acknowledge a write that the standby lacks, but exposes it once the wait is cancelled', async () => {
@@ -63,15 +63,15 @@ describe('a pair of PostgreSQL servers', () => {
     writer.on('notice', ({ message }) => notices.push(message));
     await pair.standby.follow(undefined);
     const written = writer.query("INSERT INTO note VALUES ('alone')");
-    await commitWaits(pair.primary);
-    expect(await notes(pair.urlOf())).toEqual([]);
+    await waitForBlockedCommit(pair.primary);
+    expect(await readNotes(pair.urlOf())).toEqual([]);
     expect(await pair.primary.endWaits('pg_cancel_backend')).toBe(1);
     await written;
     expect(notices.join()).toMatch(/canceling wait for synchronous replication/);
-    expect(await notes(pair.urlOf())).toEqual(['alone']);
+    expect(await readNotes(pair.urlOf())).toEqual(['alone']);
     // The standby never received it, so a failover loses it.
     await pair.failOver();
-    expect(await notes(pair.urlOf())).toEqual([]);
+    expect(await readNotes(pair.urlOf())).toEqual([]);
   });
 
   it('can fail over from a primary that hangs', async () => {
@@ -96,9 +96,9 @@ describe('a pair of PostgreSQL servers', () => {
     await queryOnce(pair.urlOf(link), "INSERT INTO note VALUES ('after')");
     expect((await deposed.query('SELECT text FROM note')).rows).toEqual([{ text: 'before' }]);
     const ended = expect(deposed.query("INSERT INTO note VALUES ('lost')")).rejects.toThrow();
-    await commitWaits(old);
+    await waitForBlockedCommit(old);
     await pair.complete();
     await ended;
-    expect(await notes(pair.urlOf(link))).toEqual(['after', 'before']);
+    expect(await readNotes(pair.urlOf(link))).toEqual(['after', 'before']);
   });
 });

@@ -46,9 +46,9 @@ export class PostgresPair {
   }
 
   static async start({ binaries, directory: parent, isSynced = false }: PairOptions = {}): Promise<PostgresPair> {
-    const place = parent ?? fastDirectory();
-    await removeAbandoned(place, prefix);
-    const directory = await mkdtemp(join(place, `${prefix}${process.pid}-`));
+    const parentDirectory = parent ?? fastDirectory();
+    await removeAbandoned(parentDirectory, prefix);
+    const directory = await mkdtemp(join(parentDirectory, `${prefix}${process.pid}-`));
     await chmod(directory, 0o711);
     const embedded = await findRunnableServer(directory, join(directory, 'none'), installedBinaries());
     const runnable = binaries === undefined ? embedded : { ...embedded, binaries: binariesIn(binaries) };
@@ -94,7 +94,7 @@ export class PostgresPair {
 
   /**
    * Promotes the standby and points all links to it. Resolves with the milliseconds until it accepted a write. The new
-   * primary does not wait for a standby until `complete` is called.
+   * primary does not wait for a standby until `rebuildStandby` is called.
    */
   async failOver(old: OldPrimary = 'dies'): Promise<number> {
     const startedAt = performance.now();
@@ -113,7 +113,7 @@ export class PostgresPair {
 
   /** Points every second link back to the old primary, like a load balancer or DNS resolver with stale data. */
   routeSomeToOldPrimary(): void {
-    for (const [place, link] of this.#links.entries()) if (place % 2 === 0) link.redirectTo(this.#standby.address);
+    for (const [index, link] of this.#links.entries()) if (index % 2 === 0) link.redirectTo(this.#standby.address);
   }
 
   /** Rebuilds the other server as a standby and turns on synchronous replication. */

@@ -10,7 +10,7 @@ export interface ProviderProfile {
   readonly scopes: readonly string[];
   /** `token_endpoint_auth_methods_supported`; both methods by default. */
   readonly clientAuthentication?: readonly string[];
-  /** The parameters of the authorization request that yield a refresh token. */
+  /** Returns whether the provider issues a refresh token for an authorization request with these parameters. */
   readonly issuesRefreshToken: (request: URLSearchParams) => boolean;
   /** Whether each refresh invalidates the refresh token that it used. */
   readonly rotates: boolean;
@@ -56,7 +56,7 @@ const okta: ProviderProfile = {
 
 const google: ProviderProfile = {
   scopes: standardScopes,
-  // Without the prompt, only a user's very first authorization yields one.
+  // Without `prompt=consent`, only a user's very first authorization yields a refresh token.
   issuesRefreshToken: (request) => request.get('access_type') === 'offline' && request.get('prompt') === 'consent',
   rotates: false,
   groupsIn: [],

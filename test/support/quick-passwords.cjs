@@ -4,5 +4,5 @@ const bcrypt = require('@node-rs/bcrypt');
 
 const { hash } = bcrypt;
 const minCost = 4;
-bcrypt.hash = (password, cost, ...more) =>
-  hash(password, process.env.TEST_PASSWORDS === 'real' ? cost : minCost, ...more);
+bcrypt.hash = (password, cost, ...rest) =>
+  hash(password, process.env.TEST_PASSWORDS === 'real' ? cost : minCost, ...rest);

@@ -12,24 +12,24 @@ const options = {
   module: { type: 'commonjs' },
   jsc: { target: 'es2022', parser: { syntax: 'ecmascript' } },
 };
-const types = new Map();
+const packageTypes = new Map();
 
 exports.into = (directory) => {
   if (!isMainThread) return;
   const links = {};
   const texts = new Map();
-  const find = Module._resolveFilename;
+  const resolveFilename = Module._resolveFilename;
   Module._resolveFilename = function (request, parent, isMain, resolveOptions) {
-    const found = find.call(this, request, parent, isMain, resolveOptions);
+    const resolvedPath = resolveFilename.call(this, request, parent, isMain, resolveOptions);
     if (resolveOptions === undefined && parent?.filename && !Module.isBuiltin(request))
-      (links[parent.filename] ??= {})[request] = found;
-    return found;
+      (links[parent.filename] ??= {})[request] = resolvedPath;
+    return resolvedPath;
   };
   const load = (module, filename) => {
     const text = readFileSync(filename, 'utf8').replace(/^#!.*/, '');
-    const common = isEsModule(filename) ? transformSync(text, { ...options, filename }).code : text;
-    texts.set(filename, common);
-    module._compile(common, filename, 'commonjs');
+    const commonJs = isEsModule(filename) ? transformSync(text, { ...options, filename }).code : text;
+    texts.set(filename, commonJs);
+    module._compile(commonJs, filename, 'commonjs');
   };
   for (const extension of ['.js', '.cjs', '.mjs']) Module._extensions[extension] = load;
 
@@ -55,13 +55,13 @@ function isEsModule(filename) {
 
 /** Returns the `type` field of the nearest package.json. */
 function findPackageType(folder) {
-  if (!types.has(folder)) {
+  if (!packageTypes.has(folder)) {
     const parent = dirname(folder);
     try {
-      types.set(folder, JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).type);
+      packageTypes.set(folder, JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).type);
     } catch {
-      types.set(folder, parent === folder ? undefined : findPackageType(parent));
+      packageTypes.set(folder, parent === folder ? undefined : findPackageType(parent));
     }
   }
-  return types.get(folder);
+  return packageTypes.get(folder);
 }

@@ -1,5 +1,5 @@
-// Starts the built server in this process for each set of variables that it receives, and replies with the exit code
-// and stderr. One process per set would reload the same modules every time.
+// Starts the built server in this process for each set of variables that the parent sends, and replies with the exit
+// code and stderr. A separate process for each set would have to reload the same modules every time.
 const { start } = require('../../dist/apps/server/src/operator/start.js');
 
 process.setMaxListeners(0);

@@ -1,4 +1,4 @@
-const stamp = {
+const commonColumns = {
   createdAt: '2026-01-01T00:00:00.000Z',
   createdBy: 'user-1',
   updatedAt: '2026-01-02T03:04:05.678Z',
@@ -13,7 +13,7 @@ export const aUserRow = (id: string, overrides: object = {}) => ({
   name: null,
   passwordHash: 'hash',
   isAdmin: false,
-  ...stamp,
+  ...commonColumns,
   ...overrides,
 });
 
@@ -22,7 +22,7 @@ export const aProjectRow = (id: string, overrides: object = {}) => ({
   name: `name of ${id}`,
   description: null,
   apiKeyHint: 'abcd',
-  ...stamp,
+  ...commonColumns,
   ...overrides,
 });
 
@@ -34,7 +34,7 @@ export const aSchemaRow = (id: string, overrides: object = {}) => ({
   draft: '2020-12',
   version: 1,
   content: '{"type":"object"}',
-  ...stamp,
+  ...commonColumns,
   ...overrides,
 });
 
@@ -45,7 +45,7 @@ export const aConfigRow = (projectId: string, key: string, overrides: object = {
   schemaVersion: 1,
   version: 1,
   content: '{"a":1}',
-  ...stamp,
+  ...commonColumns,
   ...overrides,
 });
 
@@ -56,7 +56,7 @@ export const aWebhookRow = (projectId: string, id: string, overrides: object = {
   description: null,
   events: 'config.changed',
   disabledReason: null,
-  ...stamp,
+  ...commonColumns,
   ...overrides,
 });
 
@@ -66,7 +66,7 @@ export const aSenderRow = (webhookId: string) => ({
   previousSecret: null,
   previousSecretUntil: null,
   position: 1,
-  failingSince: stamp.createdAt,
+  failingSince: commonColumns.createdAt,
   modIndex: 0,
 });
 
@@ -75,9 +75,9 @@ export const aDeliveryRow = (webhookId: string, index: number) => ({
   index,
   type: 'config.changed',
   attempts: 1,
-  lastAttemptAt: stamp.createdAt,
+  lastAttemptAt: commonColumns.createdAt,
   lastResult: '500',
-  nextAttemptAt: stamp.updatedAt,
+  nextAttemptAt: commonColumns.updatedAt,
   modIndex: 0,
 });
 
@@ -91,7 +91,7 @@ export const aRevisionRow = (projectId: string, key: string, version: number, ov
   schemaVersion: 1,
   targetVersion: null,
   modIndex: 0,
-  createdAt: stamp.createdAt,
+  createdAt: commonColumns.createdAt,
   createdBy: null,
   ...overrides,
 });

@@ -42,15 +42,15 @@ export function requiredInCi(reason: SkipReason): SkipReason {
 
 /** A test that is skipped, with the reason printed, if there is a skip reason. */
 export function itUnless(reason: SkipReason, name: string, test: jest.ProvidesCallback, timeoutMs?: number): void {
-  (reason === undefined ? it : notChecked(name, reason, it.skip))(name, test, timeoutMs);
+  (reason === undefined ? it : reportSkipped(name, reason, it.skip))(name, test, timeoutMs);
 }
 
-/** The same for a suite. */
+/** Like `itUnless`, for a suite. */
 export function describeUnless(reason: SkipReason, name: string, suite: () => void): void {
-  (reason === undefined ? describe : notChecked(name, reason, describe.skip))(name, suite);
+  (reason === undefined ? describe : reportSkipped(name, reason, describe.skip))(name, suite);
 }
 
-function notChecked<Skip>(name: string, reason: string, skip: Skip): Skip {
+function reportSkipped<Skip>(name: string, reason: string, skip: Skip): Skip {
   // Writes to stderr directly, because Jest hides the output of a suite whose tests are all skipped.
   process.stderr.write(`NOT CHECKED: ${name}: ${reason}\n`);
   return skip;

@@ -86,11 +86,11 @@ export class SsoWorld<Provider extends TestProvider> {
   /** Advances the clock in steps, letting the leader finish the due checks after each step. */
   async advanceClock(minutes: number, stepMinutes = 1): Promise<void> {
     const { clock } = this.world.app.get(ConsensusNode);
-    const renewals = this.world.app.get(AccountCheckScheduler);
+    const scheduler = this.world.app.get(AccountCheckScheduler);
     for (let elapsed = 0; elapsed < minutes; elapsed += stepMinutes) {
-      await renewals.checkDueAccounts();
+      await scheduler.checkDueAccounts();
       clock.follow(clock.now + stepMinutes * minuteMs);
-      await renewals.checkDueAccounts();
+      await scheduler.checkDueAccounts();
     }
   }
 }

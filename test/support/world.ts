@@ -46,7 +46,7 @@ export class World extends RemoteWorld {
   ): Promise<World> {
     const database = await createTestDatabase(await migratedTemplate());
     const directory = mkdtempSync(join(fastDirectory(), 'config-guardian-'));
-    const environment = parseSettings({
+    const settings = parseSettings({
       DATA_DIR: directory,
       DATABASE_URL: (await mapDatabaseUrl?.(database.url)) ?? database.url,
       ADMIN_EMAIL: adminEmail,
@@ -59,7 +59,7 @@ export class World extends RemoteWorld {
       ...variables,
     });
     const fatal: Error[] = [];
-    const app = await createApp({ settings: environment, onFatal: (error) => fatal.push(error), log });
+    const app = await createApp({ settings, onFatal: (error) => fatal.push(error), log });
     const close = async (): Promise<void> => {
       await app.close();
       await database.drop();
@@ -67,7 +67,7 @@ export class World extends RemoteWorld {
     };
     try {
       // Match `startNode`. With Node's default of five seconds, a request could race with its connection being closed.
-      (app.getHttpServer() as Server).keepAliveTimeout = environment.keepAliveMs;
+      (app.getHttpServer() as Server).keepAliveTimeout = settings.keepAliveMs;
       await app.listen(0, '127.0.0.1');
       await app.get(ConsensusNode).started;
     } catch (error) {
@@ -75,7 +75,7 @@ export class World extends RemoteWorld {
       throw error;
     }
     const url = `http://127.0.0.1:${((app.getHttpServer() as Server).address() as AddressInfo).port}`;
-    const admin = await logIn(url, environment.adminEmail, environment.adminPassword ?? adminPassword);
+    const admin = await logIn(url, settings.adminEmail, settings.adminPassword ?? adminPassword);
     return new World(app, url, admin, database.url, fatal, close);
   }
 

@@ -20,8 +20,8 @@ export interface ServiceOptions {
 export class ServiceWithAgent {
   #agent: ChildProcess | undefined;
   #service: ChildProcess | undefined;
-  /** The length of the log at the restore. After this line, the value may go backwards once. */
-  #restoredAt = Infinity;
+  /** The number of log lines at the time of the restore. After that line, the value may go backwards once. */
+  #restoreLineIndex = Infinity;
   readonly #name: string;
   readonly #file: string;
   readonly #log: string;
@@ -79,7 +79,7 @@ export class ServiceWithAgent {
 
   /** Call this before restoring a backup. It allows the value to go backwards once. */
   expectRestore(): void {
-    this.#restoredAt = this.#lines.length;
+    this.#restoreLineIndex = this.#lines.length;
   }
 
   /** The value that the service loaded last. */
@@ -100,7 +100,7 @@ export class ServiceWithAgent {
       if (event === 'failed') failures.push(line);
       if (event !== 'saw') continue;
       const value = Number(text);
-      if (value < newest && index >= this.#restoredAt && mayGoBack) mayGoBack = false;
+      if (value < newest && index >= this.#restoreLineIndex && mayGoBack) mayGoBack = false;
       else if (value < newest) failures.push(`${this.options.language}: ${value} came after ${newest}`);
       newest = value;
     }

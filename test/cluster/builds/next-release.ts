@@ -6,7 +6,7 @@ import { join } from 'node:path';
  * `configs`, `projects` and `users`, and a cluster version with a new `config.update` that writes this column and has a
  * longer audit summary.
  */
-const main = (built: string): string => `
+const entrySource = (built: string): string => `
 const from = (path) => require.resolve(${JSON.stringify(built)} + '/' + path);
 const replace = (path, change) => {
   const loaded = require(from(path));
@@ -35,7 +35,7 @@ const { configs } = require(from('configs/configs.table.js'));
 const { updateConfig: first } = require(from('configs/commands/update-config.command.js'));
 const second = {
   ...first,
-  // The second version is the first one with a note.
+  // Skip one version, because the command's variant with a note has taken it.
   version: first.version + 2,
   since: next,
   before: { command: first, payload: (payload) => payload },
@@ -58,6 +58,6 @@ require(from('main.js'));
  */
 export function writeNextRelease(directory: string): string {
   const entry = join(directory, 'next-release.js');
-  writeFileSync(entry, main(join(process.cwd(), 'dist', 'apps', 'server', 'src')));
+  writeFileSync(entry, entrySource(join(process.cwd(), 'dist', 'apps', 'server', 'src')));
   return entry;
 }

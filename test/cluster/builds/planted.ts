@@ -5,6 +5,7 @@ export interface BuildMutation {
   readonly name: string;
   /** The path relative to `dist`. */
   readonly file: string;
+  /** The source text to replace. It must occur exactly once in the file. */
   readonly right: string;
   readonly mutated: string;
   /** Environment variables that a node needs in order to reach the mutated line. */

@@ -26,22 +26,22 @@ const userCount = 3;
  */
 export class SimulatedUsers {
   readonly faults: string[] = [];
-  readonly #hashes: RequestVersion[] = [];
+  readonly #seenVersions: RequestVersion[] = [];
   #members: readonly SimulatedUser[] = [];
   #isStopped = false;
   #running: Promise<unknown> = Promise.resolve();
-  #written = 0;
+  #writeCount = 0;
 
   constructor(
-    private readonly place: TestedProject,
+    private readonly project: TestedProject,
     private readonly targets: () => readonly Target[],
     private readonly admin: Administrator,
-    private readonly chance: Random,
+    private readonly random: Random,
   ) {}
 
   /** Creates the configs and users, and then protects the project. */
   async start(): Promise<void> {
-    const { projectId, schemaId, keys } = this.place;
+    const { projectId, schemaId, keys } = this.project;
     for (const key of keys)
       await this.admin.do('POST', `/v1/projects/${projectId}/configs`, { key, schemaId, content: { n: 0 } });
     const members: SimulatedUser[] = [];
@@ -64,37 +64,37 @@ export class SimulatedUsers {
 
   async #work(user: SimulatedUser): Promise<void> {
     while (!this.#isStopped) {
-      const kind = this.chance.next();
+      const kind = this.random.next();
       if (kind < 0.3) await this.#openRequest(user);
       else if (kind < 0.85) await this.#decide(user);
       else await this.#tryDirectChange(user);
-      await wait(this.chance.below(10));
+      await wait(this.random.below(10));
     }
   }
 
   async #changeRoles(): Promise<void> {
     while (!this.#isStopped) {
-      await wait(100 + this.chance.below(300));
-      const { userId } = this.chance.pick(this.#members) as SimulatedUser;
-      const path = `/v1/projects/${this.place.projectId}/roles`;
+      await wait(100 + this.random.below(300));
+      const { userId } = this.random.pick(this.#members) as SimulatedUser;
+      const path = `/v1/projects/${this.project.projectId}/roles`;
       await this.admin.do('DELETE', `${path}/${userId}`);
-      await wait(this.chance.below(100));
+      await wait(this.random.below(100));
       await this.admin.do('POST', path, { userId, role: 'admin' });
     }
   }
 
   /** Builds a change for a random config, based on its current version. */
   async #anItem(user: SimulatedUser): Promise<object | undefined> {
-    const key = this.chance.pick(this.place.keys) ?? '';
-    const path = `/v1/projects/${this.place.projectId}/configs/${key}`;
-    const found = await this.#send(user, 'GET', path);
-    const { projectId, schemaId } = this.place;
-    if (found?.status === 404)
-      return { projectId, key, operation: 'create', schemaId, content: { n: ++this.#written } };
-    if (found?.status !== 200) return undefined;
-    const expectedVersion = found.body['version'];
-    if (this.chance.happens(0.15)) return { projectId, key, operation: 'delete', expectedVersion };
-    return { projectId, key, operation: 'update', expectedVersion, content: { n: ++this.#written } };
+    const key = this.random.pick(this.project.keys) ?? '';
+    const path = `/v1/projects/${this.project.projectId}/configs/${key}`;
+    const response = await this.#send(user, 'GET', path);
+    const { projectId, schemaId } = this.project;
+    if (response?.status === 404)
+      return { projectId, key, operation: 'create', schemaId, content: { n: ++this.#writeCount } };
+    if (response?.status !== 200) return undefined;
+    const expectedVersion = response.body['version'];
+    if (this.random.happens(0.15)) return { projectId, key, operation: 'delete', expectedVersion };
+    return { projectId, key, operation: 'update', expectedVersion, content: { n: ++this.#writeCount } };
   }
 
   async #openRequest(user: SimulatedUser): Promise<void> {
@@ -104,10 +104,10 @@ export class SimulatedUsers {
 
   /** Acts on a change request using a previously seen hash, which may be outdated. */
   async #decide(user: SimulatedUser): Promise<void> {
-    const seen = this.chance.pick(this.#hashes.slice(-12));
-    if (!seen) return;
-    const path = `/v1/requests/${seen.id}`;
-    const kind = this.chance.next();
+    const requestVersion = this.random.pick(this.#seenVersions.slice(-12));
+    if (!requestVersion) return;
+    const path = `/v1/requests/${requestVersion.id}`;
+    const kind = this.random.next();
     if (kind < 0.2) {
       const item = await this.#anItem(user);
       if (item) this.#remember(await this.#send(user, 'PUT', path, { title: 'edited', items: [item] }));
@@ -115,7 +115,7 @@ export class SimulatedUsers {
     }
     const decision = kind < 0.6 ? 'approve' : kind < 0.95 ? 'publish' : 'reject';
     // Publishing always uses a freshly read hash.
-    const current = decision === 'publish' ? this.#remember(await this.#send(user, 'GET', path)) : seen;
+    const current = decision === 'publish' ? this.#remember(await this.#send(user, 'GET', path)) : requestVersion;
     if (current) await this.#send(user, 'POST', `${path}/${decision}`, { hash: current.hash });
   }
 
@@ -123,21 +123,24 @@ export class SimulatedUsers {
     const item = (await this.#anItem(user)) as Readonly<Record<string, unknown>> | undefined;
     if (!item) return;
     const { key, operation, expectedVersion, content, schemaId } = item;
-    const configs = `/v1/projects/${this.place.projectId}/configs`;
-    const emergency = this.chance.happens(0.1) ? { emergency: 'Production is down.' } : {};
-    const last = Number(expectedVersion) - 1;
-    if (this.chance.happens(0.3)) await this.#send(user, 'POST', '/v1/changesets', { title: 'alone', items: [item] });
+    const configs = `/v1/projects/${this.project.projectId}/configs`;
+    const emergency = this.random.happens(0.1) ? { emergency: 'Production is down.' } : {};
+    const previousVersion = Number(expectedVersion) - 1;
+    if (this.random.happens(0.3)) await this.#send(user, 'POST', '/v1/changesets', { title: 'alone', items: [item] });
     else if (operation === 'create') await this.#send(user, 'POST', configs, { key, schemaId, content, ...emergency });
     else if (operation === 'delete') await this.#send(user, 'DELETE', `${configs}/${String(key)}`);
-    else if (this.chance.happens(0.5) && last > 0)
-      await this.#send(user, 'POST', `${configs}/${String(key)}/rollback`, { targetVersion: last, expectedVersion });
+    else if (this.random.happens(0.5) && previousVersion > 0)
+      await this.#send(user, 'POST', `${configs}/${String(key)}/rollback`, {
+        targetVersion: previousVersion,
+        expectedVersion,
+      });
     else await this.#send(user, 'PUT', `${configs}/${String(key)}`, { content, expectedVersion, ...emergency });
   }
 
   #remember(response: NodeResponse | undefined): RequestVersion | undefined {
     const { id, hash } = response?.body ?? {};
     if (typeof id !== 'string' || typeof hash !== 'string') return undefined;
-    this.#hashes.push({ id, hash });
+    this.#seenVersions.push({ id, hash });
     return { id, hash };
   }
 
@@ -147,10 +150,10 @@ export class SimulatedUsers {
     path: string,
     body?: object,
   ): Promise<NodeResponse | undefined> {
-    const url = this.chance.pick(this.targets())?.url ?? '';
+    const url = this.random.pick(this.targets())?.url ?? '';
     const headers = { authorization: `Bearer ${token}` };
     const reply: Reply = await send(url, { method, path, body, headers, timeoutMs: 5_000 });
-    if (reply.type !== 'answer') return undefined;
+    if (reply.type !== 'response') return undefined;
     if (reply.status === 500) this.faults.push(`${method} ${path}: ${JSON.stringify(reply.body)}`);
     return reply;
   }

@@ -1,24 +1,24 @@
 /** Availability as clients see it: an operation that exceeds their timeout has failed, even if it completes later. */
 export class Availability {
-  readonly #times: number[] = [];
-  #due = 0;
+  readonly #latenciesMs: number[] = [];
+  #dueCount = 0;
 
   constructor(
     readonly label: string,
     private readonly timeoutMs: number,
   ) {}
 
-  add(times: readonly number[]): void {
-    for (const time of times) this.#times.push(time);
+  add(latenciesMs: readonly number[]): void {
+    for (const time of latenciesMs) this.#latenciesMs.push(time);
   }
 
   /** Sets the number of operations that were due. Any that never completed count as failed. */
   expect(count: number): void {
-    this.#due = count;
+    this.#dueCount = count;
   }
 
   get operations(): number {
-    return Math.max(this.#due, this.#times.length);
+    return Math.max(this.#dueCount, this.#latenciesMs.length);
   }
 
   /** The fraction of successful operations, from 0 to 1. */
@@ -27,7 +27,7 @@ export class Availability {
   }
 
   get text(): string {
-    const sorted = this.#times.toSorted((a, b) => a - b);
+    const sorted = this.#latenciesMs.toSorted((a, b) => a - b);
     const quantile = (q: number): string => `${(sorted[Math.floor(q * (sorted.length - 1))] ?? 0).toFixed(0)} ms`;
     return (
       `${this.label}: ${this.operations} operations, ${percent(this.share)} within ${this.timeoutMs} ms, ` +
@@ -37,7 +37,7 @@ export class Availability {
   }
 
   #shareWithin(ms: number): number {
-    return this.operations === 0 ? 0 : this.#times.filter((time) => time <= ms).length / this.operations;
+    return this.operations === 0 ? 0 : this.#latenciesMs.filter((time) => time <= ms).length / this.operations;
   }
 }
 

@@ -13,7 +13,7 @@ const watchersPerNode = 1;
 const availabilityTimeoutMs = 5_000;
 /** An operation that is still pending after this long indicates a bug rather than unavailability. */
 const giveUpMs = 60_000;
-const writes = { everyMs: 250, requestMs: 1_000, timeoutMs: giveUpMs };
+const writeOptions = { everyMs: 250, requestMs: 1_000, timeoutMs: giveUpMs };
 const reads = { everyMs: 200, requestMs: 1_000, timeoutMs: giveUpMs };
 
 /**
@@ -37,15 +37,15 @@ export class ChaosClients {
   ) {}
 
   static async start(cluster: ClusterOfProcesses): Promise<ChaosClients> {
-    const place = await createProject(cluster.admin, 'chaos', keys);
+    const project = await createProject(cluster.admin, 'chaos', keys);
     const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
     const watchers = urls().flatMap((_, n) =>
-      Array.from({ length: watchersPerNode }, () => new ResumingWatcher(place, urls, n)),
+      Array.from({ length: watchersPerNode }, () => new ResumingWatcher(project, urls, n)),
     );
     for (const watcher of watchers) watcher.start();
-    const writers = await startWriters(cluster.admin, place, urls, writes);
-    const readers = writers.map((writer) => new RetryingReader('linearizable', place, writer, urls, reads));
-    const localReaders = writers.map((writer) => new RetryingReader('own index', place, writer, urls, reads));
+    const writers = await startWriters(cluster.admin, project, urls, writeOptions);
+    const readers = writers.map((writer) => new RetryingReader('linearizable', project, writer, urls, reads));
+    const localReaders = writers.map((writer) => new RetryingReader('own index', project, writer, urls, reads));
     for (const reader of [...readers, ...localReaders]) reader.start();
     return new ChaosClients(writers, readers, localReaders, watchers);
   }
@@ -87,7 +87,7 @@ export class ChaosClients {
   #countDue(): void {
     const ms = performance.now() - this.#startedAt - availabilityTimeoutMs;
     const due = ({ everyMs }: { everyMs: number }): number => Math.floor(Math.max(0, ms) / everyMs) * keys.length;
-    this.availabilities.writes.expect(due(writes));
+    this.availabilities.writes.expect(due(writeOptions));
     this.availabilities.reads.expect(due(reads));
     this.availabilities.localReads.expect(due(reads));
   }

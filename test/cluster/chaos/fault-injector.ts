@@ -37,7 +37,7 @@ export class FaultInjector {
   constructor(
     private readonly cluster: ClusterOfProcesses,
     private readonly redis: RedisServer | undefined,
-    private readonly chance: Random,
+    private readonly random: Random,
     private readonly log: (line: string) => void,
   ) {
     this.#nemesis = new Nemesis(cluster);
@@ -46,16 +46,16 @@ export class FaultInjector {
   /** Stops only between faults. */
   async run(shouldContinue: () => boolean): Promise<void> {
     while (shouldContinue()) {
-      await wait(this.chance.between(quietPeriodMs.from, quietPeriodMs.to));
+      await wait(this.random.between(quietPeriodMs.from, quietPeriodMs.to));
       if (shouldContinue()) await this.#injectNext();
     }
   }
 
   async #injectNext(): Promise<void> {
-    const [kind, ms] = [this.#nextKind(), this.chance.between(durationMs.from, durationMs.to)];
+    const [kind, ms] = [this.#nextKind(), this.random.between(durationMs.from, durationMs.to)];
     const { length } = this.cluster.nodes;
-    const nodeIndex = this.chance.below(processEndingKinds.has(kind) ? length - 1 : length);
-    if (kind === 'kill-leader') await this.#moveLeaderOffLastNode(this.chance.below(length - 1));
+    const nodeIndex = this.random.below(processEndingKinds.has(kind) ? length - 1 : length);
+    if (kind === 'kill-leader') await this.#moveLeaderOffLastNode(this.random.below(length - 1));
     const from = Date.now();
     const victim = await this.#inject(kind, nodeIndex, ms);
     await this.#waitForRecovery();
@@ -71,7 +71,7 @@ export class FaultInjector {
   /** Uses each kind once before repeating any. */
   #nextKind(): Kind {
     const possible = allKinds.filter((kind) => this.redis !== undefined || !kind.startsWith('redis'));
-    if (this.#remainingKinds.length === 0) this.#remainingKinds = this.chance.shuffle(possible);
+    if (this.#remainingKinds.length === 0) this.#remainingKinds = this.random.shuffle(possible);
     return this.#remainingKinds.pop() ?? 'kill';
   }
 

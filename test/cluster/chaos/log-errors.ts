@@ -20,7 +20,7 @@ const retryableStatuses: readonly number[] = [503, 504];
 /** The startup banner that a node prints in addition to its log. */
 const banner = /^(Config Guardian|API docs|Data in|Log in as) {2,}/;
 /** Other errors that each fault is expected to cause. */
-const expected: Readonly<Record<string, RegExp>> = {
+const expectedErrors: Readonly<Record<string, RegExp>> = {
   'database-crash': /^embedded PostgreSQL exited \(SIGKILL\); restarting it$/,
 };
 
@@ -40,7 +40,7 @@ function isExplained({ level, time, msg, res }: Line, faultWindows: readonly Fau
   const isRetryable = msg === 'request failed' && retryableStatuses.includes(res?.status ?? 0);
   return faultWindows.some(
     ({ fault, from, to }) =>
-      time >= from && time <= to + graceMs && (isRetryable || (expected[fault]?.test(msg) ?? false)),
+      time >= from && time <= to + graceMs && (isRetryable || (expectedErrors[fault]?.test(msg) ?? false)),
   );
 }
 

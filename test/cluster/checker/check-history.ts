@@ -47,7 +47,7 @@ export interface FailingPrefix {
 /** Every prefix of a linearizable history is linearizable, so binary search finds the shortest one that is not. */
 export function shortestFailingPrefix(operations: readonly Operation[], limit = defaultLimit): FailingPrefix {
   const returns = operations.filter((operation) => !isUnknown(operation)).sort((a, b) => a.returned - b.returned);
-  const failing = (length: number): FailingPrefix | undefined => {
+  const failingPrefixOf = (length: number): FailingPrefix | undefined => {
     const last = returns[length - 1];
     if (last === undefined) return undefined;
     const prefix = prefixUntil(operations, last.returned);
@@ -55,13 +55,13 @@ export function shortestFailingPrefix(operations: readonly Operation[], limit = 
     return verdict.type === 'not-linearizable' ? { operations: prefix, last, verdict } : undefined;
   };
   let [good, bad] = [0, returns.length];
-  let shortest = failing(bad);
+  let shortest = failingPrefixOf(bad);
   if (shortest === undefined) throw new Error('the history is linearizable');
   while (bad - good > 1) {
     const middle = (good + bad) >> 1;
-    const found = failing(middle);
-    if (found === undefined) good = middle;
-    else [bad, shortest] = [middle, found];
+    const prefixFailure = failingPrefixOf(middle);
+    if (prefixFailure === undefined) good = middle;
+    else [bad, shortest] = [middle, prefixFailure];
   }
   return shortest;
 }

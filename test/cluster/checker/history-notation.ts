@@ -16,12 +16,12 @@ export function history(text: string): readonly Operation[] {
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '')
-    .map(operation);
+    .map(parseOperation);
 }
 
 const linePattern = /^(\w+)(?:@([\w-]+))? (\d+)-(\d+|\?) (?:(\w+):)?(.+?) -> (.+)$/;
 
-function operation(line: string, lineIndex: number): Operation {
+function parseOperation(line: string, lineIndex: number): Operation {
   const [, client = '', node = 'node-1', from, to, key = 'k', action = '', outcome = ''] =
     linePattern.exec(line) ?? throwSyntaxError(line);
   const [calledMs, returnedMs] = [Number(from), to === '?' ? Infinity : Number(to)];

@@ -21,8 +21,8 @@ describe('the linearizability checker, on random histories', () => {
   it.each(Object.entries(mutations))('rejects %s', (_name, mutate) => {
     let mutated = 0;
     const property = fc.property(seeds, fc.integer({ min: 2, max: 8 }), (seed, clients) => {
-      const chance = new Random(seed);
-      const operations = mutate(generatedHistory(chance, 60, clients), chance);
+      const random = new Random(seed);
+      const operations = mutate(generatedHistory(random, 60, clients), random);
       if (operations === undefined) return;
       mutated += 1;
       expect(checkConfig(operations).type).toBe('not-linearizable');
@@ -38,15 +38,15 @@ describe('the linearizability checker, on random histories', () => {
   });
 
   it('agrees with a brute-force search on small histories', () => {
-    const found = { linearizable: 0, 'not-linearizable': 0, undecided: 0 };
+    const verdictCounts = { linearizable: 0, 'not-linearizable': 0, undecided: 0 };
     const property = fc.property(smallHistories, (operations) => {
       const { type } = checkConfig(operations);
-      found[type] += 1;
+      verdictCounts[type] += 1;
       expect(type === 'linearizable').toBe(hasLinearization(unprunedSpecification, operations));
     });
     fc.assert(property, { numRuns: 3_000 });
-    expect(found.undecided).toBe(0);
-    expect(Math.min(found.linearizable, found['not-linearizable'])).toBeGreaterThan(300);
+    expect(verdictCounts.undecided).toBe(0);
+    expect(Math.min(verdictCounts.linearizable, verdictCounts['not-linearizable'])).toBeGreaterThan(300);
   });
 });
 
@@ -64,7 +64,7 @@ const [missing, taken, unknown] = (['missing', 'taken', 'unknown'] as const).map
 const conflict = fc.option(version).map((at): Outcome => ({ type: 'conflict', currentVersion: at }));
 const found = fc.record({ type: fc.constant('found' as const), version, value });
 
-const acts: fc.Arbitrary<{ action: Action; outcome: Outcome }> = fc.oneof(
+const actionsWithOutcomes: fc.Arbitrary<{ action: Action; outcome: Outcome }> = fc.oneof(
   fc.record({ action: fc.constant<Action>({ type: 'read' }), outcome: fc.oneof(found, found, missing) }),
   fc.record({
     action: fc.record({ type: fc.constant('create' as const), value }),
@@ -81,7 +81,10 @@ const acts: fc.Arbitrary<{ action: Action; outcome: Outcome }> = fc.oneof(
 );
 
 const smallHistories = fc
-  .array(fc.record({ act: acts, called: fc.nat(8), duration: fc.nat(5) }), { minLength: 1, maxLength: 6 })
+  .array(fc.record({ act: actionsWithOutcomes, called: fc.nat(8), duration: fc.nat(5) }), {
+    minLength: 1,
+    maxLength: 6,
+  })
   .map((operations) =>
     operations.map(({ act, called, duration }, i): Operation => {
       const isCompleted = act.outcome.type !== 'unknown';

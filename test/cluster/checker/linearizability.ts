@@ -70,8 +70,8 @@ class Search<State, Op extends Interval> {
   ) {
     this.#operations = [...history].sort((a, b) => a.called - b.called);
     const positions = [...this.#operations.keys()];
-    this.#completed = positions.filter((at) => this.#operation(at).returned !== Infinity);
-    this.#pending = positions.filter((at) => this.#operation(at).returned === Infinity);
+    this.#completed = positions.filter((position) => this.#operation(position).returned !== Infinity);
+    this.#pending = positions.filter((position) => this.#operation(position).returned === Infinity);
     this.#isExecuted = new Uint8Array(positions.length);
     this.#completedLeft = this.#completed.length;
     this.#longest = { order: [], state: specification.initial, left: this.#completedLeft };
@@ -98,12 +98,12 @@ class Search<State, Op extends Interval> {
     positions: readonly number[],
     state: State,
   ): Exclude<Verdict<State, Op>, { type: 'undecided' }> {
-    const order = positions.map((at) => this.#operation(at));
+    const order = positions.map((position) => this.#operation(position));
     return { type, order, state, configurations: this.#visited.size };
   }
 
-  #operation(at: number): Op {
-    return this.#operations[at] as Op;
+  #operation(position: number): Op {
+    return this.#operations[position] as Op;
   }
 
   /** Backtracks to the most recent configuration with an untried choice, and returns that choice. */
@@ -134,7 +134,7 @@ class Search<State, Op extends Interval> {
       readOnly.length > 0;
       readOnly = readOnlyChoices(choices, state)
     ) {
-      for (const { at } of readOnly) this.#execute(at);
+      for (const { at: position } of readOnly) this.#execute(position);
       choices = this.#enabled(state);
     }
     const key = this.#keyOf(state);
@@ -145,31 +145,31 @@ class Search<State, Op extends Interval> {
 
   /** Returns the operations that can execute now: those called before any remaining completed operation returned. */
   #enabled(state: State): readonly Choice<State>[] {
-    const found: Choice<State>[] = [];
-    const add = (at: number): void => {
-      const next = this.specification.step(state, this.#operation(at));
-      if (next !== undefined) found.push({ at, state: next });
+    const enabledChoices: Choice<State>[] = [];
+    const add = (position: number): void => {
+      const next = this.specification.step(state, this.#operation(position));
+      if (next !== undefined) enabledChoices.push({ at: position, state: next });
     };
     let firstReturn = Infinity;
     for (let n = this.#firstOpen; n < this.#completed.length; n++) {
-      const at = this.#completed[n] as number;
-      if (this.#isExecuted[at] === 1) continue;
-      const { called, returned } = this.#operation(at);
+      const position = this.#completed[n] as number;
+      if (this.#isExecuted[position] === 1) continue;
+      const { called, returned } = this.#operation(position);
       if (called > firstReturn) break;
       firstReturn = Math.min(firstReturn, returned);
-      add(at);
+      add(position);
     }
-    for (const at of this.#pending) {
-      if (this.#operation(at).called > firstReturn) break;
-      if (this.#isExecuted[at] === 0) add(at);
+    for (const position of this.#pending) {
+      if (this.#operation(position).called > firstReturn) break;
+      if (this.#isExecuted[position] === 0) add(position);
     }
-    return found;
+    return enabledChoices;
   }
 
-  #execute(at: number): void {
-    this.#isExecuted[at] = 1;
-    this.#order.push(at);
-    if (this.#operation(at).returned === Infinity) return;
+  #execute(position: number): void {
+    this.#isExecuted[position] = 1;
+    this.#order.push(position);
+    if (this.#operation(position).returned === Infinity) return;
     this.#completedLeft--;
     while (
       this.#firstOpen < this.#completed.length &&
@@ -179,24 +179,24 @@ class Search<State, Op extends Interval> {
   }
 
   #undo(): void {
-    const at = this.#order.pop() as number;
-    this.#isExecuted[at] = 0;
-    if (this.#operation(at).returned === Infinity) return;
+    const position = this.#order.pop() as number;
+    this.#isExecuted[position] = 0;
+    if (this.#operation(position).returned === Infinity) return;
     this.#completedLeft++;
-    while (this.#firstOpen > 0 && (this.#completed[this.#firstOpen - 1] as number) >= at) this.#firstOpen--;
+    while (this.#firstOpen > 0 && (this.#completed[this.#firstOpen - 1] as number) >= position) this.#firstOpen--;
   }
 
   /** Uses the full configuration rather than a hash, because a collision could hide a linearization. */
   #keyOf(state: State): string {
     const ahead: number[] = [];
     for (let n = this.#firstOpen, left = this.#completed.length - this.#completedLeft - n; left > 0; n++) {
-      const at = this.#completed[n] as number;
-      if (this.#isExecuted[at] === 0) continue;
-      ahead.push(at);
+      const position = this.#completed[n] as number;
+      if (this.#isExecuted[position] === 0) continue;
+      ahead.push(position);
       left--;
     }
     const pending = this.#pending.filter(
-      (at) => this.#isExecuted[at] === 1 && !this.specification.isSpent(state, this.#operation(at)),
+      (position) => this.#isExecuted[position] === 1 && !this.specification.isSpent(state, this.#operation(position)),
     );
     return `${this.specification.keyOf(state)} ${this.#firstOpen} ${ahead.join()} ${pending.join()}`;
   }

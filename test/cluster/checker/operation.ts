@@ -12,6 +12,7 @@ export type Outcome =
   | { readonly type: 'done'; readonly version: number | null }
   | { readonly type: 'missing' }
   | { readonly type: 'conflict'; readonly currentVersion: number | null }
+  /** A create failed because the key already exists. */
   | { readonly type: 'taken' }
   /** A changeset item expected a different version. The current version may be a deletion. */
   | { readonly type: 'outdated'; readonly currentVersion: number }

@@ -45,15 +45,15 @@ interface Plan {
  * Generates a valid history. Each operation takes effect at one instant between its call and its return. Some get no
  * response, and take effect on time, much later, or never.
  */
-export function generatedHistory(chance: Random, length: number, clients: number): GeneratedHistory {
+export function generatedHistory(random: Random, length: number, clients: number): GeneratedHistory {
   const object = new SequentialConfig();
   const createdBy = new Map<number, Operation>();
-  const plans = Array.from({ length: clients }, (_, n) => plansOf(`c${n}`, chance, Math.ceil(length / clients))).flat();
+  const plans = Array.from({ length: clients }, (_, n) => plansOf(`c${n}`, random, Math.ceil(length / clients))).flat();
   let values = 0;
   const operations = plans
     .sort((a, b) => a.executed - b.executed)
     .map((plan): Operation => {
-      const action = anAction(chance, object, () => `v${++values}`);
+      const action = anAction(random, object, () => `v${++values}`);
       const before = object.version;
       const outcome: Outcome = plan.executed === Infinity ? { type: 'unknown' } : object.execute(action);
       const operation: Operation = {
@@ -73,27 +73,27 @@ export function generatedHistory(chance: Random, length: number, clients: number
   return { operations, object, createdBy };
 }
 
-function plansOf(client: string, chance: Random, length: number): Plan[] {
-  let now = chance.next() * 5;
+function plansOf(client: string, random: Random, length: number): Plan[] {
+  let now = random.next() * 5;
   return Array.from({ length }, () => {
-    const called = (now += chance.next());
-    const returned = (now += chance.next() * 4);
-    const isUnknown = chance.happens(0.1);
-    const late = isUnknown ? chance.below(3) : 0;
-    const inTime = called + chance.next() * (returned - called);
+    const called = (now += random.next());
+    const returned = (now += random.next() * 4);
+    const isUnknown = random.happens(0.1);
+    const timingIndex = isUnknown ? random.below(3) : 0;
+    const inTime = called + random.next() * (returned - called);
     return {
       client,
       called,
       returned,
       isUnknown,
-      executed: [inTime, returned + chance.next() * 20, Infinity][late] ?? 0,
+      executed: [inTime, returned + random.next() * 20, Infinity][timingIndex] ?? 0,
     };
   });
 }
 
-function anAction(chance: Random, { version, value }: SequentialConfig, newValue: () => string): Action {
-  const expectedVersion = chance.happens(0.2) ? null : chance.happens(0.7) ? version : chance.between(1, version + 1);
-  const kind = chance.next();
+function anAction(random: Random, { version, value }: SequentialConfig, newValue: () => string): Action {
+  const expectedVersion = random.happens(0.2) ? null : random.happens(0.7) ? version : random.between(1, version + 1);
+  const kind = random.next();
   if (kind < 0.4) return { type: 'read' };
   if (kind < (value === null ? 0.8 : 0.45)) return { type: 'create', value: newValue() };
   if (kind < 0.92) return { type: 'write', value: newValue(), expectedVersion };

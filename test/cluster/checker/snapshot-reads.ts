@@ -73,8 +73,8 @@ function isItemSeen(
   { key, operation, version }: ChangedItem,
   deletions: readonly PossibleDeletion[],
 ): boolean | undefined {
-  const found = read.versions.get(key);
-  if (found !== undefined) return found >= version;
+  const seenVersion = read.versions.get(key);
+  if (seenVersion !== undefined) return seenVersion >= version;
   // The config existed when the changeset was sent, and nothing else can have deleted that version.
   if (operation === 'delete') return !read.isLocal && read.called > changeset.called ? true : undefined;
   const isDeletedSince = deletions.some(

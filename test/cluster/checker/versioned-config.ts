@@ -23,10 +23,10 @@ export interface Specification<State, Op> {
 
 /** Returns the specification of one config for this history. */
 export function versionedConfig(history: readonly Operation[]): Specification<ConfigState, Operation> {
-  const owned = ownedVersions(history);
+  const acknowledgedVersions = findAcknowledgedVersions(history);
   return {
     initial: { version: 0, value: null },
-    step: (state, operation) => step(state, operation, owned),
+    step: (state, operation) => step(state, operation, acknowledgedVersions),
     keyOf: ({ version, value }) => `${version}=${JSON.stringify(value)}`,
     isSpent: ({ version }, { action }) =>
       (action.type === 'write' || action.type === 'delete') &&
@@ -38,17 +38,22 @@ export function versionedConfig(history: readonly Operation[]): Specification<Co
 /**
  * Returns the versions created by acknowledged changes. No other change can have created them, which prunes the search.
  */
-function ownedVersions(history: readonly Operation[]): ReadonlySet<number> {
-  const owned = new Set<number>();
+function findAcknowledgedVersions(history: readonly Operation[]): ReadonlySet<number> {
+  const acknowledgedVersions = new Set<number>();
   for (const { action, outcome } of history) {
     if (outcome.type !== 'done') continue;
-    if (outcome.version !== null) owned.add(outcome.version);
-    else if (action.type === 'delete' && action.expectedVersion !== null) owned.add(action.expectedVersion + 1);
+    if (outcome.version !== null) acknowledgedVersions.add(outcome.version);
+    else if (action.type === 'delete' && action.expectedVersion !== null)
+      acknowledgedVersions.add(action.expectedVersion + 1);
   }
-  return owned;
+  return acknowledgedVersions;
 }
 
-function step(state: ConfigState, { action, outcome }: Operation, owned: ReadonlySet<number>): ConfigState | undefined {
+function step(
+  state: ConfigState,
+  { action, outcome }: Operation,
+  acknowledgedVersions: ReadonlySet<number>,
+): ConfigState | undefined {
   if (action.type === 'read') return matchesState(state, outcome) ? state : undefined;
   const expected = action.type === 'create' ? null : action.expectedVersion;
   const meetsExistenceCondition = (action.type === 'create') === (state.value === null);
@@ -56,10 +61,11 @@ function step(state: ConfigState, { action, outcome }: Operation, owned: Readonl
   const next = { version: state.version + 1, value: action.type === 'delete' ? null : action.value };
   switch (outcome.type) {
     case 'unknown':
-      return takesEffect && !owned.has(next.version) ? next : undefined;
+      return takesEffect && !acknowledgedVersions.has(next.version) ? next : undefined;
     case 'done':
       if (!takesEffect) return undefined;
-      if (outcome.version === null) return expected === null && owned.has(next.version) ? undefined : next;
+      if (outcome.version === null)
+        return expected === null && acknowledgedVersions.has(next.version) ? undefined : next;
       return outcome.version === next.version ? next : undefined;
     case 'missing':
       return action.type !== 'create' && state.value === null ? state : undefined;

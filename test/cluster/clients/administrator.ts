@@ -51,7 +51,8 @@ export class Administrator {
   }
 
   /**
-   * Tries the nodes in turn until one responds. An idempotency key ensures that a retried write is applied only once.
+   * Sends the request to the nodes in turn until one succeeds, and returns the response body. An idempotency key
+   * ensures that a retried write is applied only once.
    */
   async do(method: string, path: string, body?: unknown): Promise<NodeResponse['body']> {
     const headers: Record<string, string> = method === 'GET' ? {} : { 'idempotency-key': randomUUID() };
@@ -67,7 +68,7 @@ export class Administrator {
     const find = async (seen: (text: string) => string): Promise<NodeResponse | undefined> => {
       for (const url of this.urls()) {
         const reply = await request(url);
-        if (reply.type === 'answer' && reply.status < 300) return reply;
+        if (reply.type === 'response' && reply.status < 300) return reply;
         const text = seen(replyText(reply));
         if (!isRetryable(reply) && !isAmbiguous(reply)) throw new Error(`${description}: ${text}`);
       }

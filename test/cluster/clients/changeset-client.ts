@@ -38,16 +38,16 @@ export class ChangesetClient {
   /** Responses that the API does not specify. */
   readonly faults: string[] = [];
   #newestIndex = 0;
-  #written = 0;
+  #writeCount = 0;
   #isStopped = false;
 
   constructor(
     private readonly id: string,
-    private readonly place: TestedProject,
+    private readonly project: TestedProject,
     private readonly targets: () => readonly Target[],
     private readonly admin: Administrator,
     private readonly recorder: HistoryRecorder,
-    private readonly chance: Random,
+    private readonly random: Random,
   ) {}
 
   stop(): void {
@@ -58,23 +58,23 @@ export class ChangesetClient {
     while (!this.#isStopped && this.faults.length === 0) {
       const current = await this.#readAll();
       const changes = current === undefined ? [] : this.#pickChanges(current);
-      if (changes.length > 1 && this.chance.happens(0.5)) await this.#change(changes);
-      await wait(this.chance.below(20));
+      if (changes.length > 1 && this.random.happens(0.5)) await this.#change(changes);
+      await wait(this.random.below(20));
     }
   }
 
   /** Returns undefined if there is no usable response. */
   async #readAll(): Promise<readonly ConfigVersion[] | undefined> {
     const target = this.#target();
-    const isLocal = this.chance.happens(0.5);
+    const isLocal = this.random.happens(0.5);
     // Half of the local reads set maxStaleness, which takes a different code path on the node.
-    const age = this.chance.happens(0.5) ? '&maxStaleness=1s' : '';
+    const age = this.random.happens(0.5) ? '&maxStaleness=1s' : '';
     const local = `consistency=local&minIndex=${this.#newestIndex}${age}`;
     const query = isLocal ? local : 'consistency=linearizable';
     const called = this.recorder.beginWholeRead();
-    const path = `/v1/read/${this.place.apiKey}?${query}`;
+    const path = `/v1/read/${this.project.apiKey}?${query}`;
     const reply = await send(target.url, { method: 'GET', path, timeoutMs: this.#timeoutMs });
-    if (reply.type !== 'answer' || isRetryable(reply) || isAmbiguous(reply)) return undefined;
+    if (reply.type !== 'response' || isRetryable(reply) || isAmbiguous(reply)) return undefined;
     if (reply.status !== 200) {
       this.faults.push(`${this.id} read all: ${replyText(reply)}`);
       return undefined;
@@ -87,13 +87,13 @@ export class ChangesetClient {
 
   /** Updates or deletes some of the existing configs, and creates some of the missing ones. */
   #pickChanges(current: readonly ConfigVersion[]): readonly Change[] {
-    const content = { client: this.id, n: ++this.#written };
+    const content = { client: this.id, n: ++this.#writeCount };
     const value = JSON.stringify(content);
-    const { projectId, schemaId, keys } = this.place;
+    const { projectId, schemaId, keys } = this.project;
     const versions = new Map(current.map(({ key, version }) => [key, version]));
-    const isDeletion = this.chance.happens(0.2);
+    const isDeletion = this.random.happens(0.2);
     return keys
-      .filter(() => this.chance.happens(0.7))
+      .filter(() => this.random.happens(0.7))
       .map((key): Change => {
         const expectedVersion = versions.get(key);
         if (expectedVersion === undefined) {
@@ -111,7 +111,7 @@ export class ChangesetClient {
     const calls = changes.map(({ item, action }) => this.recorder.begin(this.id, item.key, action));
     const body = { title: 'together', items: changes.map(({ item }) => item) };
     const { reply, target, mayBeDone: mayBeApplied } = await this.#sendWithRetries(body);
-    if (reply.type !== 'answer' || isAmbiguous(reply) || isRetryable(reply)) {
+    if (reply.type !== 'response' || isAmbiguous(reply) || isRetryable(reply)) {
       if (mayBeApplied) for (const call of calls) this.recorder.end(call, target.id, { type: 'unknown' }, null);
     } else if (reply.status === 201) this.#recordSuccess(calls, target, reply.body);
     else if (codeOf(reply) === 'version-conflict') this.#recordConflict(calls, target, reply.body);
@@ -125,8 +125,8 @@ export class ChangesetClient {
     const index = Number(body['index']);
     this.#newestIndex = Math.max(this.#newestIndex, index);
     if (calls[0]) this.recorder.addChangeset(calls[0], items);
-    for (const [place, call] of calls.entries())
-      this.recorder.end(call, target.id, { type: 'done', version: items[place]?.version ?? 0 }, index);
+    for (const [position, call] of calls.entries())
+      this.recorder.end(call, target.id, { type: 'done', version: items[position]?.version ?? 0 }, index);
   }
 
   /** The response lists only the conflicting configs. The others were not changed either. */
@@ -141,9 +141,9 @@ export class ChangesetClient {
 
   /** Retries one changeset until it gets a definite response or the deadline passes. */
   async #sendWithRetries(body: object): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
-    const headers = { 'idempotency-key': `${this.id}-${this.#written}-${Math.floor(this.chance.next() * 2 ** 32)}` };
+    const headers = { 'idempotency-key': `${this.id}-${this.#writeCount}-${Math.floor(this.random.next() * 2 ** 32)}` };
     let mayBeApplied = false;
-    for (const deadline = performance.now() + retryTimeoutMs; ; await wait(50 + this.chance.below(100))) {
+    for (const deadline = performance.now() + retryTimeoutMs; ; await wait(50 + this.random.below(100))) {
       const target = this.#target();
       const options = { body, headers, timeoutMs: this.#timeoutMs };
       const reply = await this.admin.send(target.url, 'POST', '/v1/changesets', options);
@@ -154,10 +154,10 @@ export class ChangesetClient {
   }
 
   get #timeoutMs(): number {
-    return this.chance.pick(requestTimeoutsMs) ?? 1_000;
+    return this.random.pick(requestTimeoutsMs) ?? 1_000;
   }
 
   #target(): Target {
-    return this.chance.pick(this.targets()) ?? { id: 'none', url: '' };
+    return this.random.pick(this.targets()) ?? { id: 'none', url: '' };
   }
 }

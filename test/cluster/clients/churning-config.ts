@@ -1,7 +1,7 @@
 import type { Administrator } from './administrator';
 import type { TestedProject } from './config-client';
 
-/** Repeatedly creates and deletes a config. Each of the two increments its version. */
+/** Repeatedly creates and deletes a config. Both operations increment its version. */
 export class ChurningConfig {
   /** The latest acknowledged version. Every second version is a deletion. */
   version = 0;

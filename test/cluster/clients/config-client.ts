@@ -36,11 +36,11 @@ const retryTimeoutMs = 6_000;
 export class ConfigClient {
   /** Responses that the API does not specify. */
   readonly faults: string[] = [];
-  readonly #known = new Map<string, KnownState>();
+  readonly #knownStates = new Map<string, KnownState>();
   /** The content of each version that this client has seen, by key. */
   readonly #revisions = new Map<string, Map<number, string>>();
   #newestIndex = 0;
-  #written = 0;
+  #writeCount = 0;
   #isStopped = false;
 
   constructor(
@@ -49,7 +49,7 @@ export class ConfigClient {
     private readonly targets: () => readonly Target[],
     private readonly admin: Administrator,
     private readonly recorder: HistoryRecorder,
-    private readonly chance: Random,
+    private readonly random: Random,
   ) {}
 
   stop(): void {
@@ -58,12 +58,12 @@ export class ConfigClient {
 
   async run(): Promise<void> {
     while (!this.#isStopped && this.faults.length === 0) {
-      const key = this.chance.pick(this.project.keys) ?? '';
-      const kind = this.chance.next();
+      const key = this.random.pick(this.project.keys) ?? '';
+      const kind = this.random.next();
       if (kind < 0.3) await this.#read(key);
       else if (kind < 0.5) await this.#readLocally(key);
       else await this.#change(key);
-      await wait(this.chance.below(20));
+      await wait(this.random.below(20));
     }
   }
 
@@ -76,8 +76,8 @@ export class ConfigClient {
   }
 
   async #readLocally(key: string): Promise<void> {
-    const maxStalenessMs = this.chance.pick([null, 300, 1_000, 5_000]) ?? null;
-    const minIndex = this.chance.happens(0.3) ? this.#newestIndex : null;
+    const maxStalenessMs = this.random.pick([null, 300, 1_000, 5_000]) ?? null;
+    const minIndex = this.random.happens(0.3) ? this.#newestIndex : null;
     await this.#localRead(this.#target(), key, { maxStalenessMs, minIndex, isOfOwnWrite: false });
   }
 
@@ -97,16 +97,16 @@ export class ConfigClient {
   }
 
   /** Checks read-your-writes: given the write's index, any other node must return it. */
-  async #readOwnWrite(key: string, written: Target, minIndex: number): Promise<void> {
-    const others = this.targets().filter(({ id }) => id !== written.id);
-    const target = this.chance.pick(others);
+  async #readOwnWrite(key: string, writeTarget: Target, minIndex: number): Promise<void> {
+    const others = this.targets().filter(({ id }) => id !== writeTarget.id);
+    const target = this.random.pick(others);
     if (target) await this.#localRead(target, key, { maxStalenessMs: null, minIndex, isOfOwnWrite: true });
   }
 
   /** Uses either the management API or the read API, because they take different code paths. */
   #fetchConfig(target: Target, key: string, query: string): Promise<Reply> {
     const queryString = query === '' ? '' : `?${query}`;
-    return this.chance.happens(0.5)
+    return this.random.happens(0.5)
       ? send(target.url, {
           method: 'GET',
           path: `/v1/read/${this.project.apiKey}/${key}${queryString}`,
@@ -116,26 +116,26 @@ export class ConfigClient {
   }
 
   async #change(key: string): Promise<void> {
-    const action = this.#pickChange(key);
-    const call = this.recorder.begin(this.id, key, action.action);
-    const { reply, target, mayBeDone: mayBeApplied } = await this.#sendWithRetries(action);
-    const result = isAmbiguous(reply) || isRetryable(reply) ? undefined : this.#interpret(reply, action.action, key);
+    const change = this.#pickChange(key);
+    const call = this.recorder.begin(this.id, key, change.action);
+    const { reply, target, mayBeDone: mayBeApplied } = await this.#sendWithRetries(change);
+    const result = isAmbiguous(reply) || isRetryable(reply) ? undefined : this.#interpret(reply, change.action, key);
     if (result !== undefined) {
       this.recorder.end(call, target.id, result.outcome, result.index);
-      if (result.outcome.type === 'done' && this.chance.happens(0.2))
+      if (result.outcome.type === 'done' && this.random.happens(0.2))
         await this.#readOwnWrite(key, target, result.index);
       return;
     }
-    this.#known.delete(key);
+    this.#knownStates.delete(key);
     if (mayBeApplied) this.recorder.end(call, target.id, { type: 'unknown' }, null);
   }
 
   /** Retries one write until it gets a definite response or the deadline passes. Some writes are not retried at all. */
   async #sendWithRetries(change: Change): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
-    const headers = { ...change.headers, 'idempotency-key': `${this.id}-${++this.#written}-${change.salt}` };
-    const shouldRetry = this.chance.happens(0.7);
+    const headers = { ...change.headers, 'idempotency-key': `${this.id}-${++this.#writeCount}-${change.salt}` };
+    const shouldRetry = this.random.happens(0.7);
     let mayBeApplied = false;
-    for (const deadline = performance.now() + retryTimeoutMs; ; await wait(50 + this.chance.below(100))) {
+    for (const deadline = performance.now() + retryTimeoutMs; ; await wait(50 + this.random.below(100))) {
       const target = this.#target();
       const { method, path, body } = change;
       const reply = await this.admin.send(target.url, method, path, { body, headers, timeoutMs: this.#timeoutMs });
@@ -151,7 +151,7 @@ export class ConfigClient {
     action: Action,
     key: string,
   ): { outcome: Exclude<ReturnType<typeof outcomeOf>, undefined>; index: number } | undefined {
-    if (reply.type !== 'answer' || isRetryable(reply) || isAmbiguous(reply)) return undefined;
+    if (reply.type !== 'response' || isRetryable(reply) || isAmbiguous(reply)) return undefined;
     const outcome = outcomeOf(reply, action);
     if (outcome === undefined) {
       this.faults.push(`${this.id} ${action.type} ${key}: ${replyText(reply)}`);
@@ -164,37 +164,38 @@ export class ConfigClient {
   #learn(key: string, action: Action, outcome: NonNullable<ReturnType<typeof outcomeOf>>, result: NodeResponse): void {
     const index = indexOf(result);
     if (Number.isSafeInteger(index)) this.#newestIndex = Math.max(this.#newestIndex, index);
-    const known = this.#known.get(key);
-    if (outcome.type === 'missing') this.#known.set(key, { version: known?.version ?? 0, value: null });
-    else if (outcome.type === 'conflict' || outcome.type === 'taken') this.#known.delete(key);
-    else if (outcome.type === 'done' && action.type === 'delete') this.#known.set(key, { version: 0, value: null });
+    const knownState = this.#knownStates.get(key);
+    if (outcome.type === 'missing') this.#knownStates.set(key, { version: knownState?.version ?? 0, value: null });
+    else if (outcome.type === 'conflict' || outcome.type === 'taken') this.#knownStates.delete(key);
+    else if (outcome.type === 'done' && action.type === 'delete')
+      this.#knownStates.set(key, { version: 0, value: null });
     else if (outcome.type === 'found') this.#remember(key, outcome.version, outcome.value);
     else if (outcome.type === 'done' && 'value' in action) this.#remember(key, outcome.version ?? 0, action.value);
   }
 
   #remember(key: string, version: number, value: string): void {
-    this.#known.set(key, { version, value });
+    this.#knownStates.set(key, { version, value });
     const revisions = this.#revisions.get(key) ?? new Map<number, string>();
     this.#revisions.set(key, revisions.set(version, value));
   }
 
   #pickChange(key: string): Change {
-    const known = this.#known.get(key);
-    const content = { client: this.id, n: this.#written };
+    const knownState = this.#knownStates.get(key);
+    const content = { client: this.id, n: this.#writeCount };
     const value = JSON.stringify(content);
-    const salt = Math.floor(this.chance.next() * 2 ** 32);
-    if (known === undefined || known.value === null) {
+    const salt = Math.floor(this.random.next() * 2 ** 32);
+    if (knownState === undefined || knownState.value === null) {
       const body = { key, schemaId: this.project.schemaId, content };
       return { action: { type: 'create', value }, method: 'POST', path: this.#configs, body, headers: {}, salt };
     }
-    const isUnconditional = this.chance.happens(0.2);
-    const expectedVersion = isUnconditional ? null : known.version;
+    const isUnconditional = this.random.happens(0.2);
+    const expectedVersion = isUnconditional ? null : knownState.version;
     const headers: Readonly<Record<string, string>> = isUnconditional ? { 'if-match': '*' } : {};
     const precondition = isUnconditional ? {} : { expectedVersion };
     const path = `${this.#configs}/${key}`;
-    const kind = this.chance.next();
+    const kind = this.random.next();
     if (kind < 0.1) {
-      const queryString = isUnconditional ? '' : `?expectedVersion=${known.version}`;
+      const queryString = isUnconditional ? '' : `?expectedVersion=${knownState.version}`;
       return {
         action: { type: 'delete', expectedVersion },
         method: 'DELETE',
@@ -203,7 +204,7 @@ export class ConfigClient {
         salt,
       };
     }
-    const revision = kind < 0.2 ? this.chance.pick([...(this.#revisions.get(key) ?? [])]) : undefined;
+    const revision = kind < 0.2 ? this.random.pick([...(this.#revisions.get(key) ?? [])]) : undefined;
     if (revision !== undefined) {
       const [targetVersion, old] = revision;
       const body = { targetVersion, ...precondition };
@@ -221,7 +222,7 @@ export class ConfigClient {
   }
 
   get #timeoutMs(): number {
-    return this.chance.pick(requestTimeoutsMs) ?? 1_000;
+    return this.random.pick(requestTimeoutsMs) ?? 1_000;
   }
 
   get #configs(): string {
@@ -229,7 +230,7 @@ export class ConfigClient {
   }
 
   #target(): Target {
-    return this.chance.pick(this.targets()) ?? { id: 'none', url: '' };
+    return this.random.pick(this.targets()) ?? { id: 'none', url: '' };
   }
 }
 

@@ -33,7 +33,7 @@ export class FakeService {
   private constructor(
     private readonly server: Server,
     private readonly bug: Bug,
-    private readonly chance: Random,
+    private readonly random: Random,
   ) {
     server.on('request', (request: IncomingMessage, response) => {
       void this.#handle(request).then((result) => {
@@ -48,10 +48,10 @@ export class FakeService {
     });
   }
 
-  static async start(bug: Bug, chance: Random): Promise<FakeService> {
+  static async start(bug: Bug, random: Random): Promise<FakeService> {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
-    return new FakeService(server, bug, chance);
+    return new FakeService(server, bug, random);
   }
 
   get url(): string {
@@ -71,8 +71,8 @@ export class FakeService {
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk as Buffer);
     const body = chunks.length === 0 ? {} : (JSON.parse(Buffer.concat(chunks).toString()) as Record<string, unknown>);
-    await wait(this.chance.below(8));
-    if (this.chance.happens(0.03)) return { status: 503, body: { code: 'no-leader' } };
+    await wait(this.random.below(8));
+    if (this.random.happens(0.03)) return { status: 503, body: { code: 'no-leader' } };
     if (request.method === 'GET') return this.#read(request);
     const id = String(request.headers['idempotency-key']);
     const isReplay = this.bug !== 'doubled-writes' && this.#responsesByKey.has(id);
@@ -80,8 +80,8 @@ export class FakeService {
       request.url === '/v1/changesets' ? this.#applyChangeset(body) : this.#write(request, body);
     const result = (isReplay ? this.#responsesByKey.get(id) : undefined) ?? (await write());
     this.#responsesByKey.set(id, result);
-    await wait(this.chance.below(8));
-    return this.chance.happens(0.06) ? undefined : result;
+    await wait(this.random.below(8));
+    return this.random.happens(0.06) ? undefined : result;
   }
 
   #read({ url = '' }: IncomingMessage): FakeResponse {
@@ -89,7 +89,7 @@ export class FakeService {
     if (/^\/v1\/read\/[^/]+$/.test(pathname)) return this.#readAll();
     const config = this.#config(pathname.split('/').at(-1) ?? '');
     const isLocal = searchParams.get('consistency') === 'local';
-    const isOld = this.bug === (isLocal ? 'local-reads-go-back' : 'stale-reads') && this.chance.happens(0.1);
+    const isOld = this.bug === (isLocal ? 'local-reads-go-back' : 'stale-reads') && this.random.happens(0.1);
     if (!isOld) return toResponse(config.execute({ type: 'read' }), { type: 'read' }, config);
     const version = config.version - 1;
     const value = config.contents.get(version);
@@ -116,7 +116,7 @@ export class FakeService {
           ? { type: 'create', value }
           : { type: 'write', value, expectedVersion };
     const canBeLost = action.type === 'write' && config.value !== null;
-    if (this.bug === 'lost-writes' && canBeLost && this.chance.happens(0.05))
+    if (this.bug === 'lost-writes' && canBeLost && this.random.happens(0.05))
       return { status: 200, body: { version: config.version + 1, content: JSON.parse(value) as unknown } };
     this.#index += 1;
     return toResponse(config.execute(action), action, config);
@@ -146,7 +146,7 @@ export class FakeService {
       if (exists && operation === 'create') return { status: 409, body: { code: 'key-taken' } };
       if (!exists && operation !== 'create') return { status: 404, body: { code: 'config-not-found' } };
     }
-    const done: object[] = [];
+    const appliedItems: object[] = [];
     this.#index += 1;
     const index = this.#index;
     for (const { key, operation, content } of requested) {
@@ -156,9 +156,9 @@ export class FakeService {
       if (operation === 'create') config.execute({ type: 'create', value });
       else if (operation === 'delete') config.execute({ type: 'delete', expectedVersion: null });
       else config.execute({ type: 'write', value, expectedVersion: null });
-      done.push({ key, operation, version: config.version });
+      appliedItems.push({ key, operation, version: config.version });
     }
-    return { status: 201, body: { index, items: done } };
+    return { status: 201, body: { index, items: appliedItems } };
   }
 
   #config(key: string): SequentialConfig {

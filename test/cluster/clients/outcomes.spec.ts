@@ -9,7 +9,7 @@ import type { NodeResponse } from './request';
 import { isAmbiguous, isRetryable, send } from './request';
 
 const response = (status: number, body: Record<string, unknown> = {}): NodeResponse => ({
-  type: 'answer',
+  type: 'response',
   status,
   body,
   headers: {},
@@ -56,8 +56,8 @@ describe('send', () => {
 
   const sendRequest = (timeoutMs = 5_000) => send(url, { method: 'PUT', path: '/', body: { n: 1 }, timeoutMs });
   const classify = async (reply: ReturnType<typeof sendRequest>) => {
-    const found = await reply;
-    return { retryable: isRetryable(found), ambiguous: isAmbiguous(found) };
+    const settledReply = await reply;
+    return { retryable: isRetryable(settledReply), ambiguous: isAmbiguous(settledReply) };
   };
 
   it('is retryable and unambiguous after a refused connection or a 503', async () => {

@@ -2,7 +2,7 @@ import { Agent, request } from 'node:http';
 import { Agent as SecureAgent, request as requestSecurely } from 'node:https';
 
 export interface NodeResponse {
-  readonly type: 'answer';
+  readonly type: 'response';
   readonly status: number;
   readonly body: Readonly<Record<string, unknown>>;
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
@@ -56,7 +56,7 @@ export function send(url: string, { method, path, body, headers, timeoutMs }: Re
       incoming.once('close', () => {
         if (!incoming.complete) return done({ type: 'lost', why: 'incomplete response' });
         const status = incoming.statusCode ?? 0;
-        done({ type: 'answer', status, body: parseBody(Buffer.concat(chunks)), headers: incoming.headers });
+        done({ type: 'response', status, body: parseBody(Buffer.concat(chunks)), headers: incoming.headers });
       });
     });
     outgoing.end(text);
@@ -73,15 +73,15 @@ function parseBody(bytes: Buffer): Readonly<Record<string, unknown>> {
 
 /** Whether the request was definitely not executed, and may succeed if retried. */
 export const isRetryable = (reply: Reply): boolean =>
-  reply.type === 'refused' || (reply.type === 'answer' && reply.status === 503);
+  reply.type === 'refused' || (reply.type === 'response' && reply.status === 503);
 
 /** Whether the request may have been executed although the reply does not confirm it. */
 export const isAmbiguous = (reply: Reply): boolean =>
-  reply.type === 'lost' || (reply.type === 'answer' && reply.status === 504);
+  reply.type === 'lost' || (reply.type === 'response' && reply.status === 504);
 
 /** Formats a reply for failure messages. */
 export function replyText(reply: Reply): string {
-  if (reply.type === 'answer') return `${reply.status} ${JSON.stringify(reply.body)}`;
+  if (reply.type === 'response') return `${reply.status} ${JSON.stringify(reply.body)}`;
   return reply.type === 'lost' ? reply.why : 'connection refused';
 }
 

@@ -22,7 +22,7 @@ export class ResumingWatcher {
   /** The latest version of each deleted key. */
   readonly #deleted = new Map<string, number>();
   /** The last known version of each key that was absent from a resync. */
-  readonly #unknown = new Map<string, number>();
+  readonly #absentFromResync = new Map<string, number>();
   changes = 0;
   resyncs = 0;
   reconnects = -1;
@@ -35,7 +35,7 @@ export class ResumingWatcher {
   constructor(
     private readonly project: Pick<TestedProject, 'apiKey'>,
     private readonly urls: () => readonly string[],
-    private next: number,
+    private nextUrlIndex: number,
     /** Empty to watch the whole project. */
     private readonly keys: readonly string[] = [],
   ) {}
@@ -72,7 +72,7 @@ export class ResumingWatcher {
   async #run(): Promise<void> {
     for (; !this.#isStopped; await wait(retryMs)) {
       const urls = this.urls();
-      const url = urls[this.next++ % urls.length] ?? '';
+      const url = urls[this.nextUrlIndex++ % urls.length] ?? '';
       const options = { lastEventId: this.#lastEventId };
       const query = this.keys.length === 0 ? '' : `?keys=${this.keys.join()}`;
       const path = `/v1/watch/${this.project.apiKey}${query}`;
@@ -96,13 +96,14 @@ export class ResumingWatcher {
 
   #resync(items: readonly ConfigEvent[]): void {
     this.resyncs += 1;
-    for (const [key, version] of [...this.versions, ...this.#deleted]) this.#unknown.set(key, version);
+    for (const [key, version] of [...this.versions, ...this.#deleted]) this.#absentFromResync.set(key, version);
     this.versions.clear();
     this.#deleted.clear();
     for (const { key, version } of items) {
       if (!this.#isWatched(key)) this.#fail(`a resync contains ${key}, which is not watched`);
-      if (version < (this.#unknown.get(key) ?? 0)) this.#fail(`${key} went back to version ${version} in a resync`);
-      this.#unknown.delete(key);
+      if (version < (this.#absentFromResync.get(key) ?? 0))
+        this.#fail(`${key} went back to version ${version} in a resync`);
+      this.#absentFromResync.delete(key);
       this.versions.set(key, version);
     }
   }
@@ -110,13 +111,13 @@ export class ResumingWatcher {
   #change({ key, version, deleted }: ConfigEvent): void {
     this.changes += 1;
     if (!this.#isWatched(key)) this.#fail(`${key} is not watched`);
-    const before = this.#unknown.get(key);
+    const before = this.#absentFromResync.get(key);
     // After a resync that omitted the config, it may have been created and deleted any number of times.
     const isNext =
       before === undefined ? version === (this.versions.get(key) ?? this.#deleted.get(key) ?? 0) + 1 : version > before;
     if (!isNext)
       this.#fail(`${key} ${version} came after ${this.versions.get(key) ?? this.#deleted.get(key) ?? before ?? 0}`);
-    this.#unknown.delete(key);
+    this.#absentFromResync.delete(key);
     (deleted ? this.versions : this.#deleted).delete(key);
     (deleted ? this.#deleted : this.versions).set(key, version);
   }

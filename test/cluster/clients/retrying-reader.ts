@@ -18,15 +18,16 @@ export type ReadKind = 'linearizable' | 'own index';
  * write acknowledged before the read, or if no node responds in time.
  */
 export class RetryingReader {
+  /** The number of completed reads. */
   answered = 0;
   attempts = 0;
   slowestMs = 0;
   readonly failures: string[] = [];
   readonly #options: WriterOptions;
-  /** The latencies of the reads since the last call of `drainTimes`. */
-  #times: number[] = [];
+  /** The latencies of the reads since the last call of `drainLatencies`. */
+  #latenciesMs: number[] = [];
   #calledAt = 0;
-  #node = 0;
+  #urlIndex = 0;
   #isStopped = false;
   #running: Promise<void> = Promise.resolve();
 
@@ -62,7 +63,7 @@ export class RetryingReader {
   }
 
   drainTimes(): readonly number[] {
-    return this.#times.splice(0);
+    return this.#latenciesMs.splice(0);
   }
 
   async #run(): Promise<void> {
@@ -79,10 +80,10 @@ export class RetryingReader {
     const path = `/v1/read/${this.project.apiKey}/${this.writer.key}${query}`;
     for (;;) {
       const urls = this.urls();
-      const url = urls[++this.#node % urls.length] ?? '';
+      const url = urls[++this.#urlIndex % urls.length] ?? '';
       this.attempts += 1;
       const reply = await send(url, { method: 'GET', path, timeoutMs: this.#options.requestMs });
-      if (reply.type === 'answer' && reply.status === 200)
+      if (reply.type === 'response' && reply.status === 200)
         return this.#checkResponse(reply, acknowledged, { due, called }, url);
       if (!isRetryable(reply) && !isAmbiguous(reply)) return this.#fail(`${url}: ${replyText(reply)}`);
       if (performance.now() - called > this.#options.timeoutMs)
@@ -102,7 +103,7 @@ export class RetryingReader {
     this.answered += 1;
     this.#calledAt = called;
     const tookMs = performance.now() - due;
-    this.#times.push(tookMs);
+    this.#latenciesMs.push(tookMs);
     this.slowestMs = Math.max(this.slowestMs, tookMs);
   }
 

@@ -9,6 +9,7 @@ import { indexOf, isAmbiguous, isRetryable, replyText } from './request';
 export interface WriterOptions {
   /** A write fails if it is not acknowledged within this time. */
   readonly timeoutMs: number;
+  /** The timeout of a single HTTP request. */
   readonly requestMs: number;
   /** The delay between two writes. */
   readonly paceMs: number;
@@ -37,12 +38,12 @@ export class RetryingWriter {
   calledAt = 0;
   slowestMs = 0;
   readonly failures: string[] = [];
-  /** The latencies of the acknowledged writes since the last call of `drainTimes`. */
-  #times: number[] = [];
+  /** The latencies of the acknowledged writes since the last call of `drainLatencies`. */
+  #latenciesMs: number[] = [];
   readonly #options: WriterOptions;
   #running: Promise<void> = Promise.resolve();
   #isPaused = true;
-  #next = 0;
+  #urlIndex = 0;
 
   constructor(
     private readonly admin: Administrator,
@@ -87,7 +88,7 @@ export class RetryingWriter {
   }
 
   drainTimes(): readonly number[] {
-    return this.#times.splice(0);
+    return this.#latenciesMs.splice(0);
   }
 
   /**
@@ -95,22 +96,23 @@ export class RetryingWriter {
    * paused.
    */
   async verify(): Promise<readonly string[]> {
-    const found: { version: number; content: { n: number } }[] = [];
+    const revisions: { version: number; content: { n: number } }[] = [];
     for (let cursor: string | null = ''; cursor !== null;) {
       const query: string = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`;
       const page = await this.admin.do('GET', `${this.#configs}/${this.key}/revisions?limit=200${query}`);
-      found.push(...(page['items'] as typeof found));
+      revisions.push(...(page['items'] as typeof revisions));
       cursor = page['nextCursor'] as string | null;
     }
-    const mismatches = found
+    const mismatches = revisions
       .reverse()
       .filter(({ version, content }, n) => version !== n + 1 || content.n !== n)
       .map((revision) => `${this.key}: ${JSON.stringify(revision)}`);
     // The last write may have been applied even though the writer gave up.
     const isComplete =
-      found.length === this.acknowledged + 1 || (this.failures.length > 0 && found.length === this.acknowledged + 2);
+      revisions.length === this.acknowledged + 1 ||
+      (this.failures.length > 0 && revisions.length === this.acknowledged + 2);
     if (!isComplete)
-      mismatches.push(`${this.key}: ${found.length - 1} writes are stored, ${this.acknowledged} were acknowledged`);
+      mismatches.push(`${this.key}: ${revisions.length - 1} writes are stored, ${this.acknowledged} were acknowledged`);
     return [...this.failures, ...mismatches];
   }
 
@@ -128,19 +130,19 @@ export class RetryingWriter {
     const errors: string[] = [];
     for (;;) {
       const urls = this.urls();
-      const url = urls[this.#next % urls.length] ?? 'http://127.0.0.1:1';
+      const url = urls[this.#urlIndex % urls.length] ?? 'http://127.0.0.1:1';
       this.attempts += 1;
       const reply = await this.admin.send(url, 'PUT', `${this.#configs}/${this.key}`, {
         body,
         headers,
         timeoutMs: this.#options.requestMs,
       });
-      if (reply.type === 'answer' && reply.status === 200) return this.#acknowledge(n, { due, called }, reply);
+      if (reply.type === 'response' && reply.status === 200) return this.#acknowledge(n, { due, called }, reply);
       if (!isRetryable(reply) && !isAmbiguous(reply)) return this.#fail(n, replyText(reply));
       errors.push(`  ${Math.round(performance.now() - called)} ms ${url}: ${replyText(reply)}`);
       if (performance.now() - called > this.#options.timeoutMs)
         return this.#fail(n, `gave up\n${errors.slice(-maxReportedErrors).join('\n')}`);
-      this.#next += 1;
+      this.#urlIndex += 1;
       await wait(retryMs);
     }
   }
@@ -152,7 +154,7 @@ export class RetryingWriter {
     this.acknowledged = n;
     this.calledAt = called;
     this.acknowledgedAt = performance.now();
-    this.#times.push(this.acknowledgedAt - due);
+    this.#latenciesMs.push(this.acknowledgedAt - due);
     this.slowestMs = Math.max(this.slowestMs, this.acknowledgedAt - due);
   }
 

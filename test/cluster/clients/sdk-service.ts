@@ -2,7 +2,7 @@ import { connect } from '../../../libs/client/src';
 import type { ConfigChange, LiveConfigs } from '../../../libs/client/src';
 import { SentRequests } from '../../../libs/client/test/sent-requests';
 
-type Counted = Record<string, { readonly n: number }>;
+type CounterConfigs = Record<string, { readonly n: number }>;
 
 /**
  * A service that uses the SDK. Its listeners must receive every version of each config once and in order, consistently
@@ -22,7 +22,7 @@ export class SdkService {
   #expectsRestore = false;
 
   private constructor(
-    private readonly config: LiveConfigs<Counted>,
+    private readonly config: LiveConfigs<CounterConfigs>,
     /** Reconnects are detected from outgoing requests, because the SDK does not report them. */
     private readonly streams: SentRequests,
   ) {
@@ -37,7 +37,15 @@ export class SdkService {
   ): Promise<SdkService> {
     const streams = new SentRequests((request) => request.getHeader('X-Config-Instance') === instance);
     const warn = (): void => undefined;
-    const config = await connect<Counted>({ urls, apiKey, app: 'cluster', instance, keys, waitMs: 60_000, warn });
+    const config = await connect<CounterConfigs>({
+      urls,
+      apiKey,
+      app: 'cluster',
+      instance,
+      keys,
+      waitMs: 60_000,
+      warn,
+    });
     const service = new SdkService(config, streams);
     for (const key of keys) {
       service.versions.set(key, config.version(key) ?? 0);
@@ -81,11 +89,13 @@ export class SdkService {
     if (index <= this.#index && !isAfterRestore) this.failures.push(`index ${index} came after ${this.#index}`);
     this.#index = index;
     for (const change of changes) {
-      const [known, version] = [this.versions.get(change.key) ?? 0, change.version ?? 0];
-      const isNext = isFirst ? version > known : version === known + 1;
+      const [knownVersion, version] = [this.versions.get(change.key) ?? 0, change.version ?? 0];
+      const isNext = isFirst ? version > knownVersion : version === knownVersion + 1;
       if (!isNext && !isAfterRestore)
-        this.failures.push(`${change.key}: version ${version} came after ${known}, ${isFirst ? 'first' : 'later'}`);
-      if (!isAfterRestore) this.skipped += version - known - 1;
+        this.failures.push(
+          `${change.key}: version ${version} came after ${knownVersion}, ${isFirst ? 'first' : 'later'}`,
+        );
+      if (!isAfterRestore) this.skipped += version - knownVersion - 1;
       this.#compare(change);
       this.versions.set(change.key, version);
       this.changes += 1;
@@ -96,7 +106,7 @@ export class SdkService {
     if (before !== this.#newest.get(key))
       this.failures.push(`${key}: the previous value of version ${version} is not the last one received`);
     if (after !== this.config.get(key)) this.failures.push(`${key}: version ${version} differs from the result of get`);
-    if ((after as Counted[string] | undefined)?.n !== (version ?? 0) - 1)
+    if ((after as CounterConfigs[string] | undefined)?.n !== (version ?? 0) - 1)
       this.failures.push(`${key}: version ${version} at index ${index} contains ${JSON.stringify(after)}`);
     this.#newest.set(key, after);
   }

@@ -10,10 +10,10 @@ import { Workload } from './workload';
 const project = { projectId: 'p', apiKey: 'k', schemaId: 's', keys: ['a', 'b', 'c'] };
 
 async function runWorkload(bug: Bug, isEnough: (workload: Workload) => boolean): Promise<WorkloadReport> {
-  const chance = new Random(1);
-  const service = await FakeService.start(bug, chance.fork());
+  const random = new Random(1);
+  const service = await FakeService.start(bug, random.fork());
   const targets = ['node-1', 'node-2'].map((id) => ({ id, url: service.url }));
-  const workload = new Workload(project, () => targets, new Administrator(() => [service.url]), chance.fork(), 6);
+  const workload = new Workload(project, () => targets, new Administrator(() => [service.url]), random.fork(), 6);
   workload.start();
   try {
     await eventually('the clients have done enough work', () => isEnough(workload));

@@ -21,6 +21,7 @@ export interface WorkCounts {
 
 export interface WorkloadReport extends WorkCounts {
   readonly unknown: number;
+  /** The number of operations that got a definite response but changed nothing, such as conflicts. */
   readonly refused: number;
   /**
    * All failures: non-linearizable histories, violated guarantees of local reads, and responses that the API does not
@@ -55,13 +56,13 @@ export class Workload {
     project: TestedProject,
     targets: () => readonly Target[],
     admin: Administrator,
-    chance: Random,
+    random: Random,
     clients: number,
   ) {
     // Every fifth client uses changesets.
     this.#clients = Array.from({ length: clients }, (_, n) => {
       const Client = n % 5 === 0 ? ChangesetClient : ConfigClient;
-      return new Client(`client-${n + 1}`, project, targets, admin, this.recorder, chance.fork());
+      return new Client(`client-${n + 1}`, project, targets, admin, this.recorder, random.fork());
     });
   }
 
@@ -90,12 +91,12 @@ export class Workload {
 
   #report(): WorkloadReport {
     const { operations, localReads, changes, changesets, wholeReads, deletions } = this.recorder;
-    const answered = operations.filter((operation) => !isUnknown(operation));
+    const completed = operations.filter((operation) => !isUnknown(operation));
     const { counts } = this;
     return {
       ...counts,
-      unknown: operations.length - answered.length,
-      refused: answered.length - counts.writes - counts.reads,
+      unknown: operations.length - completed.length,
+      refused: completed.length - counts.writes - counts.reads,
       failures: [
         ...this.#clients.flatMap(({ faults }) => faults),
         ...checkHistory(operations).failures,

@@ -27,11 +27,11 @@ interface Failover {
 async function failOver(pair: PostgresPair, old: OldPrimary, writer: RetryingWriter): Promise<Failover> {
   await writer.next();
   const postgresMs = Math.round(await pair.failOver(old));
-  const [startedAt, stalled, now] = [performance.now(), stalledMs(), Date.now()];
+  const [startedAt, stallTimeBeforeMs, now] = [performance.now(), stalledMs(), Date.now()];
   const acknowledged = (): number | undefined =>
     writer.acknowledgedAt > startedAt ? writer.acknowledgedAt : undefined;
   const writeMs = Math.round((await eventually('a write is acknowledged', acknowledged)) - startedAt);
-  const adjustedMs = Math.max(0, Math.round(writeMs - (stalledMs() - stalled)));
+  const adjustedMs = Math.max(0, Math.round(writeMs - (stalledMs() - stallTimeBeforeMs)));
   const [first] = await queryOnce(
     pair.urlOf(),
     `SELECT min(at)::float - ${now} AS ms FROM log_entries WHERE at > ${now} AND data IS NOT NULL`,
@@ -43,10 +43,10 @@ async function failOver(pair: PostgresPair, old: OldPrimary, writer: RetryingWri
 describe('losing the primary under load', () => {
   it(`loses no acknowledged write in ${failovers} failovers, and writes resume within ${maxRecoveryMs} ms of the new primary`, () =>
     withReplicas(async (cluster, pair) => {
-      const place = await createProject(cluster.admin, 'failovers', loadKeys);
+      const project = await createProject(cluster.admin, 'failovers', loadKeys);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
-      const writers = await startWriters(cluster.admin, place, urls);
-      const timed = { ...place, keys: ['timed'] };
+      const writers = await startWriters(cluster.admin, project, urls);
+      const timed = { ...project, keys: ['timed'] };
       const [writer] = (await startWriters(cluster.admin, timed, urls, { paceMs: 2, requestMs: 250 })) as [
         RetryingWriter,
       ];

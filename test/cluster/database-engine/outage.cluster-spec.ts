@@ -22,7 +22,7 @@ describe('replicas whose PostgreSQL is unavailable', () => {
             ]),
           );
         const statuses = (replies: readonly Reply[]): readonly unknown[] =>
-          replies.map((reply) => (reply.type === 'answer' ? reply.status : reply.type));
+          replies.map((reply) => (reply.type === 'response' ? reply.status : reply.type));
 
         await pair.primary.kill();
         const localReplies = await read('?consistency=local');

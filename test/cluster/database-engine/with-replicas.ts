@@ -29,7 +29,7 @@ export const withReplicas = (
 
 /** Every other run uses the system's PostgreSQL, if installed, because it is older than the embedded one. */
 export function binariesFor(seed: number): string | undefined {
-  const found = olderPostgres()?.directory;
-  requiredInCi(found === undefined ? 'PostgreSQL is not installed on this machine' : undefined);
-  return seed % 2 === 0 ? found : undefined;
+  const systemBinaries = olderPostgres()?.directory;
+  requiredInCi(systemBinaries === undefined ? 'PostgreSQL is not installed on this machine' : undefined);
+  return seed % 2 === 0 ? systemBinaries : undefined;
 }

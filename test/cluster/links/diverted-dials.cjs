@@ -1,6 +1,6 @@
-// Loaded into a node with --require. The node dials the real addresses of its peers, and this hook redirects each
-// connection through the proxy listed in the CLUSTER_LINKS file. The file is read on every dial, because links are
-// added while nodes are running.
+// Loaded into a node with --require. The node connects to the real addresses of its peers, and this hook redirects
+// each connection through the proxy listed in the CLUSTER_LINKS file. The file is read for every connection, because
+// links are added while nodes are running.
 'use strict';
 const { readFileSync } = require('node:fs');
 const { Socket } = require('node:net');
@@ -15,7 +15,7 @@ function optionsIn([first, second]) {
   return typeof second === 'string' ? { host: second, port: first } : undefined;
 }
 
-function divertedTo(options) {
+function findProxy(options) {
   if (options === undefined || options.port === undefined) return undefined;
   const address = `${options.host ?? 'localhost'}:${options.port}`;
   const proxy = JSON.parse(readFileSync(links, 'utf8'))[address];
@@ -27,13 +27,13 @@ function divertedTo(options) {
 if (links !== undefined) {
   Socket.prototype.connect = function (...args) {
     const options = optionsIn(args);
-    const diverted = divertedTo(options);
-    if (diverted === undefined) return connect.apply(this, args);
+    const proxyAddress = findProxy(options);
+    if (proxyAddress === undefined) return connect.apply(this, args);
     if (Array.isArray(args[0])) {
-      Object.assign(args[0][0], diverted); // Mutate in place, because Node marks this array with an internal symbol.
+      Object.assign(args[0][0], proxyAddress); // Mutate in place, because Node marks this array with an internal symbol.
       return connect.apply(this, args);
     }
     const callback = args.find((arg) => typeof arg === 'function');
-    return connect.call(this, { ...options, ...diverted }, ...(callback ? [callback] : []));
+    return connect.call(this, { ...options, ...proxyAddress }, ...(callback ? [callback] : []));
   };
 }

@@ -53,15 +53,15 @@ export class LinkProxy {
   }
 
   /** Drops all bytes in these directions from now on, including on new connections. */
-  cut(...selected: readonly Direction[]): void {
-    for (const direction of selected.length === 0 ? directions : selected) {
+  cut(...selectedDirections: readonly Direction[]): void {
+    for (const direction of selectedDirections.length === 0 ? directions : selectedDirections) {
       this.#cut.add(direction);
       for (const connection of this.#connections) connection.streams[direction].isCut = true;
     }
   }
 
-  heal(...selected: readonly Direction[]): void {
-    for (const direction of selected.length === 0 ? directions : selected) {
+  heal(...selectedDirections: readonly Direction[]): void {
+    for (const direction of selectedDirections.length === 0 ? directions : selectedDirections) {
       this.#cut.delete(direction);
       for (const connection of this.#connections) connection.streams[direction].isCut = false;
     }
@@ -69,8 +69,8 @@ export class LinkProxy {
   }
 
   /** Delays all bytes by this long, preserving their order. 0 removes the delay. */
-  delay(ms: number, ...selected: readonly Direction[]): void {
-    for (const direction of selected.length === 0 ? directions : selected) {
+  delay(ms: number, ...selectedDirections: readonly Direction[]): void {
+    for (const direction of selectedDirections.length === 0 ? directions : selectedDirections) {
       this.#delayMs[direction] = ms;
       for (const connection of this.#connections) connection.streams[direction].delayMs = ms;
     }

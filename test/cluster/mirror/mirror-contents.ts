@@ -15,7 +15,7 @@ export async function waitForMirror(cluster: ClusterOfProcesses): Promise<void> 
       await cluster.admin.send(leader.url, 'GET', '/v1/cluster'),
       await cluster.admin.send(leader.url, 'GET', '/v1/cluster/mirror'),
     ];
-    if (status.type !== 'answer' || reply.type !== 'answer' || status.status !== 200) return undefined;
+    if (status.type !== 'response' || reply.type !== 'response' || status.status !== 200) return undefined;
     seen({ [leader.id]: reply.body });
     const { index, behindMs } = reply.body as { readonly index: number | null; readonly behindMs: number };
     return behindMs === 0 && index !== null && index >= statusIn(status).commitIndex;
@@ -24,26 +24,26 @@ export async function waitForMirror(cluster: ClusterOfProcesses): Promise<void> 
 
 /** Reads a project's configs from the API. */
 export async function configsOf(cluster: ClusterOfProcesses, projectId: string): Promise<Configs> {
-  const found: Record<string, MirroredConfig> = {};
+  const configsByKey: Record<string, MirroredConfig> = {};
   for (let cursor: string | null = ''; cursor !== null;) {
     const query: string = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`;
     const page = await cluster.admin.do('GET', `/v1/projects/${projectId}/configs?include=content&limit=200${query}`);
     for (const { key, modIndex, version, content } of page['items'] as Config[])
-      found[key] = { index: modIndex, version, content: JSON.stringify(content) };
+      configsByKey[key] = { index: modIndex, version, content: JSON.stringify(content) };
     cursor = page['nextCursor'] as string | null;
   }
-  return found;
+  return configsByKey;
 }
 
 /** Reads a project's configs from Redis. */
 export async function mirroredOf(redis: Redis, projectId: string): Promise<Configs> {
   const prefix = `cfg:${projectId}:`;
-  const found: Record<string, MirroredConfig> = {};
+  const configsByKey: Record<string, MirroredConfig> = {};
   for (const name of await redis.keys(`${prefix}*`)) {
     const { index, version, content = '' } = await redis.hgetall(name);
-    found[name.slice(prefix.length)] = { index: Number(index), version: Number(version), content };
+    configsByKey[name.slice(prefix.length)] = { index: Number(index), version: Number(version), content };
   }
-  return found;
+  return configsByKey;
 }
 
 interface Config {

@@ -77,12 +77,12 @@ export class MirrorObserver {
     if (content === undefined) return;
     this.values += 1;
     if (index !== fence) this.#report(`${key} has index ${index} and the fence ${fence}`);
-    const found = { index: Number(index), version: Number(version), content };
+    const current = { index: Number(index), version: Number(version), content };
     const newest = this.#newest.get(key);
-    if (newest && !isLaterOrSame(found, newest))
-      this.#report(`${key} went from ${JSON.stringify(newest)} to ${JSON.stringify(found)}`);
-    if (found.index < before) this.#report(`${key} reappeared with index ${index} after ${before}`);
-    this.#newest.set(key, found);
+    if (newest && !isLaterOrSame(current, newest))
+      this.#report(`${key} went from ${JSON.stringify(newest)} to ${JSON.stringify(current)}`);
+    if (current.index < before) this.#report(`${key} reappeared with index ${index} after ${before}`);
+    this.#newest.set(key, current);
   }
 
   #onNotice(notice: string): void {
@@ -98,7 +98,7 @@ export class MirrorObserver {
   }
 }
 
-const isLaterOrSame = (found: MirroredConfig, before: MirroredConfig): boolean =>
-  found.index === before.index
-    ? found.version === before.version && found.content === before.content
-    : found.index > before.index && found.version > before.version;
+const isLaterOrSame = (current: MirroredConfig, before: MirroredConfig): boolean =>
+  current.index === before.index
+    ? current.version === before.version && current.content === before.content
+    : current.index > before.index && current.version > before.version;

@@ -13,13 +13,13 @@ const types = { srv: 33 };
 const classIn = 1;
 const ttlSeconds = 1;
 
-const labels = (name: string): Buffer =>
+const encodeName = (name: string): Buffer =>
   Buffer.concat([
     ...name.split('.').map((label) => Buffer.concat([Buffer.from([label.length]), Buffer.from(label, 'ascii')])),
     Buffer.from([0]),
   ]);
 
-const numbers = (...values: readonly number[]): Buffer => {
+const encodeUint16s = (...values: readonly number[]): Buffer => {
   const out = Buffer.alloc(values.length * 2);
   values.forEach((value, n) => out.writeUInt16BE(value, n * 2));
   return out;
@@ -65,14 +65,14 @@ export class SrvServer {
   #answer(query: Buffer, from: RemoteInfo): void {
     const { name, end } = parseQuestion(query);
     this.queries.push(name);
-    const found = query.readUInt16BE(end) === types.srv ? (this.#records.get(name) ?? []) : [];
-    const answers = found.map(({ name: target, port }) => {
-      const data = Buffer.concat([numbers(0, 0, port), labels(target)]);
+    const targets = query.readUInt16BE(end) === types.srv ? (this.#records.get(name) ?? []) : [];
+    const answers = targets.map(({ name: target, port }) => {
+      const data = Buffer.concat([encodeUint16s(0, 0, port), encodeName(target)]);
       // 0xc00c is a compression pointer to the name in the question.
-      return Buffer.concat([numbers(0xc00c, types.srv, classIn, 0, ttlSeconds, data.length), data]);
+      return Buffer.concat([encodeUint16s(0xc00c, types.srv, classIn, 0, ttlSeconds, data.length), data]);
     });
     const flags = 0x8180;
-    const header = Buffer.concat([query.subarray(0, 2), numbers(flags, 1, answers.length, 0, 0)]);
+    const header = Buffer.concat([query.subarray(0, 2), encodeUint16s(flags, 1, answers.length, 0, 0)]);
     this.socket.send(
       Buffer.concat([header, query.subarray(headerBytes, end + 4), ...answers]),
       from.port,

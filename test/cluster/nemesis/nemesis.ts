@@ -17,7 +17,7 @@ export class Nemesis {
   readonly injected = new Map<Fault, number>();
   /** Unexpected responses to the nemesis's own requests. */
   readonly unexpectedResponses: string[] = [];
-  #joined = 0;
+  #joinCount = 0;
   /** A new node that did not become a voter in time. The next replacement reuses it, or the cluster would only grow. */
   #pendingReplacement: ClusterNode | undefined;
   /** Serializes the starts and kills of each node's process. */
@@ -138,7 +138,7 @@ export class Nemesis {
 
   #join(): Promise<ClusterNode> {
     const seeds = this.cluster.nodes.map(({ raftAddress }) => raftAddress).join();
-    return this.cluster.add(`fresh-${++this.#joined}`, { CLUSTER_JOIN: seeds });
+    return this.cluster.add(`fresh-${++this.#joinCount}`, { CLUSTER_JOIN: seeds });
   }
 
   async #isVoter({ id }: ClusterNode): Promise<true | undefined> {
@@ -177,10 +177,10 @@ export class Nemesis {
     const attempt = async (): Promise<boolean | undefined> => {
       for (const { url } of this.cluster.running) {
         const reply = await this.cluster.admin.send(url, method, path, { body, headers });
-        if (reply.type === 'answer' && reply.status < 300) return true;
-        if (isRetryable(reply) || isAmbiguous(reply) || (reply.type === 'answer' && reply.status === 409)) continue;
+        if (reply.type === 'response' && reply.status < 300) return true;
+        if (isRetryable(reply) || isAmbiguous(reply) || (reply.type === 'response' && reply.status === 409)) continue;
         // Another fault has just demoted or replaced the node.
-        if (reply.type === 'answer' && codeOf(reply) === 'member-not-found') return false;
+        if (reply.type === 'response' && codeOf(reply) === 'member-not-found') return false;
         this.unexpectedResponses.push(`${method} ${path}: ${replyText(reply)}`);
         return false;
       }
@@ -191,8 +191,8 @@ export class Nemesis {
 
   async #retry<T>(attempt: () => Promise<T | undefined>, timeoutMs = leaderTimeoutMs): Promise<T | undefined> {
     for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; await wait(100)) {
-      const found = await attempt();
-      if (found !== undefined) return found;
+      const result = await attempt();
+      if (result !== undefined) return result;
     }
     return undefined;
   }

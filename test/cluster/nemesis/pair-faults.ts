@@ -31,16 +31,16 @@ export class PairFaults {
       case 'primary-lives-on':
         await pair.failOver('lives');
         pair.routeSomeToOldPrimary();
-        await endWaits(primary, durationMs);
+        await releaseWaitingCommits(primary, durationMs);
         pair.routeToPrimary();
         return pair.complete();
       case 'waits-cancelled':
         await standby.follow(undefined);
-        await endWaits(primary, durationMs);
+        await releaseWaitingCommits(primary, durationMs);
         return standby.follow(primary);
       case 'commits-lost':
         await standby.follow(undefined);
-        await endWaits(primary, durationMs);
+        await releaseWaitingCommits(primary, durationMs);
         await pair.failOver('dies');
         return pair.complete();
     }
@@ -48,7 +48,7 @@ export class PairFaults {
 }
 
 /** Simulates a DBA who repeatedly cancels hanging commits and then terminates their sessions. */
-async function endWaits(server: PairServer, durationMs: number): Promise<void> {
+async function releaseWaitingCommits(server: PairServer, durationMs: number): Promise<void> {
   for (const until = performance.now() + durationMs; performance.now() < until; await wait(stepDelayMs)) {
     await server.endWaits('pg_cancel_backend');
     await wait(stepDelayMs);

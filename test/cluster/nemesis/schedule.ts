@@ -64,31 +64,31 @@ const faultDurationMs = { from: 300, to: 3_500 };
  * the faults start before the previous one has ended, so that they overlap.
  */
 export function schedule(seed: number, { nodes, lengthMs, faults }: ScheduleOptions): readonly ScheduledFault[] {
-  const chance = new Random(seed);
+  const random = new Random(seed);
   const scheduled: ScheduledFault[] = [];
   let remainingKinds: Fault[] = [];
-  for (let atMs = chance.between(gapMs.from, gapMs.to); ;) {
-    const durationMs = chance.between(faultDurationMs.from, faultDurationMs.to);
+  for (let atMs = random.between(gapMs.from, gapMs.to); ;) {
+    const durationMs = random.between(faultDurationMs.from, faultDurationMs.to);
     if (atMs + durationMs > lengthMs) return scheduled;
-    if (remainingKinds.length === 0) remainingKinds = chance.shuffle(faults);
+    if (remainingKinds.length === 0) remainingKinds = random.shuffle(faults);
     const fault = remainingKinds.pop();
     if (fault === undefined) return scheduled;
-    scheduled.push({ atMs, fault, victims: victimsOf(fault, nodes, chance), durationMs });
-    atMs += (chance.happens(1 / 3) ? durationMs >> 1 : durationMs) + chance.between(gapMs.from, gapMs.to);
+    scheduled.push({ atMs, fault, victims: victimsOf(fault, nodes, random), durationMs });
+    atMs += (random.happens(1 / 3) ? durationMs >> 1 : durationMs) + random.between(gapMs.from, gapMs.to);
   }
 }
 
-function victimsOf(fault: Fault, nodes: number, chance: Random): readonly number[] {
-  const nodeIndexes = chance.shuffle([...Array(nodes).keys()]);
+function victimsOf(fault: Fault, nodes: number, random: Random): readonly number[] {
+  const nodeIndexes = random.shuffle([...Array(nodes).keys()]);
   switch (fault) {
     case 'kill':
     case 'pause':
     case 'database':
     case 'database-crash':
       // Sometimes this takes out enough nodes to lose the quorum.
-      return nodeIndexes.slice(0, chance.between(1, Math.max(1, Math.ceil(nodes / 2))));
+      return nodeIndexes.slice(0, random.between(1, Math.max(1, Math.ceil(nodes / 2))));
     case 'cut':
-      return nodeIndexes.slice(0, chance.between(1, Math.max(1, nodes - 1)));
+      return nodeIndexes.slice(0, random.between(1, Math.max(1, nodes - 1)));
     case 'cut-one-way':
       // Only the direction from the first to the second node is cut.
       return nodeIndexes.slice(0, 2);

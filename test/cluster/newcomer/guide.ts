@@ -5,10 +5,10 @@ const fence = /^ *```sh[^\n]*\n([^]*?)^ *```$/gm;
 /** Returns the document's one shell block that contains this text. Throws unless there is exactly one. */
 export function findShellBlock(document: string, text: string): string {
   const blocks = [...readFileSync(document, 'utf8').matchAll(fence)].map(([, commands = '']) => commands);
-  const found = blocks.filter((commands) => commands.includes(text));
-  if (found.length !== 1)
-    throw new Error(`Expected one shell block containing ${text} in ${document}, found ${found.length}`);
-  return found[0]!;
+  const matches = blocks.filter((commands) => commands.includes(text));
+  if (matches.length !== 1)
+    throw new Error(`Expected one shell block containing ${text} in ${document}, found ${matches.length}`);
+  return matches[0]!;
 }
 
 /** Replaces example values in the commands. Throws if one is missing. */

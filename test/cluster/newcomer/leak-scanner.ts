@@ -4,7 +4,7 @@ import { listProcessIds, root } from './machine';
 /** Scans command lines, process environments and files readable by other users for leaked secrets. */
 export class LeakScanner {
   readonly #secrets = new Set<string>();
-  readonly #found = new Set<string>();
+  readonly #commandLineLeaks = new Set<string>();
   readonly #timer: NodeJS.Timeout;
   scanCount = 0;
 
@@ -33,7 +33,7 @@ export class LeakScanner {
        grep -lFf ${this.directory}/secrets ${environments.join(' ')} || true`,
       { input },
     );
-    return [...this.#found, ...files.split('\n').filter(Boolean)];
+    return [...this.#commandLineLeaks, ...files.split('\n').filter(Boolean)];
   }
 
   close(): void {
@@ -44,7 +44,8 @@ export class LeakScanner {
     this.scanCount += 1;
     for (const id of listProcessIds()) {
       const line = commandLine(id);
-      for (const secret of this.#secrets) if (line.includes(secret)) this.#found.add(`process ${id}: ${line}`);
+      for (const secret of this.#secrets)
+        if (line.includes(secret)) this.#commandLineLeaks.add(`process ${id}: ${line}`);
     }
   }
 }

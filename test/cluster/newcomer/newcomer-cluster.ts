@@ -11,7 +11,7 @@ import { OperatorShell } from './operator-shell';
 import { joinSetting, Server } from './server';
 import { LeakScanner } from './leak-scanner';
 
-/** The servers and the operator's shell. */
+/** A cluster that is installed by following the manual: its simulated servers and the operator's shell. */
 export class NewcomerCluster implements RotatedCluster<Server> {
   readonly machine = new Machine();
   readonly shell = new OperatorShell(this.machine.home, (commands) =>
@@ -55,7 +55,7 @@ export class NewcomerCluster implements RotatedCluster<Server> {
 
   async status(node: Server): Promise<ClusterStatus | undefined> {
     const reply = await this.admin.send(node.url, 'GET', '/v1/cluster?consistency=local');
-    return reply.type === 'answer' && reply.status === 200 ? statusIn(reply) : undefined;
+    return reply.type === 'response' && reply.status === 200 ? statusIn(reply) : undefined;
   }
 
   async caughtUp(nodes: readonly Server[]): Promise<void> {

@@ -12,7 +12,7 @@ export class OperatorShell {
   constructor(
     cwd: string,
     /** Rewrites the manual's addresses and paths for this test. */
-    private readonly placed: (commands: string) => string,
+    private readonly localize: (commands: string) => string,
   ) {
     const { PATH, HOME } = process.env;
     const child = spawn('bash', ['-s'], { cwd, env: { PATH, HOME }, stdio: 'pipe' });
@@ -29,7 +29,7 @@ export class OperatorShell {
   /** Runs the commands, and returns their combined stdout and stderr. */
   async run(commands: string): Promise<string> {
     this.#output = '';
-    this.#child.stdin?.write(`${this.placed(commands)}\nprintf '${separator}'\n`);
+    this.#child.stdin?.write(`${this.localize(commands)}\nprintf '${separator}'\n`);
     while (!this.#output.endsWith(separator)) {
       if (this.#child.exitCode !== null) throw new Error(`failed:\n${commands}\n${this.#output}`);
       await new Promise<void>((resolve) => (this.#onOutput = resolve));

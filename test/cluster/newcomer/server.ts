@@ -63,10 +63,10 @@ export class Server {
 
   /** Runs the commands as root on this server, skipping npm and systemctl lines. */
   run(commands: string): Promise<string> {
-    const own = this.localize(commands)
+    const lines = this.localize(commands)
       .split('\n')
       .filter((line) => !/^(?:npm|systemctl) /.test(line));
-    return root([`export PATH=${this.#path}`, ...own].join('\n'), { cwd: join(this.files, 'root') });
+    return root([`export PATH=${this.#path}`, ...lines].join('\n'), { cwd: join(this.files, 'root') });
   }
 
   async install(): Promise<void> {
@@ -95,8 +95,8 @@ export class Server {
     const unit = join(etc, 'systemd', 'system', 'config-guardian.service');
     const texts = [unit, `${unit}.d/secrets.conf`].map((path) => readFileSync(path, 'utf8'));
     const service = parseService(texts, (text) => this.localize(text));
-    const own = parseVariables((await root(`cat ${service.environmentFile}`)).split('\n'));
-    const script = startScript(service, { PATH: this.#path, ...own }, this.#pidFile);
+    const fileVariables = parseVariables((await root(`cat ${service.environmentFile}`)).split('\n'));
+    const script = startScript(service, { PATH: this.#path, ...fileVariables }, this.#pidFile);
     const [program = 'bash', ...args] = [...asRoot, 'bash', '-euo', 'pipefail', '-c', script];
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     this.#child = child;
@@ -110,7 +110,7 @@ export class Server {
       const log = seen(this.log.split('\n').slice(-40).join('\n'));
       if (!this.isRunning) throw new Error(`${this.id} did not become ready:\n${log}`);
       const reply = await send(this.url, { method: 'GET', path: '/ready', timeoutMs: 2_000 });
-      return reply.type === 'answer' && reply.status === 200;
+      return reply.type === 'response' && reply.status === 200;
     });
   }
 

@@ -25,24 +25,24 @@ export function parseService(texts: readonly string[], localize: (text: string) 
   for (const text of texts)
     for (const [, name = '', value = ''] of text.matchAll(/^(\w+)=(.*)$/gm))
       settings.set(name, [...(settings.get(name) ?? []), value.replaceAll('%t', '/run').replaceAll('%n', unit)]);
-  const all = (name: string): readonly string[] => (settings.get(name) ?? []).map(localize);
-  const one = (name: string): string => {
-    const value = all(name).at(-1);
+  const valuesOf = (name: string): readonly string[] => (settings.get(name) ?? []).map(localize);
+  const lastValueOf = (name: string): string => {
+    const value = valuesOf(name).at(-1);
     if (value === undefined) throw new Error(`the unit has no ${name}`);
     return value;
   };
   return {
-    account: one('User'),
-    workingDirectory: one('WorkingDirectory'),
-    command: one('ExecStart'),
+    account: lastValueOf('User'),
+    workingDirectory: lastValueOf('WorkingDirectory'),
+    command: lastValueOf('ExecStart'),
     stateDirectory: {
       path: localize(`/var/lib/${settings.get('StateDirectory')?.at(-1)}`),
-      mode: one('StateDirectoryMode'),
+      mode: lastValueOf('StateDirectoryMode'),
     },
-    umask: one('UMask'),
-    environmentFile: one('EnvironmentFile'),
-    environment: parseVariables(all('Environment').flatMap((line) => line.split(' '))),
-    credentials: all('LoadCredential').map((value) => value.split(':') as [string, string]),
+    umask: lastValueOf('UMask'),
+    environmentFile: lastValueOf('EnvironmentFile'),
+    environment: parseVariables(valuesOf('Environment').flatMap((line) => line.split(' '))),
+    credentials: valuesOf('LoadCredential').map((value) => value.split(':') as [string, string]),
     credentialsDirectory: localize(credentials),
   };
 }

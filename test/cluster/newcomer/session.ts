@@ -10,7 +10,7 @@ const clusterGuide = 'docs/operate/cluster.md';
 const tutorial = 'docs/clients/http-tutorial.md';
 
 /** A prefix that points one shell command at server n. */
-const at = (n: number): string => `URL=https://10.0.0.${n}:8443`;
+const urlPrefix = (n: number): string => `URL=https://10.0.0.${n}:8443`;
 
 /** Runs the manual's commands in the operator's shell. */
 export class Session {
@@ -50,12 +50,12 @@ export class Session {
     return this.run(findShellBlock('docs/operate/install.md', 'api-key'));
   }
 
-  /** Returns the config's port on server n, after setting it to `changed` if given. */
-  async port(n: number, changed?: number): Promise<number> {
-    const config = `${at(n)} api /v1/projects/$PROJECT/configs/checkout`;
-    if (changed !== undefined)
+  /** Returns the config's port on server n, after setting it to `newPort` if that is given. */
+  async port(n: number, newPort?: number): Promise<number> {
+    const config = `${urlPrefix(n)} api /v1/projects/$PROJECT/configs/checkout`;
+    if (newPort !== undefined)
       await this.run(
-        `${config} --fail-with-body -X PUT -d '{"expectedVersion": '$(${config} | json version)', "content": {"port": ${changed}}}'`,
+        `${config} --fail-with-body -X PUT -d '{"expectedVersion": '$(${config} | json version)', "content": {"port": ${newPort}}}'`,
       );
     const { content } = JSON.parse(await this.run(config)) as { content: { port: number } };
     return content.port;
@@ -63,15 +63,17 @@ export class Session {
 
   /** All versions of the config on server n. */
   async history(n: number): Promise<unknown> {
-    return JSON.parse(await this.run(`${at(n)} api /v1/projects/$PROJECT/configs/checkout/revisions`));
+    return JSON.parse(await this.run(`${urlPrefix(n)} api /v1/projects/$PROJECT/configs/checkout/revisions`));
   }
 
   members(n: number): Promise<string> {
-    return this.run(substitute(findShellBlock(clusterGuide, 'api /v1/cluster | members'), { 'api ': `${at(n)} api ` }));
+    return this.run(
+      substitute(findShellBlock(clusterGuide, 'api /v1/cluster | members'), { 'api ': `${urlPrefix(n)} api ` }),
+    );
   }
 
   async member(n: number, id: string): Promise<Readonly<Record<string, unknown>> | undefined> {
-    const { members } = JSON.parse(await this.run(`${at(n)} api /v1/cluster`)) as {
+    const { members } = JSON.parse(await this.run(`${urlPrefix(n)} api /v1/cluster`)) as {
       members: Record<string, unknown>[];
     };
     return members.find((member) => member['id'] === id);

@@ -145,7 +145,7 @@ export class ClusterNode {
 
   async isReady(): Promise<boolean> {
     const reply = await send(this.url, { method: 'GET', path: '/ready', timeoutMs: 2_000 });
-    return reply.type === 'answer' && reply.status === 200;
+    return reply.type === 'response' && reply.status === 200;
   }
 
   kill(): Promise<void> {

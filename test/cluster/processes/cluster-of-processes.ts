@@ -142,12 +142,12 @@ export class ClusterOfProcesses {
   /** Returns the node's local view of the cluster, or undefined if it does not respond. */
   async status(node: ClusterNode): Promise<ClusterStatus | undefined> {
     const reply = await this.admin.send(node.url, 'GET', '/v1/cluster?consistency=local', { timeoutMs: 2_000 });
-    return reply.type === 'answer' && reply.status === 200 ? statusIn(reply) : undefined;
+    return reply.type === 'response' && reply.status === 200 ? statusIn(reply) : undefined;
   }
 
   async statuses(nodes = this.running): Promise<readonly ClusterStatus[]> {
-    const found = await Promise.all(nodes.map((node) => this.status(node)));
-    return found.filter((status) => status !== undefined);
+    const statuses = await Promise.all(nodes.map((node) => this.status(node)));
+    return statuses.filter((status) => status !== undefined);
   }
 
   async leaderNow(): Promise<ClusterNode | undefined> {

@@ -54,8 +54,8 @@ export interface SharedSecrets {
 
 /** Returns the guide's SQL statement that starts with this prefix, with the password filled in. */
 function documentedSql(prefix: string, password = ''): string {
-  const found = [...guide.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code.replace(/\s+/g, ' '));
-  const sql = found.find((code) => code.startsWith(prefix));
+  const snippets = [...guide.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code.replace(/\s+/g, ' '));
+  const sql = snippets.find((code) => code.startsWith(prefix));
   if (sql === undefined) throw new Error(`the guide has no ${prefix}`);
   return sql.replace("'...'", `'${password}'`);
 }
@@ -201,7 +201,7 @@ export class Rotation<Node extends RotatedNode> {
   async #acceptsToken(node: Node, token: string): Promise<boolean> {
     const headers = { authorization: `Bearer ${token}` };
     const reply = await send(node.url, { method: 'GET', path: '/v1/auth/me', headers, timeoutMs: 5_000 });
-    if (reply.type !== 'answer' || ![200, 401].includes(reply.status)) throw new Error(JSON.stringify(reply));
+    if (reply.type !== 'response' || ![200, 401].includes(reply.status)) throw new Error(JSON.stringify(reply));
     return reply.status === 200;
   }
 

@@ -31,7 +31,7 @@ export class SecretProject {
       const path = `/v1/projects/${this.id}/secrets/password`;
       const reply = await this.cluster.admin.send(node.url, 'PUT', path, { body: { value } });
       seen(replyText(reply));
-      return reply.type === 'answer' && isFinal(reply) && reply;
+      return reply.type === 'response' && isFinal(reply) && reply;
     });
   }
 
@@ -39,7 +39,7 @@ export class SecretProject {
   async read(node: ClusterNode): Promise<unknown> {
     const { body } = await eventually(`${node.id} serves or rejects the read`, async () => {
       const reply = await send(node.url, { method: 'GET', path: `/v1/read/${this.apiKey}/db`, timeoutMs: 10_000 });
-      return reply.type === 'answer' && isFinal(reply) && reply;
+      return reply.type === 'response' && isFinal(reply) && reply;
     });
     return body['content'] ?? body['code'];
   }
@@ -52,7 +52,7 @@ export function untilKeyCheck(node: ClusterNode, text: string): Promise<number> 
   return eventually(`/ready of ${node.id} reports ${text}`, async (seen) => {
     const reply = await send(node.url, { method: 'GET', path: '/ready', timeoutMs: 2_000 });
     seen(replyText(reply));
-    if (reply.type !== 'answer') return undefined;
+    if (reply.type !== 'response') return undefined;
     const { encryption, ...others } = (reply.body['checks'] ?? {}) as Record<string, Record<string, string>>;
     const areOthersOk = Object.values(others).every(({ status }) => status === 'ok');
     return areOthersOk && encryption?.['detail']?.includes(text) === true && reply.status;

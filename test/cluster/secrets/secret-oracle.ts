@@ -63,23 +63,23 @@ export class SecretOracle {
    */
   findViolations(seen: readonly Observation[]): readonly string[] {
     const newest = new Map<string, number>();
-    return seen.flatMap(({ by, configs }) => {
+    return seen.flatMap(({ by: reader, configs }) => {
       const violations: string[] = [];
       let [from, until] = [0, Infinity];
       for (const { key, version, content } of configs) {
         const expected = this.#versions.get(`${key} ${version}`);
         const text = canonicalText(content);
         if (expected?.text !== text)
-          violations.push(`${by}: ${key} ${version} was ${expected?.text ?? 'never written'}, not ${text}`);
+          violations.push(`${reader}: ${key} ${version} was ${expected?.text ?? 'never written'}, not ${text}`);
         from = Math.max(from, expected?.from ?? 0);
         until = Math.min(until, expected?.until ?? Infinity);
-        const before = newest.get(`${by} ${key}`) ?? 0;
-        if (version < before) violations.push(`${by}: ${key} went back from ${before} to ${version}`);
-        newest.set(`${by} ${key}`, version);
+        const before = newest.get(`${reader} ${key}`) ?? 0;
+        if (version < before) violations.push(`${reader}: ${key} went back from ${before} to ${version}`);
+        newest.set(`${reader} ${key}`, version);
       }
       if (from >= until)
         violations.push(
-          `${by}: never existed together: ${configs.map((config) => `${config.key} ${config.version}`).join()}`,
+          `${reader}: never existed together: ${configs.map((config) => `${config.key} ${config.version}`).join()}`,
         );
       return violations;
     });

@@ -19,8 +19,8 @@ export class SecretReader {
   /** The longest wait for a response. */
   slowestMs = 0;
   readonly #running: Loop;
-  readonly #by: string;
-  #node = 0;
+  readonly #label: string;
+  #urlIndex = 0;
   #index = 0;
   #stream: EventStream | undefined;
 
@@ -31,8 +31,8 @@ export class SecretReader {
     readonly way: ReadMode,
     private readonly urls: () => readonly string[],
   ) {
-    this.#by = `${way} of ${project}`;
-    this.#running = new Loop(this.#by, way === 'stream' ? () => this.#watch() : () => this.#read());
+    this.#label = `${way} of ${project}`;
+    this.#running = new Loop(this.#label, way === 'stream' ? () => this.#watch() : () => this.#read());
   }
 
   get failures(): readonly string[] {
@@ -57,7 +57,7 @@ export class SecretReader {
       if (this.failures.length > 0) throw new Error(this.failures.join('\n'));
       return false;
     };
-    await eventually(`${this.#by} sees something`, hasSeenMore, hangTimeoutMs);
+    await eventually(`${this.#label} sees something`, hasSeenMore, hangTimeoutMs);
   }
 
   get #pathSuffix(): string {
@@ -78,7 +78,7 @@ export class SecretReader {
     // The long poll timed out without a change.
     if (status === 304) return;
     const configs = (body['items'] ?? [body]) as readonly SeenConfig[];
-    this.seen.push({ by: this.#by, configs });
+    this.seen.push({ by: this.#label, configs });
   }
 
   async #fetch(path: string): Promise<NodeResponse> {
@@ -86,7 +86,7 @@ export class SecretReader {
     for (;;) {
       const reply = await send(this.#nextUrl(), { method: 'GET', path, timeoutMs: 3_000 });
       const tookMs = performance.now() - startedAt;
-      if (reply.type === 'answer' && [200, 304].includes(reply.status)) {
+      if (reply.type === 'response' && [200, 304].includes(reply.status)) {
         this.slowestMs = Math.max(this.slowestMs, tookMs);
         return reply;
       }
@@ -105,7 +105,7 @@ export class SecretReader {
     await stream.closed;
     for (const { event, data } of stream.events) {
       const configs = event === 'resync' ? (data as { readonly items: readonly SeenConfig[] }).items : [data].flat();
-      this.seen.push({ by: this.#by, configs: configs as readonly SeenConfig[] });
+      this.seen.push({ by: this.#label, configs: configs as readonly SeenConfig[] });
     }
     if (stream.status === 200) this.#index = Number(stream.lastEventId ?? this.#index);
     else if (stream.status !== 503) throw new Error(`unexpected status ${stream.status}`);
@@ -113,6 +113,6 @@ export class SecretReader {
 
   #nextUrl(): string {
     const urls = this.urls();
-    return urls[this.#node++ % urls.length] ?? '';
+    return urls[this.#urlIndex++ % urls.length] ?? '';
   }
 }

@@ -9,7 +9,7 @@ export const keys = ['one', 'two'];
 const names = ['user', 'password'];
 const references = Object.fromEntries(names.map((name) => [name, { $secret: name }]));
 
-interface Place {
+interface ProjectRef {
   readonly id: string;
   readonly name: string;
   readonly apiKey: string;
@@ -20,16 +20,16 @@ export class Shop {
   readonly #puts = new Map<string, SecretWrite[]>();
   readonly #writers: readonly Loop[];
   readonly #versions = new Map(keys.map((key) => [key, 1]));
-  #written = 0;
+  #writeCount = 0;
 
   private constructor(
     private readonly admin: Administrator,
-    readonly places: readonly Place[],
+    readonly places: readonly ProjectRef[],
   ) {
-    const [shop, live] = places as readonly [Place, Place];
+    const [shop, live] = places as readonly [ProjectRef, ProjectRef];
     this.#writers = [
-      ...places.flatMap((place) =>
-        names.map((name) => new Loop(`${name} of ${place.name}`, () => this.#put(place, name), 40)),
+      ...places.flatMap((project) =>
+        names.map((name) => new Loop(`${name} of ${project.name}`, () => this.#put(project, name), 40)),
       ),
       ...keys.map((key) => new Loop(`changes of ${key}`, () => this.#change(shop, key), 30)),
       new Loop('promotions', () => this.#promote(live), 100),
@@ -40,12 +40,12 @@ export class Shop {
     const project = await admin.do('POST', '/v1/projects', { name: 'shop with secrets' });
     const schema = await admin.do('POST', '/v1/schemas', { name: 'any content of the shop', content: true });
     const live = await admin.do('POST', `/v1/projects/${String(project['id'])}/environments`, { name: 'live' });
-    const places = [project, live].map(({ id, name, apiKey }) => ({ id, name, apiKey }) as Place);
-    const shop = new Shop(admin, places);
-    for (const place of places) for (const name of names) await shop.#put(place, name);
+    const projects = [project, live].map(({ id, name, apiKey }) => ({ id, name, apiKey }) as ProjectRef);
+    const shop = new Shop(admin, projects);
+    for (const project of projects) for (const name of names) await shop.#put(project, name);
     const configs = `/v1/projects/${String(project['id'])}/configs`;
     for (const key of keys) await admin.do('POST', configs, { key, schemaId: schema['id'], content: references });
-    await shop.#promote(places[1] as Place);
+    await shop.#promote(projects[1] as ProjectRef);
     return shop;
   }
 
@@ -73,44 +73,44 @@ export class Shop {
   /** Checks the services' observations against the actual history. */
   async findViolations(seen: readonly Observation[]): Promise<readonly string[]> {
     const violations: string[] = [];
-    for (const place of this.places) {
+    for (const project of this.places) {
       const histories = new Map<string, readonly Revision[]>();
-      for (const key of keys) histories.set(key, await this.#revisions(place, key));
-      const oracle = new SecretOracle(histories, this.#puts.get(place.id) ?? []);
-      violations.push(...oracle.findViolations(seen.filter(({ by }) => by.endsWith(` of ${place.name}`))));
+      for (const key of keys) histories.set(key, await this.#revisions(project, key));
+      const oracle = new SecretOracle(histories, this.#puts.get(project.id) ?? []);
+      violations.push(...oracle.findViolations(seen.filter(({ by }) => by.endsWith(` of ${project.name}`))));
     }
     return violations;
   }
 
-  async #put({ id, name: place }: Place, name: string): Promise<void> {
+  async #put({ id, name: projectName }: ProjectRef, name: string): Promise<void> {
     const puts = this.#puts.get(id) ?? [];
-    const value = `${name} ${puts.length} of ${place}`;
+    const value = `${name} ${puts.length} of ${projectName}`;
     const { modIndex } = await this.admin.do('PUT', `/v1/projects/${id}/secrets/${name}`, { value });
     this.#puts.set(id, [...(this.#puts.get(id) ?? []), { name, value, index: Number(modIndex) }]);
   }
 
   /** The expected version stays valid while only secrets change. */
-  async #change({ id }: Place, key: string): Promise<void> {
-    const body = { content: { n: ++this.#written, ...references }, expectedVersion: this.#versions.get(key) };
+  async #change({ id }: ProjectRef, key: string): Promise<void> {
+    const body = { content: { n: ++this.#writeCount, ...references }, expectedVersion: this.#versions.get(key) };
     const { version } = await this.admin.do('PUT', `/v1/projects/${id}/configs/${key}`, body);
     this.#versions.set(key, Number(version));
   }
 
-  async #promote({ id }: Place): Promise<void> {
+  async #promote({ id }: ProjectRef): Promise<void> {
     await this.admin.do('POST', `/v1/projects/${id}/promotions`, {}).catch((error: unknown) => {
       // The configs changed after the promotion was planned. The next promotion picks them up.
       if (!/: 409 /.test(String(error))) throw error;
     });
   }
 
-  async #revisions({ id }: Place, key: string): Promise<readonly Revision[]> {
-    const found: Revision[] = [];
+  async #revisions({ id }: ProjectRef, key: string): Promise<readonly Revision[]> {
+    const revisions: Revision[] = [];
     for (let cursor: unknown = ''; cursor !== null;) {
       const query = cursor === '' ? '' : `&cursor=${encodeURIComponent(String(cursor))}`;
       const page = await this.admin.do('GET', `/v1/projects/${id}/configs/${key}/revisions?limit=200${query}`);
-      found.push(...(page['items'] as readonly Revision[]));
+      revisions.push(...(page['items'] as readonly Revision[]));
       cursor = page['nextCursor'];
     }
-    return found;
+    return revisions;
   }
 }

@@ -21,16 +21,16 @@ const engines: readonly [string, Run][] = [
 // Dex rotates refresh tokens and never returns `invalid_grant`, so both the token and the grace period must survive a
 // leader change.
 it.each(engines)('with %s, a new leader continues the SSO checks where the old one stopped', async (_engine, run) => {
-  const company = await SsoSetup.with(() => MockProvider.start(providerProfiles.dex));
+  const sso = await SsoSetup.with(() => MockProvider.start(providerProfiles.dex));
   const directory = temporaryDirectory();
   const clockFile = join(directory.path, 'clock');
   const setClock = (minutes: number): void => writeFileSync(clockFile, String(minutes * 60_000));
   setClock(0);
-  const variables = { ...company.variables, OIDC_ADMIN_GROUP: 'operators', CLOCK_AHEAD_FILE: clockFile };
+  const variables = { ...sso.variables, OIDC_ADMIN_GROUP: 'operators', CLOCK_AHEAD_FILE: clockFile };
   const entryOf = (): string => join(__dirname, 'adjustable-clock.cjs');
 
   async function apiTokenOf({ user, accessToken }: ConsoleSession): Promise<string> {
-    const response = await fetch(`${company.url}/v1/users/${user?.id}/tokens`, {
+    const response = await fetch(`${sso.url}/v1/users/${user?.id}/tokens`, {
       method: 'POST',
       headers: { authorization: `Bearer ${accessToken}`, 'content-type': 'application/json', connection: 'close' },
       body: JSON.stringify({ name: 'CI' }),
@@ -48,20 +48,20 @@ it.each(engines)('with %s, a new leader continues the SSO checks where the old o
       };
       const waitForAccess = (token: string, access: Access): Promise<boolean> =>
         eventually(`the access on every node is ${access}`, async (seen) => {
-          const found = await Promise.all(cluster.running.map(({ url }) => accessOn(url, token)));
-          return seen(found).every((nodeAccess) => nodeAccess === access);
+          const accessByNode = await Promise.all(cluster.running.map(({ url }) => accessOn(url, token)));
+          return seen(accessByNode).every((nodeAccess) => nodeAccess === access);
         });
-      company.serve(...cluster.nodes);
-      const [leaver, stayer] = [
-        company.anAccount({ groups: ['operators'] }),
-        company.anAccount({ groups: ['operators'] }),
+      sso.serve(...cluster.nodes);
+      const [removedUser, remainingUser] = [
+        sso.anAccount({ groups: ['operators'] }),
+        sso.anAccount({ groups: ['operators'] }),
       ];
-      const leaverSession = await company.newSession(leaver.login);
+      const leaverSession = await sso.newSession(removedUser.login);
       const leaverToken = await apiTokenOf(leaverSession);
-      const stayerToken = await apiTokenOf(await company.newSession(stayer.login));
+      const stayerToken = await apiTokenOf(await sso.newSession(remainingUser.login));
 
-      company.provider.accounts.delete(leaver.login);
-      company.provider.accounts.set(stayer.login, { email: stayer.email });
+      sso.provider.accounts.delete(removedUser.login);
+      sso.provider.accounts.set(remainingUser.login, { email: remainingUser.email });
       setClock(11);
       await eventually('a check has failed', () =>
         cluster.nodes.some(({ log }) => log.includes('SSO account checks failed')),
@@ -73,12 +73,12 @@ it.each(engines)('with %s, a new leader continues the SSO checks where the old o
       setClock(17);
       await waitForAccess(leaverToken, 'none');
       await waitForAccess(leaverSession.accessToken, 'none');
-      company.provider.accounts.set(stayer.login, { email: stayer.email, groups: ['operators'] });
+      sso.provider.accounts.set(remainingUser.login, { email: remainingUser.email, groups: ['operators'] });
       setClock(30);
       await waitForAccess(stayerToken, 'admin');
     });
   } finally {
-    await company.close();
+    await sso.close();
     directory.remove();
   }
 });

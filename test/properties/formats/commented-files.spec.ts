@@ -38,14 +38,14 @@ const { value: values } = fc.letrec<{ value: JsonValue }>((tie) => ({
 
 describe('editing a file with comments', () => {
   it('produces the intended JSON value, wherever the comments are', () => {
-    const property = fc.property(values, values, values, gaps, (shared, own, other, between) => {
-      const [before, after] = [own, other].map((one) => ({ a: shared, b: one, c: [shared, one, shared] }));
+    const property = fc.property(values, values, values, gaps, (shared, oldPart, newPart, gapTexts) => {
+      const [before, after] = [oldPart, newPart].map((one) => ({ a: shared, b: one, c: [shared, one, shared] }));
       for (const [from, to] of [
         [before, after],
-        [{ a: 1 }, { a: 1, b: own }],
-        [[shared], [shared, own]],
+        [{ a: 1 }, { a: 1, b: oldPart }],
+        [[shared], [shared, oldPart]],
       ] as const) {
-        const edited = jsonFile.edit(writeWithGaps(from as JsonValue, between), to as JsonValue);
+        const edited = jsonFile.edit(writeWithGaps(from as JsonValue, gapTexts), to as JsonValue);
         expect([edited, isSameJsonValue(jsonFile.read(edited), to as JsonValue)]).toEqual([edited, true]);
       }
     });

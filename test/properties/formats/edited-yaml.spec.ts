@@ -25,8 +25,11 @@ const variations = fc.constantFrom<(text: string) => string>(
 
 itUnless(requiredInCi(withoutPyYaml), 'edits YAML so that PyYAML reads the intended value', () => {
   const edited: { readonly text: string; readonly value: JsonValue }[] = [];
-  for (const [before, after, shared, saved] of fc.sample(fc.tuple(values, values, values, variations), cases(800))) {
-    const text = saved(yamlFile.write({ a: before, b: shared }));
+  for (const [before, after, shared, applyVariation] of fc.sample(
+    fc.tuple(values, values, values, variations),
+    cases(800),
+  )) {
+    const text = applyVariation(yamlFile.write({ a: before, b: shared }));
     try {
       const value = { a: after, b: (yamlFile.read(text) as { readonly b: JsonValue }).b };
       const changed = yamlFile.edit(text, value);
@@ -36,6 +39,6 @@ itUnless(requiredInCi(withoutPyYaml), 'edits YAML so that PyYAML reads the inten
     }
   }
   expect(edited.length).toBeGreaterThan(500);
-  const found = readWithPyYaml(edited.map(({ text }) => text));
-  for (const [index, { text, value }] of edited.entries()) expect([text, found[index]]).toEqual([text, { value }]);
+  const readings = readWithPyYaml(edited.map(({ text }) => text));
+  for (const [index, { text, value }] of edited.entries()) expect([text, readings[index]]).toEqual([text, { value }]);
 });

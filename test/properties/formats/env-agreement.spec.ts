@@ -19,9 +19,9 @@ const variables = fc.dictionary(names, values, { minKeys: 1, maxKeys: 4 });
 
 /** Samples of variables with their .env text. Values that cannot be written are rejected and skipped. */
 const samples = fc.sample(variables, cases(1_500)).flatMap((value) => {
-  const own = { ...value };
+  const plainObject = { ...value };
   try {
-    return [{ value: own, text: envFile.write(own) }];
+    return [{ value: plainObject, text: envFile.write(plainObject) }];
   } catch (error) {
     expect(error).toBeInstanceOf(FormatError);
     return [];
@@ -52,15 +52,15 @@ describe('variables in a .env file', () => {
       const { stdout, stderr } = spawnSync('sh', ['-c', `set -a\n${text}\nenv -0`], {
         env: { PATH: process.env['PATH'] },
       });
-      const found = stdout
+      const shellVariables = stdout
         .toString()
         .split('\0')
         .filter((line) => line.startsWith('T_'));
-      expect([text, stderr.toString(), found.sort()]).toEqual([
+      expect([text, stderr.toString(), shellVariables.sort()]).toEqual([
         text,
         '',
         Object.entries(value)
-          .map(([name, own]) => `${name}=${own}`)
+          .map(([name, variableValue]) => `${name}=${variableValue}`)
           .sort(),
       ]);
     }
@@ -94,18 +94,18 @@ describe('variables in a .env file', () => {
     const lines = fc.tuple(quote, fc.array(part, { minLength: 1, maxLength: 6 })).map(([quoteChar, parts]) => {
       return `A=${quoteChar}${parts.join('')}${quoteChar}\nB=2\n`;
     });
-    let read = 0;
+    let acceptedCount = 0;
     for (const text of fc.sample(lines, cases(2_000))) {
-      let own: unknown;
+      let parsed: unknown;
       try {
-        own = envFile.read(text);
+        parsed = envFile.read(text);
       } catch (error) {
         expect(error).toBeInstanceOf(FormatError);
         continue;
       }
-      expect([text, own]).toEqual([text, parse(text)]);
-      read += 1;
+      expect([text, parsed]).toEqual([text, parse(text)]);
+      acceptedCount += 1;
     }
-    expect(read).toBeGreaterThan(500);
+    expect(acceptedCount).toBeGreaterThan(500);
   });
 });

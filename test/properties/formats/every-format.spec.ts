@@ -24,8 +24,8 @@ const isSame = (one: JsonValue, other: JsonValue): boolean => {
 /** Values that share some parts, like versions of one config. */
 const versions = fc
   .tuple(jsonValues, jsonValues, jsonValues, jsonValues)
-  .map(([shared, ...own]) =>
-    own.map((each) => `{"shared":${shared},"own":${each},"list":[${shared},${each},${shared}]}`),
+  .map(([shared, ...distinctParts]) =>
+    distinctParts.map((each) => `{"shared":${shared},"own":${each},"list":[${shared},${each},${shared}]}`),
   );
 
 describe.each(['json', 'yaml'] as const)('values in %s files', (extension) => {
@@ -54,7 +54,7 @@ describe.each(['json', 'yaml'] as const)('values in %s files', (extension) => {
 
 const limits = { maxDepth: 100 };
 
-function outcome(read: () => unknown): unknown {
+function resultOrError(read: () => unknown): unknown {
   try {
     return read();
   } catch (error) {
@@ -103,31 +103,34 @@ describe('a JSON text', () => {
     '😀',
     '\ud800',
   );
-  const anyText = fc.array(parts, { minLength: 1, maxLength: 8 }).map((found) => found.join(''));
+  const anyText = fc.array(parts, { minLength: 1, maxLength: 8 }).map((fragments) => fragments.join(''));
   /** A valid text with one fragment inserted or one character replaced. */
   const damaged = fc.tuple(jsonValues, fc.nat(), parts, fc.nat(1)).map(([text, position, part, removed]) => {
     const at = position % (text.length + 1);
     return text.slice(0, at) + part + text.slice(at + removed);
   });
   const withoutBoms = (text: string): string =>
-    text.replace(/"(?:[^"\\]|\\.)*"|\ufeff/gs, (found) => (found === '\ufeff' ? ' ' : found));
+    text.replace(/"(?:[^"\\]|\\.)*"|\ufeff/gs, (match) => (match === '\ufeff' ? ' ' : match));
 
   it('is either parsed like JSON.parse does or rejected', () => {
     const property = fc.property(fc.oneof(anyText, damaged), (text) => {
-      const [found, reference] = [outcome(() => parseJson(text, limits)), outcome(() => JSON.parse(withoutBoms(text)))];
+      const [parsed, reference] = [
+        resultOrError(() => parseJson(text, limits)),
+        resultOrError(() => JSON.parse(withoutBoms(text))),
+      ];
       // Duplicate field names and lone surrogates are valid JSON, but some parsers drop or alter them.
-      if (found instanceof UnrepresentableJson) expect(reference).not.toBeInstanceOf(Error);
-      else if (found instanceof MalformedJson) expect(reference).toBeInstanceOf(Error);
-      else expect(JSON.parse(canonicalText(found as JsonValue))).toEqual(reference);
+      if (parsed instanceof UnrepresentableJson) expect(reference).not.toBeInstanceOf(Error);
+      else if (parsed instanceof MalformedJson) expect(reference).toBeInstanceOf(Error);
+      else expect(JSON.parse(canonicalText(parsed as JsonValue))).toEqual(reference);
     });
     fc.assert(property, { numRuns: cases(10_000) });
   });
 
   it('is reported as invalid by the console exactly when the server rejects it', () => {
     const property = fc.property(fc.oneof(anyText, damaged), (text) => {
-      const found = outcome(() => parseJson(text, limits));
-      if (text.includes('\ufeff') || found instanceof UnrepresentableJson) return;
-      expect([text, parseInConsole(text).root === undefined]).toEqual([text, found instanceof MalformedJson]);
+      const parsed = resultOrError(() => parseJson(text, limits));
+      if (text.includes('\ufeff') || parsed instanceof UnrepresentableJson) return;
+      expect([text, parseInConsole(text).root === undefined]).toEqual([text, parsed instanceof MalformedJson]);
     });
     fc.assert(property, { numRuns: cases(5_000) });
   });

@@ -29,9 +29,9 @@ describe('a value in YAML', () => {
 
   itUnless(requiredInCi(withoutPyYaml), 'is read identically by PyYAML', () => {
     const all = samples(cases(3_000));
-    const found = readWithPyYaml(all.map(({ text }) => text));
+    const readings = readWithPyYaml(all.map(({ text }) => text));
     for (const [index, { json, text }] of all.entries())
-      expect([text, withoutMinusZero(found[index])]).toEqual([text, withoutMinusZero({ value: JSON.parse(json) })]);
+      expect([text, withoutMinusZero(readings[index])]).toEqual([text, withoutMinusZero({ value: JSON.parse(json) })]);
   });
 });
 
@@ -93,11 +93,11 @@ describe('an unquoted scalar', () => {
       }
     }
     expect(accepted.length).toBeGreaterThan(1_000);
-    const found = readWithPyYaml(accepted.map(({ text }) => text));
+    const readings = readWithPyYaml(accepted.map(({ text }) => text));
     for (const [index, { text, value }] of accepted.entries()) {
       expect([text, parse(text)]).toEqual([text, value]);
       if (!isAlwaysString(text.slice(2)))
-        expect([text, withoutMinusZero(found[index])]).toEqual([text, withoutMinusZero({ value })]);
+        expect([text, withoutMinusZero(readings[index])]).toEqual([text, withoutMinusZero({ value })]);
     }
   });
 });

@@ -73,16 +73,16 @@ export const waitForStandbyCancelled: Scenario = (pair) =>
 export const indexesAfterLoss: Scenario = (pair) =>
   withReplicas(pair, 1, async ([one]) => {
     if (!one) return 'there is no replica';
-    const { index: kept } = await one.propose('kept');
+    const { index: keptIndex } = await one.propose('kept');
     await pair.standby.follow(undefined);
     await pair.primary.waitForStandby(false);
-    let lost = kept;
-    for (let n = 1; n <= 5; n += 1) lost = (await one.propose(`lost ${n}`)).index;
+    let lastLostIndex = keptIndex;
+    for (let n = 1; n <= 5; n += 1) lastLostIndex = (await one.propose(`lost ${n}`)).index;
     await one.log.stop();
     await pair.failOver();
-    await one.start(kept);
+    await one.start(keptIndex);
     const { index } = await one.propose('new');
-    return index <= lost ? `index ${index} was reused` : undefined;
+    return index <= lastLostIndex ? `index ${index} was reused` : undefined;
   });
 
 /** Needs many rounds, because two writers rarely overlap on a busy machine. */

@@ -26,7 +26,7 @@ export class Checker {
   readonly reads = new ReadOrder();
   readonly views = new Map<MemberId, MemberView>();
   private readonly leaders = new Map<number, MemberId>();
-  private readonly promises = new MessageChecker(this.views);
+  private readonly messageChecker = new MessageChecker(this.views);
 
   constructor(initialConfiguration: Configuration) {
     this.committed = new CommittedHistory(this.entries, initialConfiguration);
@@ -43,15 +43,15 @@ export class Checker {
     return view;
   }
 
-  booted(view: MemberView, at: BootState): void {
+  booted(view: MemberView, bootState: BootState): void {
     view.role = 'follower';
-    ({ term: view.term, vote: view.vote, commit: view.commit } = at);
-    view.deliveredIndex = at.applied;
-    view.applied = at.applied;
-    view.log.restart(at.base);
-    view.configurations = [{ index: at.applied, configuration: at.configuration }];
-    for (const entry of at.entries) {
-      if (entry.type === 'configuration' && entry.index <= at.applied) view.log.put(entry);
+    ({ term: view.term, vote: view.vote, commit: view.commit } = bootState);
+    view.deliveredIndex = bootState.applied;
+    view.applied = bootState.applied;
+    view.log.restart(bootState.base);
+    view.configurations = [{ index: bootState.applied, configuration: bootState.configuration }];
+    for (const entry of bootState.entries) {
+      if (entry.type === 'configuration' && entry.index <= bootState.applied) view.log.put(entry);
       else view.put(entry);
     }
   }
@@ -69,13 +69,13 @@ export class Checker {
     if (isLeader && !wasLeader) this.elected(view);
     if (softState !== null) view.role = softState.role;
     if (hardState !== null) this.commit(view, hardState.commit, configurationBefore, configurationIndexBefore);
-    const changes = wasLeader && view.configurationIndex !== configurationIndexBefore;
-    require(!changes || view.commit >= view.termStartIndex, 'Single Pending Change', () =>
+    const changesConfiguration = wasLeader && view.configurationIndex !== configurationIndexBefore;
+    require(!changesConfiguration || view.commit >= view.termStartIndex, 'Single Pending Change', () =>
       `${view.id} changes the configuration at ${view.configurationIndex} before committing an entry in its term`);
     require(view.uncommittedChanges(this.committed.lastIndex) <= 1, 'Single Pending Change', () =>
       `${view.id} has ${view.uncommittedChanges(this.committed.lastIndex)} uncommitted configurations`);
     if (ready.committed.length > 0) this.checkDelivery(view, ready.committed);
-    for (const message of ready.messages) this.promises.checkOutgoing(view, message);
+    for (const message of ready.messages) this.messageChecker.checkOutgoing(view, message);
   }
 
   /** After applying entries, the state machine must match the expected state at that index. */
@@ -121,7 +121,7 @@ export class Checker {
     const other = this.leaders.get(term);
     require(other === undefined, 'Election Safety', () => `${other} and ${id} both lead term ${term}`);
     this.leaders.set(term, id);
-    this.promises.elected(view);
+    this.messageChecker.elected(view);
     view.termStartIndex = view.log.lastIndex;
     this.checkLeaderHas(view, this.committed.lastBefore(term));
   }
@@ -130,7 +130,7 @@ export class Checker {
     require(commit >= view.commit, 'Monotone Commit', () => `${view.id} went from ${view.commit} back to ${commit}`);
     if (commit === view.commit) return;
     view.commit = commit;
-    const known = this.committed.lastIndex;
+    const knownCommitIndex = this.committed.lastIndex;
     require(commit <= view.log.lastIndex, 'State Machine Safety', () =>
       `${view.id} commits ${commit}, its log ends at ${view.log.lastIndex}`);
     if (!this.committed.extend(view.log, commit, view.term, view.id)) return;
@@ -139,7 +139,7 @@ export class Checker {
     // A leader that commits and appends a configuration in the same step has counted with the old configuration first,
     // then the new one.
     const changed = view.configurationIndex !== beforeIndex;
-    if (changed && beforeIndex > known) this.checkQuorumHas(before, beforeIndex, view);
+    if (changed && beforeIndex > knownCommitIndex) this.checkQuorumHas(before, beforeIndex, view);
     if (!changed || !this.isDurableOnQuorum(before, commit)) this.checkQuorumHas(view.configuration, commit, view);
     for (const other of this.views.values()) {
       if (other.role === 'leader' && other.term > view.term) this.checkLeaderHas(other, commit);
@@ -221,8 +221,8 @@ export class Checker {
     const { durable, id } = view;
     const { term, vote, matchedIndex } = before;
     durable.recovered(log);
-    const kept = durable.term > term || (durable.term === term && (vote === null || durable.vote === vote));
-    require(kept, 'Promised Is Durable', () =>
+    const isVoteKept = durable.term > term || (durable.term === term && (vote === null || durable.vote === vote));
+    require(isVoteKept, 'Promised Is Durable', () =>
       `${id} had term ${term} and vote ${vote} on disk, but ${durable.term} and ${durable.vote} after a crash`);
     const recoveredIndex = durable.log.lastMatchingIndex(this.committed);
     require(recoveredIndex >= matchedIndex, 'Acknowledged Is Durable', () =>
@@ -236,12 +236,12 @@ export class Checker {
 
   /** Checks what the real recovery code would read from the member's disk after a crash right now. */
   checkRecoverable({ id, durable }: MemberView, log: WriteAheadLog): void {
-    const found = new DurableLog();
-    found.recovered(log);
-    require(found.term === durable.term && found.vote === durable.vote, 'Promised Is Durable', () =>
-      `${id} would recover with term ${found.term} and vote ${found.vote}, not ${durable.term} and ${durable.vote}`);
+    const recoveredLog = new DurableLog();
+    recoveredLog.recovered(log);
+    require(recoveredLog.term === durable.term && recoveredLog.vote === durable.vote, 'Promised Is Durable', () =>
+      `${id} would recover with term ${recoveredLog.term} and vote ${recoveredLog.vote}, not ${durable.term} and ${durable.vote}`);
     const [matchedIndex, expected] = [
-      found.log.lastMatchingIndex(this.committed),
+      recoveredLog.log.lastMatchingIndex(this.committed),
       durable.log.lastMatchingIndex(this.committed),
     ];
     require(matchedIndex === expected, 'Acknowledged Is Durable', () =>

@@ -14,7 +14,7 @@ export interface KnownEntry {
  * one predecessor, and so, by induction, the whole log up to that index.
  */
 export class EntryRegistry {
-  private readonly known: KnownEntry[][] = [];
+  private readonly entriesByIndex: KnownEntry[][] = [];
 
   record(entry: Entry, previousTerm: number, memberId: string): void {
     const { index, term } = entry;
@@ -22,7 +22,7 @@ export class EntryRegistry {
     const digest = digestOf(entry);
     if (existing === undefined) {
       const configuration = entry.type === 'configuration' ? entry.configuration : null;
-      (this.known[index] ??= []).push({ term, previousTerm, digest, configuration });
+      (this.entriesByIndex[index] ??= []).push({ term, previousTerm, digest, configuration });
       require(previousTerm <= term, 'Log Matching', () =>
         `${memberId}: the term decreases at ${index}, from ${previousTerm} to ${term}`);
       return;
@@ -34,7 +34,7 @@ export class EntryRegistry {
   }
 
   find(index: number, term: number): KnownEntry | undefined {
-    return this.known[index]?.find((entry) => entry.term === term);
+    return this.entriesByIndex[index]?.find((entry) => entry.term === term);
   }
 }
 

@@ -19,9 +19,9 @@ export class Checks {
   private isRecovering = false;
 
   constructor(
-    private readonly scene: Scene,
-    private readonly truth: ReferenceModel,
-    private readonly isAlone: boolean,
+    private readonly context: Scene,
+    private readonly model: ReferenceModel,
+    private readonly isSingleVoter: boolean,
   ) {}
 
   get isInstalling(): boolean {
@@ -34,12 +34,12 @@ export class Checks {
     try {
       this.durable.synced(bytes);
     } catch (error) {
-      this.scene.reportViolation('Synced Is Recovered', String(error));
+      this.context.reportViolation('Synced Is Recovered', String(error));
     }
   }
 
   marked(installing: number | null): void {
-    const { counts } = this.scene;
+    const { counts } = this.context;
     if (installing !== null) counts['installs begun'] += 1;
     this.installing = installing;
   }
@@ -54,7 +54,7 @@ export class Checks {
       this.durable.recovered(log);
       this.installing = log.installing?.index ?? null;
     } catch (error) {
-      this.scene.reportViolation('Boots Unattended', String(error));
+      this.context.reportViolation('Boots Unattended', String(error));
     } finally {
       this.isRecovering = false;
     }
@@ -71,118 +71,120 @@ export class Checks {
       const [currentTerm, syncedTerm] = [log.termAt(index) ?? 0, before.termAt(index)!];
       if (currentTerm > syncedTerm) return;
       if (currentTerm === syncedTerm) continue;
-      return this.scene.reportViolation(
+      return this.context.reportViolation(
         'Synced Is Recovered',
         `entry ${index} was synced, the log ends at ${log.lastIndex}`,
       );
     }
   }
 
+  /** Counts whether an interrupted snapshot install is finished or undone at boot. */
   restoring({ installingIndex }: LogStatus, { appliedIndex }: SimulatedServer): void {
     if (installingIndex === null) return;
-    this.scene.counts[installingIndex === appliedIndex ? 'installs finished at boot' : 'installs undone'] += 1;
+    this.context.counts[installingIndex === appliedIndex ? 'installs finished at boot' : 'installs undone'] += 1;
   }
 
   restored(state: NodeState): void {
-    this.state(state);
+    this.checkState(state);
   }
 
   replaced(state: NodeState, server: SimulatedServer): void {
-    this.scene.counts.installs += 1;
-    this.state(state);
+    this.context.counts.installs += 1;
+    this.checkState(state);
     this.database(server);
   }
 
   applied(entries: readonly CommittedEntry[], state: NodeState): void {
     for (const entry of entries) {
-      const isNew = entry.index === this.truth.lastIndex + 1;
-      if (isNew && this.isAlone) this.truth.commit(entry);
+      const isNew = entry.index === this.model.lastIndex + 1;
+      if (isNew && this.isSingleVoter) this.model.commit(entry);
       else if (isNew)
-        this.scene.reportViolation('Only Committed Is Applied', `entry ${entry.index} of term ${entry.term}`);
-      else if (!this.truth.isSame(entry)) {
-        this.scene.reportViolation(
+        this.context.reportViolation('Only Committed Is Applied', `entry ${entry.index} of term ${entry.term}`);
+      else if (!this.model.isSame(entry)) {
+        this.context.reportViolation(
           'Applied Never Changes',
           `entry ${entry.index} of term ${entry.term} differs from the committed one`,
         );
       }
     }
-    this.scene.mark(state.appliedIndex);
-    this.state(state);
+    this.context.mark(state.appliedIndex);
+    this.checkState(state);
   }
 
   /** Called when a database commit becomes visible. The durable log must contain its index, or be installing it. */
   committed(server: SimulatedServer): void {
-    this.changeset(server);
+    this.checkChangeset(server);
     const index = server.appliedIndex ?? 0;
     const { lastIndex } = this.durable.log;
     if (index <= lastIndex || index === this.installing) return;
-    this.scene.reportViolation(
+    this.context.reportViolation(
       'Database Never Ahead Of Log',
       `the database is at ${index}, but the durable log ends at ${lastIndex}`,
     );
   }
 
   /** A database reader must see all of the latest changeset or none of it. */
-  private changeset({ visible }: SimulatedServer): void {
+  private checkChangeset({ visible }: SimulatedServer): void {
     const newest = [...visible.of('changesets').values()].at(-1);
     if (newest === undefined) return;
     const { index, title } = newest;
     const count = (table: string, column: string): number =>
       [...visible.of(table).values()].filter((row) => row[column] === index).length;
     const [items, revisions] = [count('changeset_items', 'index'), count('config_revisions', 'mod_index')];
-    this.scene.counts['changesets seen'] += 1;
+    this.context.counts['changesets seen'] += 1;
     if (items === Number(title) && revisions === items) return;
-    const found = `but ${items} items and ${revisions} revisions are stored`;
-    this.scene.reportViolation('Changesets Are Atomic', `the changeset at ${index} has ${title} items, ${found}`);
+    const actual = `but ${items} items and ${revisions} revisions are stored`;
+    this.context.reportViolation('Changesets Are Atomic', `the changeset at ${index} has ${title} items, ${actual}`);
   }
 
   /** Called when the log is allowed to compact up to `index`. */
   released(index: number, server: SimulatedServer): void {
     if (index <= server.durableIndex) return;
-    this.scene.reportViolation(
+    this.context.reportViolation(
       'Compacted Is Durable',
       `${index} was released, but the database is only durable up to ${server.durableIndex}`,
     );
   }
 
   acknowledged(index: number): void {
-    this.scene.counts.acknowledged += 1;
+    this.context.counts.acknowledged += 1;
     if (index <= this.durable.log.lastIndex) return;
-    this.scene.reportViolation(
+    this.context.reportViolation(
       'Acknowledged Is Durable',
       `${index} is acknowledged, ${this.durable.log.lastIndex} is synced`,
     );
   }
 
+  /** An entry that the node acknowledges to the leader must be on its disk. */
   promised(message: AppendResponse, termAt: (index: number) => number): void {
     if (message.reject) return;
     const { index } = message;
     const { log } = this.durable;
     if (index <= log.base || log.termAt(index) === termAt(index)) return;
-    this.scene.reportViolation('Promised Is Durable', `${index} is promised, ${log.lastIndex} is synced`);
+    this.context.reportViolation('Promised Is Durable', `${index} is promised, ${log.lastIndex} is synced`);
   }
 
   flushed(index: number, { appliedIndex = 0 }: SimulatedServer): void {
-    this.scene.counts['flushes awaited'] += 1;
+    this.context.counts['flushes awaited'] += 1;
     if (appliedIndex >= index) return;
-    this.scene.reportViolation(
+    this.context.reportViolation(
       'Flushed Is Visible',
       `${index} was reported as visible, but the database is at ${appliedIndex}`,
     );
   }
 
   database({ visible }: SimulatedServer): void {
-    const { counts } = this.scene;
-    const difference = this.truth.findDifference(visible, (rows) => (counts['rows compared'] += rows));
-    if (difference !== undefined) this.scene.reportViolation('Database Matches Replay', difference);
+    const { counts } = this.context;
+    const difference = this.model.findDifference(visible, (rows) => (counts['rows compared'] += rows));
+    if (difference !== undefined) this.context.reportViolation('Database Matches Replay', difference);
   }
 
-  private state({ machine }: NodeState): void {
+  private checkState({ machine }: NodeState): void {
     const { position } = machine;
     if (position.index === 0) return;
-    const expected = this.truth.at(position.index)?.position;
+    const expected = this.model.at(position.index)?.position;
     if (expected?.rowHash === position.rowHash && expected.auditHead.hash === position.auditHead.hash) return;
-    this.scene.reportViolation(
+    this.context.reportViolation(
       'State Matches Replay',
       `the state at ${position.index} differs from a replay of the log`,
     );

@@ -56,12 +56,12 @@ export class Computer {
   private readonly diskChance: Random;
 
   constructor(readonly parts: ComputerOptions) {
-    const { scene, chance, schema, checks } = parts;
-    this.diskChance = chance.fork();
-    this.disk = new WatchedDisk(chance.below(2 ** 31), (bytes) => checks.synced(bytes));
+    const { scene: context, chance: random, schema, checks } = parts;
+    this.diskChance = random.fork();
+    this.disk = new WatchedDisk(random.below(2 ** 31), (bytes) => checks.synced(bytes));
     const die = (crash: CrashKind, step: Step): void => this.die(crash, step);
     const onCommit = (): void => checks.committed(this.server);
-    this.server = new SimulatedServer({ scene, chance, schema, die, onCommit });
+    this.server = new SimulatedServer({ scene: context, chance: random, schema, die, onCommit });
   }
 
   get node(): Process['node'] {
@@ -70,19 +70,19 @@ export class Computer {
 
   /** Injects a crash. Whatever crashed restarts automatically. */
   die(crash: CrashKind, at?: Step): void {
-    const { scene, chance } = this.parts;
-    scene.counts[crash] += 1;
-    scene.trace(`${crash}${at ? ` at ${at}` : ''}`);
-    if (crash === 'database-crash') return this.server.crash(chance.between(5, 600));
+    const { scene: context, chance: random } = this.parts;
+    context.counts[crash] += 1;
+    context.trace(`${crash}${at ? ` at ${at}` : ''}`);
+    if (crash === 'database-crash') return this.server.crash(random.between(5, 600));
     if (!this.life.isOver) this.end(crash);
   }
 
   async boot(): Promise<void> {
-    const { scene, chance, checks, layouts, beforeBoot } = this.parts;
+    const { scene: context, chance: random, checks, layouts, beforeBoot } = this.parts;
     await beforeBoot(this);
-    const life: Process = { isOver: false };
-    this.life = life;
-    scene.counts.boots += 1;
+    const nodeProcess: Process = { isOver: false };
+    this.life = nodeProcess;
+    context.counts.boots += 1;
     // Clear any pending disk fault left over from the previous process.
     this.disk.kill();
     this.diskFails = false;
@@ -91,18 +91,18 @@ export class Computer {
       const { disk } = this;
       const die = (crash: CrashKind, step: Step): void => this.die(crash, step);
       const fileSystem = new SteppedDisk({
-        scene,
+        scene: context,
         chance: this.diskChance,
         disk,
-        life,
+        life: nodeProcess,
         die,
         onMark: (mark) => checks.marked(mark),
       });
-      const log = await this.openLog(fileSystem, life);
+      const log = await this.openLog(fileSystem, nodeProcess);
       checks.restoring(log.status(), this.server);
-      const state = await this.restore(createSimulatedDataSource(layouts, this.server, life), log, life);
+      const state = await this.restore(createSimulatedDataSource(layouts, this.server, nodeProcess), log, nodeProcess);
       checks.restored(state);
-      life.node = { log, state };
+      nodeProcess.node = { log, state };
       const apply: NodeState['apply'] = (entries) => {
         const results = state.apply(entries);
         checks.applied(entries, state);
@@ -121,46 +121,48 @@ export class Computer {
         ready: () => state.ready(),
       });
     } catch (error) {
-      if (life.isOver) scene.counts['boots interrupted'] += 1;
-      else this.handleBootError(error, chance.between(20, 200));
+      if (nodeProcess.isOver) context.counts['boots interrupted'] += 1;
+      else this.handleBootError(error, random.between(20, 200));
     }
   }
 
-  openLog(fileSystem: FileSystem, life: Process): Promise<RaftLog<Applied>> {
-    const { scene, chance, link, isAlone, directory } = this.parts;
+  openLog(fileSystem: FileSystem, nodeProcess: Process): Promise<RaftLog<Applied>> {
+    const { scene: context, chance: random, link, isAlone: isSingleVoter, directory } = this.parts;
     mkdirSync(directory, { recursive: true });
     return openRaftLog<Applied>({
       directory: LOG_DIRECTORY,
       nodeId: IDENTITY.nodeId,
-      begin: { identity: IDENTITY, configuration: INITIAL_CONFIGURATION[isAlone ? 'alone' : 'group'] },
-      ...(!isAlone && {
+      begin: { identity: IDENTITY, configuration: INITIAL_CONFIGURATION[isSingleVoter ? 'alone' : 'group'] },
+      ...(!isSingleVoter && {
         transport: {
-          send: (message: Message) => void (life.isOver || link.send(message)),
+          send: (message: Message) => void (nodeProcess.isOver || link.send(message)),
           request: (_: string, method: string, body: Uint8Array) =>
-            life.isOver ? Promise.reject(new PeerError('gone', 'the process has exited')) : link.request(method, body),
+            nodeProcess.isOver
+              ? Promise.reject(new PeerError('gone', 'the process has exited'))
+              : link.request(method, body),
         },
         snapshotsDirectory: join(directory, 'snapshots'),
       }),
-      onFatal: (error) => this.fatal(error, life),
-      onWarning: (message) => scene.trace(message),
+      onFatal: (error) => this.handleFatal(error, nodeProcess),
+      onWarning: (message) => context.trace(message),
       fileSystem,
       limits: LIMITS,
       timing: TIMING,
-      clock: scene.time.clockOf(life),
-      random: chance.fork().next,
+      clock: context.time.clockOf(nodeProcess),
+      random: random.fork().next,
     });
   }
 
-  restore(dataSource: DataSource, log: RaftLog<Applied>, life: Process): Promise<NodeState> {
-    const { scene, chance, checks, registry } = this.parts;
+  restore(dataSource: DataSource, log: RaftLog<Applied>, nodeProcess: Process): Promise<NodeState> {
+    const { scene: context, chance: random, checks, registry } = this.parts;
     const release = (index: number): void => {
-      if (life.isOver) return;
+      if (nodeProcess.isOver) return;
       checks.released(index, this.server);
       log.release(index);
     };
     const onMessage = (message: string): void => {
-      if (/writing them again/.test(message)) scene.counts['written again'] += 1;
-      scene.trace(message);
+      if (/writing them again/.test(message)) context.counts['written again'] += 1;
+      context.trace(message);
     };
     return NodeState.restore(
       dataSource,
@@ -168,33 +170,33 @@ export class Computer {
       { identity: log.identity, status: () => log.status(), release },
       {
         windowLength: WINDOW,
-        onFatal: (error) => this.fatal(error, life),
+        onFatal: (error) => this.handleFatal(error, nodeProcess),
         log: { warn: onMessage, error: onMessage },
         hashCheckpoints: new HashCheckpoints(),
-        onReplaced: () => life.node && checks.replaced(life.node.state, this.server),
-        persister: { ...PERSISTER, clock: scene.time.clockOf(life), random: chance.fork().next },
+        onReplaced: () => nodeProcess.node && checks.replaced(nodeProcess.node.state, this.server),
+        persister: { ...PERSISTER, clock: context.time.clockOf(nodeProcess), random: random.fork().next },
       },
     );
   }
 
   /** The process may only exit after a disk error, or after a database error during a snapshot install. */
-  private fatal(error: Error, life: Process): void {
-    const { scene, chance, checks } = this.parts;
-    if (life.isOver) return;
+  private handleFatal(error: Error, nodeProcess: Process): void {
+    const { scene: context, chance: random, checks } = this.parts;
+    if (nodeProcess.isOver) return;
     const isDiskError = this.diskFails && /EIO|simulated fault/.test(String(error));
     const isInstallError = checks.isInstalling && isTransient(error);
     if (!isDiskError && !isInstallError)
-      scene.reportViolation('No Unexpected Exit', `the process exits: ${error.stack ?? error.message}`);
-    scene.trace(`the process exits: ${error.message}`);
-    this.end(chance.happens(0.5) ? 'kill' : 'power-loss');
+      context.reportViolation('No Unexpected Exit', `the process exits: ${error.stack ?? error.message}`);
+    context.trace(`the process exits: ${error.message}`);
+    this.end(random.happens(0.5) ? 'kill' : 'power-loss');
   }
 
   private handleBootError(error: unknown, pauseMs: number): void {
-    const { scene } = this.parts;
+    const { scene: context } = this.parts;
     const text = error instanceof Error ? error.message : String(error);
     const isDiskError = this.diskFails && /EIO|simulated fault/.test(text);
-    if (!isTransient(error) && !isDiskError) scene.reportViolation('Boots Unattended', text);
-    scene.trace(`failed to start: ${text}`);
+    if (!isTransient(error) && !isDiskError) context.reportViolation('Boots Unattended', text);
+    context.trace(`failed to start: ${text}`);
     this.end('kill', pauseMs);
   }
 
@@ -202,18 +204,18 @@ export class Computer {
     crash: Exclude<CrashKind, 'database-crash'>,
     pauseMs = this.parts.chance.between(1, this.parts.chance.happens(0.5) ? 20 : 400),
   ): void {
-    const { scene, chance, directory } = this.parts;
+    const { scene: context, chance: random, directory } = this.parts;
     this.life.isOver = true;
     this.diskFails = false;
     if (crash === 'power-loss') {
-      if (this.disk.losePower()) scene.counts['writes-lost'] += 1;
+      if (this.disk.losePower()) context.counts['writes-lost'] += 1;
       this.server.losePower();
-      if (chance.happens(0.5)) rmSync(directory, { recursive: true, force: true });
+      if (random.happens(0.5)) rmSync(directory, { recursive: true, force: true });
     } else {
       this.disk.kill();
       for (const backend of this.server.connections)
         backend.cut(pickDisconnectOutcome(this.server), new Error('the client is gone'));
     }
-    scene.time.later(pauseMs, () => void this.boot());
+    context.time.later(pauseMs, () => void this.boot());
   }
 }

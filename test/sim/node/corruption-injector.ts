@@ -10,7 +10,7 @@ import type { Tables } from './database/tables';
 import type { NodeCount } from './counts';
 import { LOG, LOG_DIRECTORY } from './settings';
 
-interface Saved {
+interface SavedCopy {
   readonly disk: FileSystem;
   readonly lastIndex: number;
   readonly installing: number | undefined;
@@ -26,10 +26,10 @@ interface Corruption {
 
 /** Corruption that must stop a node from starting. Each case is tried on a copy, checked and discarded. */
 export class CorruptionInjector {
-  private saved: Saved | undefined;
+  private saved: SavedCopy | undefined;
   private isDue = false;
 
-  constructor(private readonly chance: Random) {}
+  constructor(private readonly random: Random) {}
 
   /** Saves copies of the disk and the database, to substitute for newer ones later. */
   save({ disk, server }: Computer): void {
@@ -53,28 +53,28 @@ export class CorruptionInjector {
 
   async tryOne(computer: Computer): Promise<void> {
     if (!this.isDue) return;
-    const corruption = this.chance.pick(this.candidates(computer));
+    const corruption = this.random.pick(this.candidates(computer));
     if (corruption === undefined) return;
     this.isDue = false;
     this.saved = undefined;
-    const { scene, layouts } = computer.parts;
-    const life: Process = { isOver: false };
+    const { scene: context, layouts } = computer.parts;
+    const nodeProcess: Process = { isOver: false };
     const server = new SimulatedServer(
       { ...computer.server.parts, die: () => undefined, onCommit: () => undefined },
       corruption.tables,
     );
-    scene.counts[corruption.count] += 1;
-    scene.plan.arm(undefined);
+    context.counts[corruption.count] += 1;
+    context.plan.arm(undefined);
     let bootError: unknown;
     try {
-      const log = await computer.openLog(corruption.disk, life);
-      await computer.restore(createSimulatedDataSource(layouts, server, life), log, life);
+      const log = await computer.openLog(corruption.disk, nodeProcess);
+      await computer.restore(createSimulatedDataSource(layouts, server, nodeProcess), log, nodeProcess);
     } catch (error) {
       bootError = error;
     }
-    life.isOver = true;
+    nodeProcess.isOver = true;
     if ([DatabaseError, LogMismatch, LogDamaged].some((errorClass) => bootError instanceof errorClass)) return;
-    scene.reportViolation(
+    context.reportViolation(
       'Corruption Is Rejected',
       `${corruption.count}: expected a startup error, got ${bootError instanceof Error ? bootError.stack : 'a successful start'}`,
     );
@@ -85,24 +85,24 @@ export class CorruptionInjector {
     const disk = computer.disk.asIfCrashed();
     if (!WriteAheadLog.exists(disk, LOG_DIRECTORY) || server.appliedIndex === undefined) return [];
     const log = WriteAheadLog.open(disk, LOG_DIRECTORY, LOG);
-    const found: Corruption[] = [];
+    const corruptions: Corruption[] = [];
     const { saved } = this;
     const tables = server.visible;
     const isFinished = log.installing === null;
     if (saved && server.appliedIndex > saved.lastIndex && server.appliedIndex !== saved.installing)
-      found.push({ count: 'refused: old log', disk: saved.disk, tables: tables.copy() });
+      corruptions.push({ count: 'refused: old log', disk: saved.disk, tables: tables.copy() });
     if (saved && isFinished && saved.appliedIndex + 1 < log.firstIndex)
-      found.push({ count: 'refused: old database', disk, tables: saved.tables.copy() });
+      corruptions.push({ count: 'refused: old database', disk, tables: saved.tables.copy() });
     const meta = tables.of('raft_meta').get('1')!;
     const foreign = tables.copy();
     foreign.of('raft_meta').set('1', { ...meta, incarnation: 'another' });
-    found.push({ count: 'refused: foreign database', disk, tables: foreign });
+    corruptions.push({ count: 'refused: foreign database', disk, tables: foreign });
     const changed = tables.copy();
     const [id, row] = [...changed.of('users')][0] ?? [];
     if (id !== undefined) {
       changed.of('users').set(id, { ...row, email: 'changed by hand' });
-      found.push({ count: 'refused: changed row', disk, tables: changed });
+      corruptions.push({ count: 'refused: changed row', disk, tables: changed });
     }
-    return found;
+    return corruptions;
   }
 }

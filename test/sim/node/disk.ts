@@ -27,64 +27,64 @@ const logSteps: WriteSteps = { write: 'log write', sync: 'log sync' };
 
 /** The disk as one run of the process sees it, with a crash point before and after every operation. */
 export class SteppedDisk implements FileSystem {
-  constructor(private readonly parts: DiskOptions) {}
+  constructor(private readonly options: DiskOptions) {}
 
   makeDirectory(): void {
-    this.parts.disk.makeDirectory();
+    this.options.disk.makeDirectory();
   }
 
   list(directory: string): string[] {
-    return this.parts.disk.list(directory);
+    return this.options.disk.list(directory);
   }
 
   create(path: string, size: number): OpenFile {
-    return this.file(this.step('segment create', () => this.parts.disk.create(path, size)));
+    return this.file(this.step('segment create', () => this.options.disk.create(path, size)));
   }
 
   open(path: string): OpenFile {
-    return this.file(this.parts.disk.open(path));
+    return this.file(this.options.disk.open(path));
   }
 
   rename(from: string, to: string): void {
-    this.step('segment create', () => this.parts.disk.rename(from, to));
+    this.step('segment create', () => this.options.disk.rename(from, to));
   }
 
   remove(path: string): void {
-    this.step('segment remove', () => this.parts.disk.remove(path));
-    this.parts.scene.counts['log compactions'] += 1;
+    this.step('segment remove', () => this.options.disk.remove(path));
+    this.options.scene.counts['log compactions'] += 1;
   }
 
   syncDirectory(directory: string): void {
-    this.step('directory sync', () => this.parts.disk.syncDirectory(directory));
+    this.step('directory sync', () => this.options.disk.syncDirectory(directory));
   }
 
   lock(directory: string): Promise<() => void> {
-    return this.parts.disk.lock(directory);
+    return this.options.disk.lock(directory);
   }
 
   /** Simulates disk latency, so that work waiting for the disk interleaves with other work. */
   waitWhileStalled(): Promise<void> | undefined {
-    const { scene, chance } = this.parts;
-    const roll = chance.next();
+    const { scene: context, chance: random } = this.options;
+    const roll = random.next();
     if (roll < 0.4) return undefined;
-    const ms = roll < 0.97 ? chance.between(1, 12) : chance.between(30, 300);
-    return new Promise((resolve) => scene.time.later(ms, resolve));
+    const ms = roll < 0.97 ? random.between(1, 12) : random.between(30, 300);
+    return new Promise((resolve) => context.time.later(ms, resolve));
   }
 
   private file(file: OpenFile): OpenFile {
-    let written = logSteps;
+    let lastWriteSteps = logSteps;
     return {
       size: file.size,
       readAt: (position, length) => file.readAt(position, length),
       writeAt: (position, bytes) => {
-        written = classifyWrite(bytes);
-        this.step(written.write, () => file.writeAt(position, bytes));
+        lastWriteSteps = classifyWrite(bytes);
+        this.step(lastWriteSteps.write, () => file.writeAt(position, bytes));
       },
       sync: () => {
-        const { sync, installing } = written;
+        const { sync, installing } = lastWriteSteps;
         this.step(sync, () => {
           file.sync();
-          if (installing !== undefined) this.parts.onMark(installing);
+          if (installing !== undefined) this.options.onMark(installing);
         });
       },
       close: () => file.close(),
@@ -99,11 +99,11 @@ export class SteppedDisk implements FileSystem {
   }
 
   private reachCrashPoint(step: Step, side: Side): void {
-    const { scene, life, die } = this.parts;
-    if (life.isOver) throw shutdownError();
-    const crash = scene.plan.take(step, side);
+    const { scene: context, life: nodeProcess, die } = this.options;
+    if (nodeProcess.isOver) throw shutdownError();
+    const crash = context.plan.take(step, side);
     if (crash === undefined) return;
-    scene.crashes[step][side] += 1;
+    context.crashes[step][side] += 1;
     die(crash, step);
     if (crash !== 'database-crash') throw shutdownError();
   }

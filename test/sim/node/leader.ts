@@ -42,8 +42,8 @@ export class Leader {
   private sentAt = -Infinity;
   private silentUntil = 0;
 
-  constructor(private readonly parts: LeaderOptions) {
-    this.offer = new SnapshotOffer(parts.truth, parts.chance);
+  constructor(private readonly options: LeaderOptions) {
+    this.offer = new SnapshotOffer(options.truth, options.chance);
     this.append({ type: 'configuration', index: 1, term: 1, configuration: GROUP });
     this.commitTo(1);
     this.scheduleHeartbeat();
@@ -54,7 +54,7 @@ export class Leader {
   }
 
   get commit(): number {
-    return this.parts.truth.lastIndex;
+    return this.options.truth.lastIndex;
   }
 
   termAt(index: number): number {
@@ -66,44 +66,45 @@ export class Leader {
     this.commitTo(this.lastIndex);
   }
 
+  /** Elects a new leader in a later term, which may drop uncommitted entries. */
   change(): void {
-    const { chance, scene } = this.parts;
-    this.term += chance.between(1, 2);
-    this.leader = chance.pick(LEADERS)!;
-    this.entries.length = chance.between(this.commit, this.lastIndex);
+    const { chance: random, scene: context } = this.options;
+    this.term += random.between(1, 2);
+    this.leader = random.pick(LEADERS)!;
+    this.entries.length = random.between(this.commit, this.lastIndex);
     this.termStartIndex = this.lastIndex + 1;
     this.offer.withdraw();
     this.append({ type: 'no-op', index: this.termStartIndex, term: this.term });
     [this.match, this.next] = [0, this.lastIndex];
-    scene.counts['leader-changes'] += 1;
+    context.counts['leader-changes'] += 1;
   }
 
   propose(count: number): void {
-    const { commands, scene, chance } = this.parts;
+    const { commands, scene: context, chance: random } = this.options;
     for (let n = 0; n < count; n += 1) {
       const at = { index: this.lastIndex + 1, term: this.term };
-      if (chance.happens(0.01)) {
-        const learners = chance.happens(0.5) ? ['x#1'] : [];
+      if (random.happens(0.01)) {
+        const learners = random.happens(0.5) ? ['x#1'] : [];
         this.append({ type: 'configuration', ...at, configuration: configuration(GROUP.voters, learners) });
         continue;
       }
       const command = withHeader(7, at.index, commands.next(this.commit));
-      stamp(command, scene.time.wall);
+      stamp(command, context.time.wall);
       this.append({ type: 'command', ...at, data: command });
     }
-    scene.counts.proposals += count;
-    if (chance.happens(0.7)) this.commitTo(chance.between(this.commit, this.lastIndex));
+    context.counts.proposals += count;
+    if (random.happens(0.7)) this.commitTo(random.between(this.commit, this.lastIndex));
     this.replicate();
   }
 
   /** Stops replicating for a while, then compacts the leader's log past the end of the node's log. */
   leaveBehind(): void {
-    const { chance, scene } = this.parts;
-    const until = scene.time.now + chance.between(50, 500);
+    const { chance: random, scene: context } = this.options;
+    const until = context.time.now + random.between(50, 500);
     this.silentUntil = until;
-    scene.time.later(
-      until - scene.time.now,
-      () => (this.firstIndex = chance.between(this.firstIndex, this.commit + 1)),
+    context.time.later(
+      until - context.time.now,
+      () => (this.firstIndex = random.between(this.firstIndex, this.commit + 1)),
     );
   }
 
@@ -127,11 +128,11 @@ export class Leader {
 
   private commitTo(index: number): void {
     if (index < this.termStartIndex) return;
-    while (this.commit < index) this.parts.truth.commit(toCommittedEntry(this.entries[this.commit]!));
+    while (this.commit < index) this.options.truth.commit(toCommittedEntry(this.entries[this.commit]!));
   }
 
   private scheduleHeartbeat(): void {
-    const { time } = this.parts.scene;
+    const { time } = this.options.scene;
     time.later(HEARTBEAT_MS, () => {
       const commit = Math.min(this.match, this.commit);
       this.send({ type: 'heartbeat', ...this.envelope, commit, context: 0 });
@@ -141,20 +142,20 @@ export class Leader {
   }
 
   private replicate(): void {
-    const { time } = this.parts.scene;
+    const { time } = this.options.scene;
     if (this.match >= this.lastIndex || time.now < this.silentUntil || time.now - this.sentAt < RESEND_INTERVAL_MS)
       return;
     this.sentAt = time.now;
     if (this.next < this.firstIndex) return this.sendSnapshot(this.offer.current ?? this.offer.create(this.commit));
-    const { chance } = this.parts;
+    const { chance: random } = this.options;
     const prevIndex = this.next - 1;
-    const entries = this.entries.slice(prevIndex, prevIndex + chance.between(1, 40));
+    const entries = this.entries.slice(prevIndex, prevIndex + random.between(1, 40));
     const prevTerm = this.termAt(prevIndex);
     this.send({ type: 'append', ...this.envelope, prevIndex, prevTerm, entries, commit: this.commit });
   }
 
   private sendSnapshot({ index, data }: OfferedSnapshot): void {
-    const { membership } = this.parts.truth.at(index)!;
+    const { membership } = this.options.truth.at(index)!;
     const snapshot = { index, term: this.termAt(index), configuration: JSON.parse(membership) as Configuration, data };
     this.send({ type: 'snapshot', ...this.envelope, snapshot });
   }
@@ -164,6 +165,6 @@ export class Leader {
   }
 
   private send(message: Message): void {
-    this.parts.send(message);
+    this.options.send(message);
   }
 }

@@ -36,8 +36,8 @@ export class Nemesis {
   }
 
   private scheduleNext(): void {
-    const { scene, chance } = this.targets;
-    scene.time.later(chance.wait(this.meanMs), () => {
+    const { scene: context, chance: random } = this.targets;
+    context.time.later(random.wait(this.meanMs), () => {
       if (this.isStopped) return;
       this.injectFault();
       this.scheduleNext();
@@ -45,47 +45,47 @@ export class Nemesis {
   }
 
   private injectFault(): void {
-    const { scene, chance, computer, leader, planted } = this.targets;
+    const { scene: context, chance: random, computer, leader, planted: corruption } = this.targets;
     const { server } = computer;
-    const roll = chance.next();
-    if (roll < 0.36) return this.arm(leader && chance.happens(0.35) ? INSTALL_STEPS : STEPS);
+    const roll = random.next();
+    if (roll < 0.36) return this.arm(leader && random.happens(0.35) ? INSTALL_STEPS : STEPS);
     if (roll < 0.39) return this.injectDoubleCrash();
-    if (roll < 0.43) return computer.die(chance.pick(CRASH_KINDS)!);
+    if (roll < 0.43) return computer.die(random.pick(CRASH_KINDS)!);
     if (roll < 0.49) return this.cutConnections();
     if (roll < 0.54) {
-      scene.counts.hang += 1;
-      server.hangsUntil = scene.time.now + chance.between(50, 1_500);
+      context.counts.hang += 1;
+      server.hangsUntil = context.time.now + random.between(50, 1_500);
     } else if (roll < 0.6) {
-      server.injectedErrors = Array.from({ length: chance.between(1, 4) }, () => chance.pick(TRANSIENT_ERRORS)!);
+      server.injectedErrors = Array.from({ length: random.between(1, 4) }, () => random.pick(TRANSIENT_ERRORS)!);
     } else if (roll < 0.63) {
-      scene.counts['disk-errors'] += 1;
+      context.counts['disk-errors'] += 1;
       computer.diskFails = true;
       computer.disk.failNext('sync', 'EIO');
-    } else if (roll < 0.69) planted.save(computer);
-    else if (roll < 0.73) planted.schedule();
+    } else if (roll < 0.69) corruption.save(computer);
+    else if (roll < 0.73) corruption.schedule();
     else if (roll < 0.95) leader?.leaveBehind();
     else leader?.change();
   }
 
   private arm(steps: readonly (typeof STEPS)[number][]): void {
-    const { scene, chance } = this.targets;
-    scene.plan.arm({ step: chance.pick(steps)!, side: chance.pick(SIDES)!, death: chance.pick(CRASH_KINDS)! });
+    const { scene: context, chance: random } = this.targets;
+    context.plan.arm({ step: random.pick(steps)!, side: random.pick(SIDES)!, death: random.pick(CRASH_KINDS)! });
   }
 
   /**
    * Kills the process while it has unsynced commits, then crashes the database just as the next process starts writing.
    */
   private injectDoubleCrash(): void {
-    const { scene, chance, computer } = this.targets;
+    const { scene: context, chance: random, computer } = this.targets;
     computer.die('kill');
-    const step = chance.pick(['batch begin', 'sync commit', 'write-through'] as const)!;
-    scene.plan.arm({ step, side: 'before', death: 'database-crash' });
+    const step = random.pick(['batch begin', 'sync commit', 'write-through'] as const)!;
+    context.plan.arm({ step, side: 'before', death: 'database-crash' });
   }
 
   private cutConnections(): void {
-    const { scene, computer } = this.targets;
+    const { scene: context, computer } = this.targets;
     for (const backend of computer.server.connections) {
-      scene.counts['connections-cut'] += 1;
+      context.counts['connections-cut'] += 1;
       backend.cut(
         pickDisconnectOutcome(computer.server),
         Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }),

@@ -109,14 +109,14 @@ export const aSimulatedRegistry = (): CommandRegistry =>
  * Creates, updates or deletes several configs. Often one item is invalid, and then none may be applied. The title is
  * the number of items.
  */
-function aChangeset(chance: Random, number: number): ApplyChangeset {
-  const selectedKeys = keys.filter(() => chance.happens(0.4));
+function aChangeset(random: Random, number: number): ApplyChangeset {
+  const selectedKeys = keys.filter(() => random.happens(0.4));
   const closure = [{ schemaId: ids.schemaId, version: 1 }];
   const items = selectedKeys.map((key): ChangesetItem => {
     const item = { projectId: ids.projectId, key, expectedVersion: null, ifMatch: null };
     const checked = { ...item, schemaId: ids.schemaId, closure, content: `{"by":${number}}` };
-    if (chance.happens(0.15)) return { ...item, operation: 'delete' };
-    return chance.happens(0.2)
+    if (random.happens(0.15)) return { ...item, operation: 'delete' };
+    return random.happens(0.2)
       ? { ...checked, operation: 'create' }
       : { ...checked, operation: 'update', namesSchema: false };
   });
@@ -127,11 +127,11 @@ function aChangeset(chance: Random, number: number): ApplyChangeset {
 export class Commands {
   private count = 0;
 
-  constructor(private readonly chance: Random) {}
+  constructor(private readonly random: Random) {}
 
   next(birthIndex: number): Uint8Array {
-    const { chance } = this;
-    const isDuplicate = this.count > 0 && chance.happens(0.05);
+    const { random } = this;
+    const isDuplicate = this.count > 0 && random.happens(0.05);
     const number = isDuplicate ? this.count - 1 : this.count++;
     const { command, payload } = this.nextCommand(number);
     return encodeEnvelope({
@@ -151,13 +151,13 @@ export class Commands {
     readonly command: { type: string; version: number };
     readonly payload: object;
   } {
-    const { chance } = this;
-    if (chance.happens(0.1)) return { command: seed, payload: {} };
-    if (chance.happens(0.3)) return { command: applyChangeset, payload: aChangeset(chance, number) };
+    const { random } = this;
+    if (random.happens(0.1)) return { command: seed, payload: {} };
+    if (random.happens(0.3)) return { command: applyChangeset, payload: aChangeset(random, number) };
     const payload: Shuffle = {
-      user: `user-${chance.below(12)}`,
-      email: chance.happens(0.15) ? null : `e${chance.below(8)}@example.com`,
-      revision: chance.happens(0.5),
+      user: `user-${random.below(12)}`,
+      email: random.happens(0.15) ? null : `e${random.below(8)}@example.com`,
+      revision: random.happens(0.5),
     };
     return { command: shuffle, payload };
   }

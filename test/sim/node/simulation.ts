@@ -36,15 +36,15 @@ const RECOVERY_TIMEOUT_MS = 20_000;
 
 /** Runs one node through many crashes and restarts. The result depends only on the options. */
 export async function simulate(options: SceneOptions): Promise<NodeOutcome> {
-  const scene = new Scene(options);
+  const context = new Scene(options);
   const parent = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
   const directory = mkdtempSync(join(parent, 'node-simulation-'));
   try {
-    await runScenario(scene, await layouts(), directory);
+    await runScenario(context, await layouts(), directory);
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
-  const { counts, crashes, hash, violation, time } = scene;
+  const { counts, crashes, hash, violation, time } = context;
   return {
     seed: options.seed,
     events: time.events,
@@ -56,21 +56,23 @@ export async function simulate(options: SceneOptions): Promise<NodeOutcome> {
   };
 }
 
-async function runScenario(scene: Scene, dataSource: DataSource, directory: string): Promise<void> {
-  const { time, chance } = scene;
+async function runScenario(context: Scene, dataSource: DataSource, directory: string): Promise<void> {
+  const { time, chance: random } = context;
   const registry = aSimulatedRegistry();
   const schema = schemaOf(dataSource, registry.tables);
-  const isAlone = scene.options.seed % 3 === 0;
-  const truth = new ReferenceModel(registry, schema, WINDOW);
-  const checks = new Checks(scene, truth, isAlone);
-  const commands = new Commands(chance.fork());
-  const corruption = new CorruptionInjector(chance.fork());
-  const network = chance.fork();
+  const isSingleVoter = context.options.seed % 3 === 0;
+  const model = new ReferenceModel(registry, schema, WINDOW);
+  const checks = new Checks(context, model, isSingleVoter);
+  const commands = new Commands(random.fork());
+  const corruption = new CorruptionInjector(random.fork());
+  const network = random.fork();
   const toNode = (message: Message): void => {
-    if (network.happens(0.03)) return void (scene.counts['messages-lost'] += 1);
-    time.later(network.between(1, 8), () => work.deliver(message));
+    if (network.happens(0.03)) return void (context.counts['messages-lost'] += 1);
+    time.later(network.between(1, 8), () => workload.deliver(message));
   };
-  const leader = isAlone ? undefined : new Leader({ scene, chance: chance.fork(), truth, commands, send: toNode });
+  const leader = isSingleVoter
+    ? undefined
+    : new Leader({ scene: context, chance: random.fork(), truth: model, commands, send: toNode });
   const link = {
     send: (message: Message): void => {
       if (leader && message.type === 'append-response' && message.term === leader.term) {
@@ -91,30 +93,38 @@ async function runScenario(scene: Scene, dataSource: DataSource, directory: stri
         });
       }),
   };
-  const beforeBoot = (on: Computer): Promise<void> => corruption.tryOne(on);
+  const beforeBoot = (bootingComputer: Computer): Promise<void> => corruption.tryOne(bootingComputer);
   const computer = new Computer({
-    scene,
-    chance: chance.fork(),
+    scene: context,
+    chance: random.fork(),
     registry,
     layouts: dataSource,
     schema,
     checks,
-    isAlone,
+    isAlone: isSingleVoter,
     link,
     directory,
     beforeBoot,
   });
-  const work = new Workload({ scene, chance: chance.fork(), computer, leader, checks, commands, truth });
+  const workload = new Workload({
+    scene: context,
+    chance: random.fork(),
+    computer,
+    leader,
+    checks,
+    commands,
+    truth: model,
+  });
   const nemesis = new Nemesis(
-    { scene, chance: chance.fork(), computer, leader, planted: corruption },
-    chance.between(60, 400),
+    { scene: context, chance: random.fork(), computer, leader, planted: corruption },
+    random.between(60, 400),
   );
   void computer.boot();
-  await time.until(scene.options.milliseconds, () => scene.violation !== undefined);
+  await time.until(context.options.milliseconds, () => context.violation !== undefined);
   nemesis.stop();
-  work.stop();
-  if (!(await time.until(time.now + RECOVERY_TIMEOUT_MS, () => scene.violation !== undefined || work.isDone))) {
-    scene.reportViolation('Progress', work.progressSummary);
+  workload.stop();
+  if (!(await time.until(time.now + RECOVERY_TIMEOUT_MS, () => context.violation !== undefined || workload.isDone))) {
+    context.reportViolation('Progress', workload.progressSummary);
   }
   checks.database(computer.server);
   computer.life.isOver = true;

@@ -29,16 +29,16 @@ export class SnapshotOffer {
   private readonly otherTables: readonly string[];
 
   constructor(
-    private readonly truth: ReferenceModel,
-    private readonly chance: Random,
+    private readonly model: ReferenceModel,
+    private readonly random: Random,
   ) {
-    this.historyTables = historyTables(truth.tables).map(({ name }) => name);
-    this.otherTables = truth.tables.map(({ name }) => name).filter((name) => !this.historyTables.includes(name));
+    this.historyTables = historyTables(model.tables).map(({ name }) => name);
+    this.otherTables = model.tables.map(({ name }) => name).filter((name) => !this.historyTables.includes(name));
   }
 
   create(index: number): OfferedSnapshot {
-    const { position } = this.truth.at(index)!;
-    const rows = this.truth.rowsAt(index);
+    const { position } = this.model.at(index)!;
+    const rows = this.model.rowsAt(index);
     const text = this.otherTables.flatMap((name) => [...rowTexts(name, [...rows.get(name)!.values()])]);
     const current = Buffer.from(toLine({ format: 1, ...position }) + text.join(''));
     const id = (this.count += 1).toString(16).padStart(16, '0');
@@ -60,7 +60,7 @@ export class SnapshotOffer {
     }
     switch (method) {
       case 'snapshot/chunk':
-        return encodePart(offered.current.subarray(request.offset, request.offset + this.chance.between(500, 20_000)));
+        return encodePart(offered.current.subarray(request.offset, request.offset + this.random.between(500, 20_000)));
       case 'snapshot/history':
         return this.history(offered.index, request);
       case 'snapshot/done':
@@ -73,7 +73,7 @@ export class SnapshotOffer {
 
   private history(upTo: number, { after, cursor }: HistoryRequest): Uint8Array {
     const table = cursor ?? this.historyTables[0]!;
-    const rows = [...this.truth.rowsAt(upTo).get(table)!.values()].filter((row) => {
+    const rows = [...this.model.rowsAt(upTo).get(table)!.values()].filter((row) => {
       const { index, modIndex } = row as { readonly index?: number; readonly modIndex?: number };
       return (index ?? modIndex ?? 0) > after;
     });

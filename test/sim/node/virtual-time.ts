@@ -30,11 +30,11 @@ export class VirtualTime {
   }
 
   /** A clock for one process. Its timers are dropped when the process dies. */
-  clockOf(life: { readonly isOver: boolean }): Clock {
+  clockOf(nodeProcess: { readonly isOver: boolean }): Clock {
     return {
       wall: () => this.wall,
       monotonic: () => this.now,
-      after: (ms, work) => this.later(ms, () => !life.isOver && work()),
+      after: (ms, work) => this.later(ms, () => !nodeProcess.isOver && work()),
     };
   }
 

@@ -25,60 +25,60 @@ export class Workload {
   private isStopped = false;
   private acknowledged = 0;
 
-  constructor(private readonly parts: WorkloadOptions) {
+  constructor(private readonly options: WorkloadOptions) {
     this.scheduleNext();
   }
 
   /** Stops the workload. Everything committed must then become durable in the database. */
   stop(): void {
     this.isStopped = true;
-    this.parts.leader?.commitAll();
+    this.options.leader?.commitAll();
   }
 
   deliver(message: Message): void {
     const [nodeId = '', incarnation = ''] = message.from.split('#');
-    this.parts.computer.node?.log.handlers.onMessage(message, { ...peer, nodeId, incarnation });
+    this.options.computer.node?.log.handlers.onMessage(message, { ...peer, nodeId, incarnation });
   }
 
   get isDone(): boolean {
-    const { computer, truth } = this.parts;
+    const { computer, truth: model } = this.options;
     const { node, server } = computer;
-    const { lastIndex } = truth;
+    const { lastIndex } = model;
     if (!node || node.state.appliedIndex !== lastIndex || lastIndex < this.acknowledged) return false;
     return server.durableIndex === lastIndex && node.log.status().installingIndex === null;
   }
 
   get progressSummary(): string {
-    const { computer, truth } = this.parts;
+    const { computer, truth: model } = this.options;
     const { node, server } = computer;
     return (
-      `${truth.lastIndex} entries are committed and ${this.acknowledged} acknowledged; the node has applied ` +
+      `${model.lastIndex} entries are committed and ${this.acknowledged} acknowledged; the node has applied ` +
       `${node?.state.appliedIndex}, and its database is at ${server.appliedIndex}, durable up to ` +
       `${server.durableIndex}`
     );
   }
 
   private scheduleNext(): void {
-    const { scene, chance, leader } = this.parts;
-    scene.time.later(chance.wait(35), () => {
+    const { scene: context, chance: random, leader } = this.options;
+    context.time.later(random.wait(35), () => {
       if (this.isStopped) return;
-      const count = chance.between(1, 4);
+      const count = random.between(1, 4);
       if (leader) leader.propose(count);
       else this.propose(count);
-      if (chance.happens(0.1)) this.awaitFlush();
+      if (random.happens(0.1)) this.awaitFlush();
       this.scheduleNext();
     });
   }
 
   private propose(count: number): void {
-    const { scene, computer, checks, commands } = this.parts;
-    const { life, node } = computer;
+    const { scene: context, computer, checks, commands } = this.options;
+    const { life: nodeProcess, node } = computer;
     if (!node) return;
     for (let n = 0; n < count; n += 1) {
-      scene.counts.proposals += 1;
-      node.log.propose(commands.next(node.state.appliedIndex), { deadlineMs: scene.time.now + 1_000 }).then(
+      context.counts.proposals += 1;
+      node.log.propose(commands.next(node.state.appliedIndex), { deadlineMs: context.time.now + 1_000 }).then(
         ({ index }) => {
-          if (life.isOver) return;
+          if (nodeProcess.isOver) return;
           this.acknowledged = Math.max(this.acknowledged, index);
           checks.acknowledged(index);
         },
@@ -88,12 +88,12 @@ export class Workload {
   }
 
   private awaitFlush(): void {
-    const { computer, checks } = this.parts;
-    const { life, node } = computer;
+    const { computer, checks } = this.options;
+    const { life: nodeProcess, node } = computer;
     if (!node) return;
     const index = node.state.appliedIndex;
     node.state.waitForFlush(index).then(
-      () => life.isOver || checks.flushed(index, computer.server),
+      () => nodeProcess.isOver || checks.flushed(index, computer.server),
       () => undefined,
     );
   }

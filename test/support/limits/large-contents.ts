@@ -18,31 +18,32 @@ export const repeated = (count: number, item: (index: number) => string): string
 const countOf = ({ nameLength, fill }: Dimensions, itemBytes: number): number =>
   Math.floor(((contentBytes - nameLength) * fill) / itemBytes);
 
-const below = ({ nameLength }: Dimensions, inner: string, character = 'n'): string =>
+const underLongName = ({ nameLength }: Dimensions, inner: string, character = 'n'): string =>
   `{"${character.repeat(nameLength)}":${inner}}`;
 
 /** Nests a value 99 levels deep, so that its own brackets reach the default MAX_DEPTH. */
-const deep = (inner: string): string => `${'{"d":'.repeat(99)}${inner}${'}'.repeat(99)}`;
+const nestDeeply = (inner: string): string => `${'{"d":'.repeat(99)}${inner}${'}'.repeat(99)}`;
 
 /** The secrets `long` and `short` exist: see `LargeState`. */
 export const contentShapes = {
   'a long name over many fields': (size, variant) =>
-    below(size, `{${repeated(countOf(size, 12), (index) => `"f${index}":${variant}`)}}`),
+    underLongName(size, `{${repeated(countOf(size, 12), (index) => `"f${index}":${variant}`)}}`),
   'a name that needs escapes over many numbers': (size, variant) =>
-    below(size, `[${repeated(countOf(size, 2), () => String(variant))}]`, '/'),
+    underLongName(size, `[${repeated(countOf(size, 2), () => String(variant))}]`, '/'),
   'a long name over many numbers that JavaScript would round': (size, variant) =>
-    below(size, `[${repeated(countOf(size, 6), () => `${variant}e400`)}]`),
+    underLongName(size, `[${repeated(countOf(size, 6), () => `${variant}e400`)}]`),
   'a long name over many references to unknown secrets': (size, variant) =>
-    below(size, `[${repeated(countOf(size, 24), (index) => `{"$secret":"s${variant}-${index}"}`)}]`),
+    underLongName(size, `[${repeated(countOf(size, 24), (index) => `{"$secret":"s${variant}-${index}"}`)}]`),
   'a long name over many references to a short secret': (size, variant) =>
-    below(size, `[${variant},${repeated(countOf(size, 20), () => '{"$secret":"short"}')}]`),
+    underLongName(size, `[${variant},${repeated(countOf(size, 20), () => '{"$secret":"short"}')}]`),
   'many references to a long secret': (size, variant) =>
     `[${variant},${repeated(countOf(size, 19), () => '{"$secret":"long"}')}]`,
   'many short fields, each with an override': (size, variant) =>
     `{${repeated(countOf(size, 10), (index) => `"${index.toString(36)}_":${variant}`)}}`,
-  'deep nesting over many numbers': (size, variant) => deep(`[${repeated(countOf(size, 2), () => String(variant))}]`),
+  'deep nesting over many numbers': (size, variant) =>
+    nestDeeply(`[${repeated(countOf(size, 2), () => String(variant))}]`),
   'deep nesting over a string of many lines': (size, variant) =>
-    deep(`["${`${variant}\\n`.repeat(countOf(size, 3))}"]`),
+    nestDeeply(`["${`${variant}\\n`.repeat(countOf(size, 3))}"]`),
 } satisfies Readonly<Record<string, ContentShape>>;
 
 /** Rejects almost every value of these contents, so that there are as many errors as values. */
@@ -53,8 +54,8 @@ export const strictSchema = {
 
 /** Schemas that are large in the same two dimensions. */
 export const schemaShapes: readonly ((dimensions: Dimensions) => string)[] = [
-  (size) => `{"properties":${below(size, `{${repeated(countOf(size, 14), (index) => `"typo${index}":1`)}}`)}}`,
-  (size) => `{"properties":${below(size, `{"allOf":[${repeated(countOf(size, 11), () => '{"type":1}')}]}`)}}`,
+  (size) => `{"properties":${underLongName(size, `{${repeated(countOf(size, 14), (index) => `"typo${index}":1`)}}`)}}`,
+  (size) => `{"properties":${underLongName(size, `{"allOf":[${repeated(countOf(size, 11), () => '{"type":1}')}]}`)}}`,
   (size) =>
     `{"$id":"https://example.com/${'n'.repeat(size.nameLength)}/","allOf":[${repeated(countOf(size, 18), (index) => `{"$ref":"s${index}"}`)}]}`,
   (size) => `{"items":{"required":[${repeated(countOf(size, 10), (index) => `"r${index}"`)}]}}`,

@@ -1,7 +1,7 @@
 import { repeated, schemaShapes } from './large-contents';
 import type { LargeState } from './large-state';
 
-/** What a generator adds to the operation's own method and path. */
+/** The parts of a request that a generator supplies. The method and the path template come from the operation. */
 export interface LargeInput {
   /** Path parameters that differ from the defaults of `pathOf`. */
   readonly at?: Readonly<Record<string, string>>;
@@ -32,7 +32,7 @@ const schemasOf = ({ dimensions }: LargeState): readonly string[] => schemaShape
 const inEnvironment = ({ environmentId }: LargeState) => ({ projectId: environmentId });
 
 /** As many create items as fit in a changeset. */
-function creations({ projectId, content }: LargeState, schemaId: string): string {
+function buildCreateItems({ projectId, content }: LargeState, schemaId: string): string {
   const text = content(5);
   const item = (index: number): string =>
     `{"projectId":"${projectId}","key":"new-${index}","operation":"create","schemaId":"${schemaId}","content":${text}}`;
@@ -97,10 +97,10 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   updateRequest: withHash,
   publishRequest: withHash,
   createChangeset: (state) => [
-    { body: `{"title":"Valid","dryRun":true,${creations(state, state.schemaId)}}` },
-    { body: `{"title":"Invalid",${creations(state, state.strictSchemaId)}}` },
+    { body: `{"title":"Valid","dryRun":true,${buildCreateItems(state, state.schemaId)}}` },
+    { body: `{"title":"Invalid",${buildCreateItems(state, state.strictSchemaId)}}` },
   ],
-  editRequest: (state) => [{ body: `{"title":"Invalid",${creations(state, state.strictSchemaId)}}` }],
+  editRequest: (state) => [{ body: `{"title":"Invalid",${buildCreateItems(state, state.strictSchemaId)}}` }],
   openRequest: ({ environmentId }) => [
     { body: `{"title":"Promote","promotion":{"projectId":"${environmentId}","keys":["strict"]}}` },
   ],
@@ -126,7 +126,10 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   deleteProject: queries('dryRun=true&include=environments', 'include=environments'),
 };
 
-/** Operations whose work and output do not depend on content. They get only the oversized inputs of `floodsOf`. */
+/**
+ * Operations whose work and output do not depend on content. They get only the oversized bodies of
+ * `oversizedBodiesFor`.
+ */
 export const contentFreeOperations: readonly string[] = `
   listProblems getProblem getHealth getReadiness getMetrics getMirror rebuildMirror verifyAudit takeBackup restoreBackup
   getCluster addMember removeMember promoteMember demoteMember transferLeadership
@@ -143,19 +146,20 @@ export const contentFreeOperations: readonly string[] = `
   .split(/\s+/);
 
 /** Below the default MAX_REQUEST_BYTES of 2 MiB. */
-const floodBytes = 1_900_000;
+const oversizedBodyBytes = 1_900_000;
 
 /** Maximum-size invalid bodies that work for any operation with these body fields. */
 export function floodsOf(fields: readonly string[], { dimensions, content }: LargeState): readonly (() => string)[] {
-  const share = Math.floor(floodBytes / Math.max(1, fields.length));
-  const each = (value: string): string => `{${[...fields.map((name) => `"${name}":${value}`), '"unknown":1'].join()}}`;
+  const share = Math.floor(oversizedBodyBytes / Math.max(1, fields.length));
+  const withEveryField = (value: string): string =>
+    `{${[...fields.map((name) => `"${name}":${value}`), '"unknown":1'].join()}}`;
   const list = (item: string): string =>
     `[${repeated(Math.min(100_000, Math.floor(share / (item.length + 1))), () => item)}]`;
   const name = 'n'.repeat(Math.min(dimensions.nameLength, 1_800));
   return [
-    () => each(list('{}')),
-    () => each(list('"a@example.com"')),
-    () => each(`"${'😀'.repeat(share / 4)}"`),
+    () => withEveryField(list('{}')),
+    () => withEveryField(list('"a@example.com"')),
+    () => withEveryField(`"${'😀'.repeat(share / 4)}"`),
     () => `{${repeated(999, (index) => `"${name}${index}":1`)}}`,
     () => `{"unknown":${content(5)}}`,
   ];

@@ -58,17 +58,21 @@ export async function createLargeState(
   const { projectId, environmentId, schemaId } = project;
   const content = (variant: number): string => shape(dimensions, variant);
   const path = `/v1/projects/${projectId}/configs`;
-  const creation = (text: string): string => `{"key":"large","schemaId":"${schemaId}","content":${text}}`;
-  const { status } = await client.sendUntilServed({ method: 'POST', path, body: creation(content(1)) });
+  const createBody = (text: string): string => `{"key":"large","schemaId":"${schemaId}","content":${text}}`;
+  const { status } = await client.sendUntilServed({ method: 'POST', path, body: createBody(content(1)) });
   const isRejected = status === 413 || status === 422;
-  if (isRejected) await client.ok('POST', path, creation('1'));
-  const stored = (variant: number): string => (isRejected ? String(variant) : content(variant));
-  const { updatedAt: earlier } = await client.ok<{ updatedAt: string }>('GET', `${path}/large`);
+  if (isRejected) await client.ok('POST', path, createBody('1'));
+  const storedContent = (variant: number): string => (isRejected ? String(variant) : content(variant));
+  const { updatedAt: earlierTime } = await client.ok<{ updatedAt: string }>('GET', `${path}/large`);
 
   await client.ok('POST', `/v1/projects/${environmentId}/promotions`, {});
-  await client.ok('PUT', `/v1/projects/${environmentId}/configs/large`, `{"expectedVersion":1,"content":${stored(3)}}`);
+  await client.ok(
+    'PUT',
+    `/v1/projects/${environmentId}/configs/large`,
+    `{"expectedVersion":1,"content":${storedContent(3)}}`,
+  );
   const items = (variant: number): string =>
-    `"items":[{"projectId":"${projectId}","key":"large","operation":"update","expectedVersion":1,"content":${stored(variant)}}]`;
+    `"items":[{"projectId":"${projectId}","key":"large","operation":"update","expectedVersion":1,"content":${storedContent(variant)}}]`;
   const publishAt = new Date(Date.now() + 24 * 3_600_000).toISOString();
   const scheduled = `{"title":"Later","publishAt":"${publishAt}",${items(4)}}`;
   const request = await client.ok<{ id: string; hash: string }>('POST', '/v1/requests', scheduled);
@@ -77,5 +81,5 @@ export async function createLargeState(
   const user = { email: `${randomUUID()}@example.com`, password: 'correct horse battery' };
   const { id: userId } = await client.ok('POST', '/v1/users', user);
   const ids = { userId, changesetId, index, requestId: request.id, requestHash: request.hash };
-  return { ...project, ...ids, earlier, dimensions, content };
+  return { ...project, ...ids, earlier: earlierTime, dimensions, content };
 }

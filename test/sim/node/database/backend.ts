@@ -55,10 +55,10 @@ export class Backend {
 
   /** Drops the connection. Statements already sent have reached the server, but their responses are lost. */
   cut(outcome: DisconnectOutcome, error: Error): void {
-    const { scene, chance } = this.server.parts;
+    const { scene: context, chance: random } = this.server.parts;
     this.disconnect(error);
     if (outcome === 'rolled back') this.end();
-    else if (outcome === 'lingers') scene.time.later(chance.between(20, 400), () => this.end());
+    else if (outcome === 'lingers') context.time.later(random.between(20, 400), () => this.end());
     else this.next();
   }
 
@@ -75,7 +75,7 @@ export class Backend {
   }
 
   private next(): void {
-    const { scene, chance } = this.server.parts;
+    const { scene: context, chance: random } = this.server.parts;
     if (this.isBusy || this.isClosed) return;
     const query = this.queue.shift();
     if (query === undefined) {
@@ -83,8 +83,8 @@ export class Backend {
       return;
     }
     this.isBusy = true;
-    const delay = chance.happens(0.02) ? chance.between(20, 300) : chance.below(3);
-    scene.time.later(delay, () => this.receive(query));
+    const delay = random.happens(0.02) ? random.between(20, 300) : random.below(3);
+    context.time.later(delay, () => this.receive(query));
   }
 
   private receive(query: PendingQuery): void {
@@ -119,10 +119,10 @@ export class Backend {
 
   /** Delays the work of a disconnected client, possibly until the next process has started. */
   private deferIfDisconnected(query: PendingQuery): boolean {
-    const { scene, chance } = this.server.parts;
+    const { scene: context, chance: random } = this.server.parts;
     if (this.isConnected || this.isLate) return false;
     this.isLate = true;
-    scene.time.later(chance.between(1, 200), () => this.perform(query));
+    context.time.later(random.between(1, 200), () => this.perform(query));
     return true;
   }
 
@@ -139,9 +139,9 @@ export class Backend {
     if (transaction?.hasFailed) throw new ServerError('25P02', 'current transaction is aborted');
     this.throwInjectedError();
     const target = transaction ?? new Transaction(server.visible, true, false);
-    const answer = server.statements.of(text)(target, values);
+    const result = server.statements.of(text)(target, values);
     if (!transaction) server.commit(target, this.application);
-    return { ...answer, command: '' };
+    return { ...result, command: '' };
   }
 
   private commit(): string {

@@ -18,7 +18,7 @@ class SimulatedClient implements Listener {
 
   constructor(
     private readonly server: SimulatedServer,
-    private readonly life: ProcessState,
+    private readonly nodeProcess: ProcessState,
     private readonly application: string,
   ) {}
 
@@ -27,11 +27,11 @@ class SimulatedClient implements Listener {
   }
 
   connect(): Promise<void> {
-    const { scene, chance } = this.server.parts;
+    const { scene: context, chance: random } = this.server.parts;
     return new Promise((resolve, reject) => {
-      scene.time.later(chance.below(4), () => {
-        if (this.life.isOver) return;
-        if (this.server.isDown) return reject(unreachable(chance.happens(0.5)));
+      context.time.later(random.below(4), () => {
+        if (this.nodeProcess.isOver) return;
+        if (this.server.isDown) return reject(unreachable(random.happens(0.5)));
         this.backend = this.server.accept(this.application, this);
         if (this.isEnded) this.backend.cut('rolled back', terminated());
         resolve();
@@ -64,7 +64,7 @@ class SimulatedClient implements Listener {
     const { pending } = this;
     this.pending = new Set();
     for (const query of pending) query.reject(error);
-    if (!this.isEnded && !this.life.isOver) for (const listener of this.errorListeners) listener(error);
+    if (!this.isEnded && !this.nodeProcess.isOver) for (const listener of this.errorListeners) listener(error);
   }
 }
 
@@ -77,19 +77,19 @@ function unreachable(isStarting: boolean): Error {
 }
 
 /** Picks what the server does with a connection that drops in the middle of its work. */
-export function pickDisconnectOutcome({ parts: { chance } }: SimulatedServer): DisconnectOutcome {
-  return chance.pick(['rolled back', 'lingers', 'finished'])!;
+export function pickDisconnectOutcome({ parts: { chance: random } }: SimulatedServer): DisconnectOutcome {
+  return random.pick(['rolled back', 'lingers', 'finished'])!;
 }
 
 /** The data source for one run of the process: real table metadata with connections to the simulated server. */
 export function createSimulatedDataSource(
   layouts: DataSource,
   server: SimulatedServer,
-  life: ProcessState,
+  nodeProcess: ProcessState,
 ): DataSource {
   const Client = class {
     constructor({ application_name: application }: { readonly application_name: string }) {
-      return new SimulatedClient(server, life, application);
+      return new SimulatedClient(server, nodeProcess, application);
     }
   };
   const driver = Object.create(layouts.driver, { master: { value: { options: {}, Client } } }) as object;

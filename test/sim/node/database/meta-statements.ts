@@ -13,7 +13,7 @@ const toText = (value: unknown): string | null => (value === null ? null : Strin
  */
 export const locksMeta = (text: string): boolean => /^UPDATE raft_meta|FROM raft_meta .*FOR UPDATE$/.test(text);
 
-const move: StatementHandler = {
+const updatePosition: StatementHandler = {
   pattern: /^UPDATE raft_meta SET (applied_index = \$2,[\s\S]+?)\s+WHERE id = 1( AND applied_index = \$1)?$/,
   compile([, list, condition]) {
     const columns = [...list!.matchAll(/(\w+) = \$(\d+)/g)].map(([, name, at]) => ({
@@ -60,7 +60,7 @@ const read: StatementHandler = {
   },
 };
 
-const begin: StatementHandler = {
+const insertMetaRow: StatementHandler = {
   pattern: /^INSERT INTO raft_meta \(([^)]+)\)\s+VALUES \(([^)]+)\) ON CONFLICT DO NOTHING$/,
   compile([, list, expressions]) {
     const names = list!.split(',').map((name) => name.trim());
@@ -80,4 +80,4 @@ function valueOf(expression: string): (values: Values) => string | null {
   return (values) => String(positions.reduce((sum, at) => sum + Number(values[at]), 0));
 }
 
-export const metaStatements: readonly StatementHandler[] = [touch, move, readIndex, read, begin];
+export const metaStatements: readonly StatementHandler[] = [touch, updatePosition, readIndex, read, insertMetaRow];

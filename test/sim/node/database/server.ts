@@ -31,10 +31,10 @@ export class SimulatedServer {
   injectedErrors: string[] = [];
   /** Commits that a crash could still lose, oldest first. */
   private unsyncedCommits: (readonly StoredChange[])[] = [];
-  private durable = 0;
+  private lastDurableIndex = 0;
   private backends = new Set<Backend>();
   private lockHolder: Backend | undefined;
-  private waiting: { readonly backend: Backend; readonly run: () => void }[] = [];
+  private lockWaiters: { readonly backend: Backend; readonly run: () => void }[] = [];
 
   constructor(
     readonly parts: ServerOptions,
@@ -52,7 +52,7 @@ export class SimulatedServer {
 
   /** The applied index that would survive any crash. */
   get durableIndex(): number {
-    return this.durable;
+    return this.lastDurableIndex;
   }
 
   accept(application: string, listener: Listener): Backend {
@@ -75,7 +75,7 @@ export class SimulatedServer {
     if (isSynchronous) {
       counts['synchronous commits'] += 1;
       this.unsyncedCommits = [];
-      this.durable = this.appliedIndex ?? 0;
+      this.lastDurableIndex = this.appliedIndex ?? 0;
     }
     this.parts.onCommit(application);
   }
@@ -88,32 +88,32 @@ export class SimulatedServer {
   }
 
   losePower(): void {
-    const { chance, scene } = this.parts;
+    const { chance: random, scene: context } = this.parts;
     const connected = [...this.backends];
     this.backends.clear();
     this.lockHolder = undefined;
-    this.waiting = [];
+    this.lockWaiters = [];
     this.hangsUntil = 0;
     this.injectedErrors = [];
-    const lost = this.unsyncedCommits.length === 0 ? 0 : chance.below(this.unsyncedCommits.length + 1);
+    const lost = this.unsyncedCommits.length === 0 ? 0 : random.below(this.unsyncedCommits.length + 1);
     for (const changes of this.unsyncedCommits.splice(this.unsyncedCommits.length - lost).reverse())
       this.visible.undo(changes);
-    scene.counts['commits-lost'] += lost;
+    context.counts['commits-lost'] += lost;
     this.unsyncedCommits = [];
-    this.durable = this.appliedIndex ?? 0;
+    this.lastDurableIndex = this.appliedIndex ?? 0;
     for (const backend of connected) backend.abort();
   }
 
   removeBackend(backend: Backend): void {
     this.backends.delete(backend);
-    this.waiting = this.waiting.filter((other) => other.backend !== backend);
+    this.lockWaiters = this.lockWaiters.filter((other) => other.backend !== backend);
     this.unlock(backend);
   }
 
   /** Returns false if another transaction holds the row lock. In that case, `run` is called once the lock is free. */
   lock(backend: Backend, run: () => void): boolean {
     if (this.lockHolder !== undefined && this.lockHolder !== backend) {
-      this.waiting.push({ backend, run });
+      this.lockWaiters.push({ backend, run });
       return false;
     }
     this.lockHolder = backend;
@@ -122,7 +122,7 @@ export class SimulatedServer {
 
   unlock(backend: Backend): void {
     if (this.lockHolder !== backend) return;
-    const next = this.waiting.shift();
+    const next = this.lockWaiters.shift();
     this.lockHolder = next?.backend;
     next?.run();
   }
@@ -136,7 +136,7 @@ export class SimulatedServer {
   }
 
   private stats() {
-    const { scene } = this.parts;
-    return { counts: scene.counts, mark: (value: number) => scene.mark(value) };
+    const { scene: context } = this.parts;
+    return { counts: context.counts, mark: (value: number) => context.mark(value) };
   }
 }

@@ -9,7 +9,7 @@ import { JobLimitError, JobStarvedError, PoolFullError, WorkerPool } from './wor
 /** Milliseconds of CPU time per phase. Negative values sleep instead, and Infinity exhausts memory. */
 type Job = readonly number[];
 
-const entry = workerEntry(join(__dirname, '..', '..', '..', '..', '..', 'test', 'support'), 'burning.worker');
+const entry = workerEntry(join(__dirname, '..', '..', '..', '..', '..', 'test', 'support'), 'cpu-load.worker');
 const createPool = (wallLimitMs: number) =>
   new WorkerPool<Job, number>({ entry, size: 1, wallLimitMs, maxWaiting: 10, maxHeapMb: 128 });
 
