@@ -15,10 +15,10 @@ interface DataSource {
 const sources = ['prometheus', 'traces-and-logs'].flatMap(
   (name) => (readYaml(`deploy/grafana/datasources/${name}.yml`) as { datasources: readonly DataSource[] }).datasources,
 );
-const source = (uid: string): DataSource => {
-  const found = sources.find((each) => each.uid === uid);
-  if (!found) throw new Error(`Data source ${uid} not found`);
-  return found;
+const findDataSource = (uid: string): DataSource => {
+  const dataSource = sources.find((each) => each.uid === uid);
+  if (!dataSource) throw new Error(`Data source ${uid} not found`);
+  return dataSource;
 };
 const alloy = readFileSync(join(root, 'deploy', 'config.alloy'), 'utf8');
 const secret = 's'.repeat(48);
@@ -32,9 +32,9 @@ it.each(sources)('Grafana shares a network with the data source $uid', ({ url })
 
 it.each(nodes)('%s sends sampled traces to Jaeger', (_, service) => {
   const variables = Object.entries(service.environment ?? {}).map(([key, value]) => [key, interpolate(value, secrets)]);
-  const environment = parseSettings(Object.fromEntries(variables) as Record<string, string>);
-  expect(environment).toMatchObject({ tracesSampler: 'parentbased_traceidratio', tracesSamplerArg: 0.1 });
-  const { hostname, port } = new URL(environment.otlpEndpoint!);
+  const settings = parseSettings(Object.fromEntries(variables) as Record<string, string>);
+  expect(settings).toMatchObject({ tracesSampler: 'parentbased_traceidratio', tracesSamplerArg: 0.1 });
+  const { hostname, port } = new URL(settings.otlpEndpoint!);
   expect([hostname, port]).toEqual(['jaeger', '4318']);
   expect(compose.services['jaeger']?.networks?.some((network) => service.networks?.includes(network))).toBe(true);
 });
@@ -42,11 +42,11 @@ it.each(nodes)('%s sends sampled traces to Jaeger', (_, service) => {
 it('log lines link to their trace, and traces to their log lines', () => {
   const ids: TraceIds = { trace_id: '4bf92f3577b34da6a3ce929d0e0e4736', span_id: '00f067aa0ba902b7' };
   const line = JSON.stringify({ level: 30, time: 1, pid: 1, hostname: 'node-1', ...ids, msg: 'request' });
-  const { derivedFields: [field] = [] } = source('loki').jsonData;
+  const { derivedFields: [field] = [] } = findDataSource('loki').jsonData;
   expect(new RegExp(field!.matcherRegex).exec(line)?.[1]).toBe(ids.trace_id);
-  expect(source(field!.datasourceUid).uid).toBe('jaeger');
-  const { tracesToLogsV2: tracesToLogs } = source('jaeger').jsonData;
-  expect(source(tracesToLogs!.datasourceUid).uid).toBe('loki');
+  expect(findDataSource(field!.datasourceUid).uid).toBe('jaeger');
+  const { tracesToLogsV2: tracesToLogs } = findDataSource('jaeger').jsonData;
+  expect(findDataSource(tracesToLogs!.datasourceUid).uid).toBe('loki');
   const [, label = '', pattern = '', metadata = ''] =
     /^\{(\w+)=~"([^"]+)"\} \| (\w+) = /.exec(tracesToLogs!.query) ?? [];
   for (const [name] of nodes) expect(name).toMatch(new RegExp(`^(?:${pattern})$`));

@@ -34,7 +34,7 @@ it('docs/security/cryptography.md names every source file that uses cryptography
  * The number of level 1 and 2 requirements in each section of OWASP ASVS 5.0.0, 253 in total. Level 3 requirements come
  * last in a section, or have their own sections.
  */
-const level2: Readonly<Record<string, number>> = {
+const requirementCounts: Readonly<Record<string, number>> = {
   '1.1': 2,
   '1.2': 9,
   '1.3': 11,
@@ -114,7 +114,7 @@ const level2: Readonly<Record<string, number>> = {
 };
 
 it('docs/security/asvs.md covers every requirement exactly once', () => {
-  const required = Object.entries(level2).flatMap(([section, count]) =>
+  const required = Object.entries(requirementCounts).flatMap(([section, count]) =>
     Array.from({ length: count }, (_, n) => `${section}.${n + 1}`),
   );
   expect(required).toHaveLength(253);

@@ -22,15 +22,15 @@ interface Workflow {
 
 const directory = join('.github', 'workflows');
 /** The example workflow in the GitOps guide must follow the same rules. */
-const documented = join(mkdtempSync(join(tmpdir(), 'workflow-')), 'configs.yml');
+const exampleWorkflowPath = join(mkdtempSync(join(tmpdir(), 'workflow-')), 'configs.yml');
 const [, exampleWorkflow = ''] =
   /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
-writeFileSync(documented, exampleWorkflow);
-afterAll(() => rmSync(dirname(documented), { recursive: true }));
-const files = [...readdirSync(directory).map((name) => join(directory, name)), documented];
-const workflow = (file: string): Workflow => parse(readFileSync(file, 'utf8')) as Workflow;
-const jobsOf = (file: string): readonly (readonly [string, Job])[] => Object.entries(workflow(file).jobs);
-const release = () => workflow(join(directory, 'release.yml')).jobs as Readonly<Record<string, Job>>;
+writeFileSync(exampleWorkflowPath, exampleWorkflow);
+afterAll(() => rmSync(dirname(exampleWorkflowPath), { recursive: true }));
+const files = [...readdirSync(directory).map((name) => join(directory, name)), exampleWorkflowPath];
+const readWorkflow = (file: string): Workflow => parse(readFileSync(file, 'utf8')) as Workflow;
+const jobsOf = (file: string): readonly (readonly [string, Job])[] => Object.entries(readWorkflow(file).jobs);
+const readReleaseJobs = () => readWorkflow(join(directory, 'release.yml')).jobs as Readonly<Record<string, Job>>;
 
 const lint = (path: string) =>
   spawnSync(join('node_modules', '.bin', 'action-validator'), [path], { encoding: 'utf8' });
@@ -42,7 +42,7 @@ describe.each(files)('%s', (file) => {
   });
 
   it('has read-only default permissions', () => {
-    expect(workflow(file).permissions).toEqual({ contents: 'read' });
+    expect(readWorkflow(file).permissions).toEqual({ contents: 'read' });
   });
 
   it('sets a timeout on every job, and pins the version of every action', () => {
@@ -79,7 +79,7 @@ it('installs the required tools before the cluster and deployment tests', () => 
 });
 
 it('runs every part of the nightly tests, with a timeout', () => {
-  const { jobs } = workflow(join(directory, 'nightly.yml'));
+  const { jobs } = readWorkflow(join(directory, 'nightly.yml'));
   const [, parts = ''] = /^all=\((.*)\)$/m.exec(readFileSync(join('.ci', 'nightly'), 'utf8')) ?? [];
   expect(jobs['part']?.strategy?.matrix['part']).toEqual(parts.split(' '));
   expect(jobs['part']?.['timeout-minutes']).toBeLessThanOrEqual(130);
@@ -87,14 +87,14 @@ it('runs every part of the nightly tests, with a timeout', () => {
 
 describe('a release', () => {
   it('pushes an image with an SBOM and provenance when a release is merged', () => {
-    const { image } = release();
+    const { image } = readReleaseJobs();
     expect(image).toMatchObject({ needs: 'version', if: "needs.version.outputs.released == 'true'" });
     const push = image?.steps?.find(({ uses }) => uses?.startsWith('docker/build-push-action@'));
     expect(push).toMatchObject({ with: { push: true, sbom: true, provenance: 'mode=max' } });
   });
 
   it('uploads the npm package under its documented name, and only documented files', () => {
-    const runs = release()['image']?.steps?.map(({ run = '' }) => run) ?? [];
+    const runs = readReleaseJobs()['image']?.steps?.map(({ run = '' }) => run) ?? [];
     const attached = runs.filter((run) => run.includes('gh release upload')).join('\n');
     expect(attached).toMatch(
       /npm pack && mv \S+ config-guardian\.tgz\n(?:.*\n)*gh release upload .* config-guardian\.tgz /,
@@ -111,19 +111,19 @@ describe('a release', () => {
   });
 
   it('runs the pull request checks first', () => {
-    const { test, version } = release();
+    const { test, version } = readReleaseJobs();
     expect([test?.uses, version?.needs]).toEqual(['./.github/workflows/ci.yml', 'test']);
     const { on } = parse(readFileSync(join(directory, 'ci.yml'), 'utf8')) as { on: Readonly<Record<string, unknown>> };
     expect(Object.keys(on)).toEqual(['pull_request', 'workflow_call']);
   });
 
   it('does not deploy to production unless the environment requires reviewers', () => {
-    const [first] = release()['production']?.steps?.filter(({ run }) => run !== undefined) ?? [];
+    const [first] = readReleaseJobs()['production']?.steps?.filter(({ run }) => run !== undefined) ?? [];
     expect(first?.run).toMatch(/environments\/production.*\n(?:.*\n)*.*== \*required_reviewers\*/);
   });
 
   it('deploys to staging before production, each as a GitHub environment', () => {
-    const { staging, production } = release();
+    const { staging, production } = readReleaseJobs();
     expect(staging).toMatchObject({ environment: 'staging', needs: expect.arrayContaining(['image']) as unknown });
     expect(production).toMatchObject({
       environment: 'production',

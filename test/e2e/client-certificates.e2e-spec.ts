@@ -11,8 +11,8 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { readResponse } from '../support/raw-http';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
-const [servers, users, others] = [anAuthority('servers'), anAuthority('people'), anAuthority('others')];
-const issueCertificate = (authority = users, name = 'laptop') => {
+const [serverCa, userCa, untrustedCa] = [anAuthority('servers'), anAuthority('people'), anAuthority('others')];
+const issueCertificate = (authority = userCa, name = 'laptop') => {
   const { cert, key } = authority.issue(name);
   return { cert, key };
 };
@@ -37,7 +37,7 @@ function send(
       port,
       path,
       method: body ? 'POST' : 'GET',
-      ca: servers.ca,
+      ca: serverCa.ca,
       agent: false,
     } as const;
     const outgoing = request({ ...defaults, ...options, headers }, (response) => {
@@ -54,13 +54,13 @@ function send(
 
 const credentials = { email: adminEmail, password: adminPassword };
 const login = (options: RequestOptions, path = '/v1/auth/login') => send(path, { ...options, body: credentials });
-const refused = { status: 403, body: { code: 'client-certificate-required' } };
+const certificateRequired = { status: 403, body: { code: 'client-certificate-required' } };
 
 const isReady = async () => (await send('/ready').catch(() => undefined))?.status === 200 || undefined;
 
 beforeAll(async () => {
-  writeFileSync(caFile, users.ca);
-  const { cert, key } = servers.issue('127.0.0.1');
+  writeFileSync(caFile, userCa.ca);
+  const { cert, key } = serverCa.issue('127.0.0.1');
   node = await NodeProcess.onTestServer(join(directory.path, 'data'), {
     ADMIN_PASSWORD: adminPassword,
     LOG_LEVEL: 'info',
@@ -79,8 +79,8 @@ afterAll(async () => {
 
 it('requires both a client certificate and the password', async () => {
   expect((await login(issueCertificate())).status).toBe(200);
-  expect(await login({})).toMatchObject(refused);
-  expect(await login(issueCertificate(others))).toMatchObject(refused);
+  expect(await login({})).toMatchObject(certificateRequired);
+  expect(await login(issueCertificate(untrustedCa))).toMatchObject(certificateRequired);
   const wrong = await send('/v1/auth/login', { ...issueCertificate(), body: { ...credentials, password: 'another' } });
   expect(wrong).toMatchObject({ status: 401, body: { code: 'invalid-credentials' } });
 });
@@ -99,7 +99,7 @@ it('requires a certificate with an access token or API token too', async () => {
   const { body } = await login(issueCertificate());
   const headers = { Authorization: `Bearer ${String(body['accessToken'])}` };
   expect((await send('/v1/auth/me', { ...issueCertificate(), headers })).status).toBe(200);
-  expect(await send('/v1/auth/me', { headers })).toMatchObject(refused);
+  expect(await send('/v1/auth/me', { headers })).toMatchObject(certificateRequired);
   const { id } = (await send('/v1/auth/me', { ...issueCertificate(), headers })).body;
   const created = await send(`/v1/users/${String(id)}/tokens`, {
     ...issueCertificate(),
@@ -108,18 +108,18 @@ it('requires a certificate with an access token or API token too', async () => {
   });
   const tokenHeaders = { Authorization: `Bearer ${String(created.body['token'])}` };
   expect((await send('/v1/projects', { ...issueCertificate(), headers: tokenHeaders })).status).toBe(200);
-  expect(await send('/v1/projects', { headers: tokenHeaders })).toMatchObject(refused);
+  expect(await send('/v1/projects', { headers: tokenHeaders })).toMatchObject(certificateRequired);
 });
 
 it('accepts a certificate that names a user only for that user', async () => {
-  const { body } = await login(issueCertificate(users, adminEmail));
+  const { body } = await login(issueCertificate(userCa, adminEmail));
   const headers = { Authorization: `Bearer ${String(body['accessToken'])}` };
-  const otherUser = issueCertificate(users, 'somebody@example.com');
-  expect(await login(otherUser)).toMatchObject(refused);
-  expect(await send('/v1/auth/me', { ...otherUser, headers })).toMatchObject(refused);
+  const otherUser = issueCertificate(userCa, 'somebody@example.com');
+  expect(await login(otherUser)).toMatchObject(certificateRequired);
+  expect(await send('/v1/auth/me', { ...otherUser, headers })).toMatchObject(certificateRequired);
   const refreshToken = { refreshToken: body['refreshToken'] };
-  expect(await send('/v1/auth/refresh', { ...otherUser, body: refreshToken })).toMatchObject(refused);
-  expect((await send('/v1/auth/refresh', { ...issueCertificate(users, adminEmail), body: refreshToken })).status).toBe(
+  expect(await send('/v1/auth/refresh', { ...otherUser, body: refreshToken })).toMatchObject(certificateRequired);
+  expect((await send('/v1/auth/refresh', { ...issueCertificate(userCa, adminEmail), body: refreshToken })).status).toBe(
     200,
   );
 });
@@ -131,38 +131,38 @@ it('does not require a certificate for services and probes', async () => {
   const key = { 'X-API-Key': String(created.body['apiKey']) };
   expect((await send('/v1/read', { headers: key })).status).toBe(200);
   expect((await send('/v1/read/app', { headers: key })).status).toBe(404);
-  await eventually('it is ready', isReady);
+  await eventually('the node is ready', isReady);
   for (const path of ['/health', '/metrics', '/docs', '/openapi.json', '/problems/forbidden', '/console'])
     expect([path, (await send(path)).status]).toEqual([path, 200]);
   // The console's pages need no certificate, but its session does.
-  expect(await send('/console/session')).toMatchObject(refused);
+  expect(await send('/console/session')).toMatchObject(certificateRequired);
 });
 
 it('keeps the certificate status of a resumed TLS session', async () => {
-  const raw = async (
+  const connectAndRequest = async (
     options: object,
   ): Promise<{ readonly session: Buffer; readonly status: number; readonly reused: boolean }> => {
     let session: Buffer = Buffer.alloc(0);
     let reused = false;
-    const socket: TLSSocket = connect({ host: '127.0.0.1', port, ca: servers.ca, ...options });
+    const socket: TLSSocket = connect({ host: '127.0.0.1', port, ca: serverCa.ca, ...options });
     socket.once('secureConnect', () => (reused = socket.isSessionReused()));
     socket.on('session', (ticket) => (session = ticket));
     socket.write('GET /v1/auth/me HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n');
     const { status } = await readResponse(socket);
     return { session, status, reused };
   };
-  const anonymous = await raw({});
+  const anonymous = await connectAndRequest({});
   expect(anonymous.status).toBe(403);
-  expect(await raw({ session: anonymous.session })).toMatchObject({ reused: true, status: 403 });
-  const certifiedUser = await raw(issueCertificate());
+  expect(await connectAndRequest({ session: anonymous.session })).toMatchObject({ reused: true, status: 403 });
+  const certifiedUser = await connectAndRequest(issueCertificate());
   expect(certifiedUser.status).toBe(401);
-  expect(await raw({ session: certifiedUser.session })).toMatchObject({ reused: true, status: 401 });
+  expect(await connectAndRequest({ session: certifiedUser.session })).toMatchObject({ reused: true, status: 401 });
 });
 
 it('reloads the CA file when it is replaced', async () => {
-  const [old, current] = [issueCertificate(), issueCertificate(others)];
-  writeFileSync(`${caFile}.new`, others.ca);
+  const [old, current] = [issueCertificate(), issueCertificate(untrustedCa)];
+  writeFileSync(`${caFile}.new`, untrustedCa.ca);
   renameSync(`${caFile}.new`, caFile);
   await eventually('the new CA is trusted', async () => (await login(current)).status === 200);
-  expect(await login(old)).toMatchObject(refused);
+  expect(await login(old)).toMatchObject(certificateRequired);
 });

@@ -12,14 +12,14 @@ import { startAndFail, startWithInvalidSettings } from '../support/failed-start'
 const strictSettings = (Object.values(settingDefinitions) as readonly Setting<unknown>[]).filter(
   ({ isLenient }) => !isLenient,
 );
-const hidden = 'hidden';
+const secretMarker = 'hidden';
 
 /** One invalid value for each variable that the node reads. Secrets contain a word that must not be echoed. */
 const invalidValues: Readonly<Record<string, string>> = {
   PORT: '65536',
   HOST: 'not a host',
   DATA_DIR: `${'x'.repeat(4096)}y`,
-  DATABASE_URL: `mysql://user:${hidden}@127.0.0.1/config`,
+  DATABASE_URL: `mysql://user:${secretMarker}@127.0.0.1/config`,
   POSTGRES_DIR: `${'x'.repeat(4096)}y`,
   DATABASE_POOL_MAX: '1',
   DATABASE_CONNECT_TIMEOUT: '5',
@@ -27,23 +27,23 @@ const invalidValues: Readonly<Record<string, string>> = {
   NODE_ID: '-node',
   CONSENSUS: 'etcd',
   ADMIN_EMAIL: 'nobody',
-  ADMIN_PASSWORD: hidden,
-  JWT_SECRETS: `2026:${hidden}`,
-  PASSWORD_PEPPERS: `${hidden}-and-long-enough-but-without-a-name`,
+  ADMIN_PASSWORD: secretMarker,
+  JWT_SECRETS: `2026:${secretMarker}`,
+  PASSWORD_PEPPERS: `${secretMarker}-and-long-enough-but-without-a-name`,
   ACCESS_TOKEN_TTL: '15 minutes',
   REFRESH_TOKEN_TTL: '-1d',
   AUTH_RULES: 'lax',
-  SECURITY_NOTICES_URL: `https://user:${hidden}@mail.example.com`,
+  SECURITY_NOTICES_URL: `https://user:${secretMarker}@mail.example.com`,
   OIDC_ISSUER: 'http://login.example.com',
   OIDC_CLIENT_ID: '\t',
-  OIDC_CLIENT_SECRET: `${hidden}${'x'.repeat(4096)}`,
+  OIDC_CLIENT_SECRET: `${secretMarker}${'x'.repeat(4096)}`,
   OIDC_NAME: 'two\nlines',
   OIDC_SCOPES: '"openid"',
   OIDC_GROUPS_CLAIM: '\t',
   OIDC_REQUIRE: 'hd',
   OIDC_ADMIN_GROUP: 'x'.repeat(201),
   PASSWORD_LOGIN: 'nobody',
-  SECRETS_KEYS: `2026:${hidden}`,
+  SECRETS_KEYS: `2026:${secretMarker}`,
   MAX_CONTENT_BYTES: '1MB',
   MAX_SCHEMA_BYTES: '0',
   MAX_REQUEST_BYTES: '1GiB',
@@ -59,7 +59,7 @@ const invalidValues: Readonly<Record<string, string>> = {
   CORS_ORIGINS: 'https://console.example.com/path',
   TRUST_PROXY: 'yes',
   TLS_CERT: '/nowhere/certificate.pem',
-  TLS_KEY: hidden,
+  TLS_KEY: secretMarker,
   ADMIN_TLS_CA: '/nowhere/authority.pem',
   REQUIRE_HTTPS: 'yes',
   MAX_CONNECTIONS: '1',
@@ -72,13 +72,13 @@ const invalidValues: Readonly<Record<string, string>> = {
   CLUSTER_PEERS: 'node-1,node-2',
   CLUSTER_JOIN: 'srv:',
   CLUSTER_ROLE: 'witness',
-  CLUSTER_SECRET: hidden,
+  CLUSTER_SECRET: secretMarker,
   RAFT_TLS_CERT: '/nowhere/certificate.pem',
-  RAFT_TLS_KEY: hidden,
+  RAFT_TLS_KEY: secretMarker,
   RAFT_TLS_CA: '/nowhere/authority.pem',
   HEARTBEAT_MS: '100ms',
   ELECTION_MS: '1s',
-  REDIS_URL: `http://user:${hidden}@redis.example.com`,
+  REDIS_URL: `http://user:${secretMarker}@redis.example.com`,
   REDIS_TLS_CA: '/nowhere/authority.pem',
   REDIS_MIRROR: 'yes',
 };
@@ -92,7 +92,7 @@ interface InvalidCase {
 
 const directory = temporaryDirectory();
 const path = (name: string): string => join(directory.path, name);
-const inUse: Server = createServer();
+const portHolder: Server = createServer();
 afterAll(() => directory.remove());
 
 function invalidValueCase({ name, expected, secret }: Setting<unknown>): InvalidCase {
@@ -110,7 +110,7 @@ function invalidValueCase({ name, expected, secret }: Setting<unknown>): Invalid
 const provider = {
   OIDC_ISSUER: 'https://login.example.com',
   OIDC_CLIENT_ID: 'config-guardian',
-  OIDC_CLIENT_SECRET: hidden,
+  OIDC_CLIENT_SECRET: secretMarker,
   PUBLIC_URL: 'https://config.example.com',
 };
 
@@ -221,7 +221,7 @@ const otherCases: readonly InvalidCase[] = [
   },
 ];
 
-const table = [...strictSettings.map(invalidValueCase), ...otherCases];
+const invalidCases = [...strictSettings.map(invalidValueCase), ...otherCases];
 
 describe('a node with an invalid setting exits with a one-line error', () => {
   let results: readonly FailedStart[];
@@ -230,10 +230,10 @@ describe('a node with an invalid setting exits with a one-line error', () => {
     mkdirSync(directory.path, { recursive: true });
     writeFileSync(path('file'), '');
     writeFileSync(path('deep'), 'deep\n');
-    writeFileSync(path('secret'), `2026:${hidden}\n`);
+    writeFileSync(path('secret'), `2026:${secretMarker}\n`);
     results = await startWithInvalidSettings(
       path('data'),
-      table.map((testCase) => testCase.variables()),
+      invalidCases.map((testCase) => testCase.variables()),
     );
   });
 
@@ -241,12 +241,15 @@ describe('a node with an invalid setting exits with a one-line error', () => {
     expect(Object.keys(invalidValues).sort()).toEqual(strictSettings.map(({ name }) => name).sort());
   });
 
-  it.each(table.map((testCase, index) => [testCase.what, testCase, index] as const))('%s', (_what, testCase, index) => {
-    const { code, stderr } = results[index] as FailedStart;
-    expect({ code, stderr, lines: stderr.split('\n').length }).toEqual({ code: 2, stderr, lines: 2 });
-    for (const part of testCase.expectedOutput()) expect(stderr).toContain(part);
-    expect(stderr).not.toContain(hidden);
-  });
+  it.each(invalidCases.map((testCase, index) => [testCase.what, testCase, index] as const))(
+    '%s',
+    (_what, testCase, index) => {
+      const { code, stderr } = results[index] as FailedStart;
+      expect({ code, stderr, lines: stderr.split('\n').length }).toEqual({ code: 2, stderr, lines: 2 });
+      for (const part of testCase.expectedOutput()) expect(stderr).toContain(part);
+      expect(stderr).not.toContain(secretMarker);
+    },
+  );
 });
 
 describe('creating a node', () => {
@@ -279,11 +282,11 @@ it('a node warns that it ignores arguments', async () => {
 });
 
 describe('a port that is in use', () => {
-  afterAll(() => inUse.close());
+  afterAll(() => portHolder.close());
 
   it('is reported before the database is started', async () => {
-    await new Promise<void>((resolve) => inUse.listen(0, '127.0.0.1', resolve));
-    const { port } = inUse.address() as AddressInfo;
+    await new Promise<void>((resolve) => portHolder.listen(0, '127.0.0.1', resolve));
+    const { port } = portHolder.address() as AddressInfo;
     const dataDir = path('no-port');
     const { code, stderr } = await startAndFail(dataDir, { PORT: String(port) });
     expect({ code, stderr }).toEqual({

@@ -30,7 +30,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-const minutes = 60_000;
+const minuteMs = 60_000;
 
 /** Advances the log clock, as an entry from a leader with a fast clock would. */
 function moveClock(ms: number): void {
@@ -38,7 +38,7 @@ function moveClock(ms: number): void {
   clock.follow(clock.now + ms);
 }
 
-const askedAt = ({ user }: ConsoleSession): string | undefined =>
+const lastCheckedAt = ({ user }: ConsoleSession): string | undefined =>
   world.app
     .get(ConsensusService)
     .state.of(providerSessions)
@@ -46,9 +46,9 @@ const askedAt = ({ user }: ConsoleSession): string | undefined =>
 
 /** Advances the clock and waits until the provider has confirmed the user again. */
 async function waitForCheck(session: ConsoleSession): Promise<void> {
-  const before = askedAt(session);
-  moveClock(10 * minutes);
-  await eventually('the account has been checked again', () => askedAt(session) !== before);
+  const before = lastCheckedAt(session);
+  moveClock(10 * minuteMs);
+  await eventually('the account has been checked again', () => lastCheckedAt(session) !== before);
 }
 
 const hasAccess = async (session: Pick<ConsoleSession, 'accessToken'>): Promise<boolean> =>
@@ -79,7 +79,7 @@ describe('an SSO session', () => {
     const { provider } = sso;
     provider.failure = 503;
     const { requestCount } = provider;
-    moveClock(16 * minutes);
+    moveClock(16 * minuteMs);
     await eventually('the provider has been contacted', () => provider.requestCount > requestCount);
     expect(await hasAccess(session)).toBe(true);
     provider.failure = null;
@@ -108,7 +108,7 @@ describe("the provider's refresh token", () => {
       await takeSnapshot(database, tables, 0, snapshot);
       return readAllFiles(snapshot)
         .join()
-        .includes(askedAt(session) ?? 'never');
+        .includes(lastCheckedAt(session) ?? 'never');
     });
     await database.destroy();
     const [dump] = await queryOnce(world.databaseUrl, `SELECT database_to_xml(true, false, '')::text AS text`);

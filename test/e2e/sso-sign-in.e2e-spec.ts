@@ -100,11 +100,11 @@ describe('SSO sign-in', () => {
     const browser = new PlainBrowser();
     const { login } = sso.anAccount();
     const pages = ['/console/projects/one', '/console/projects/other'];
-    const callback: string[] = [];
-    for (const page of pages) callback.push(await sso.authenticate(browser, login, page));
-    const arrived: string[] = [];
-    for (const address of callback) arrived.push((await sso.openCallback(browser, address)).pathname);
-    expect(arrived).toEqual(pages);
+    const callbackUrls: string[] = [];
+    for (const page of pages) callbackUrls.push(await sso.authenticate(browser, login, page));
+    const finalPaths: string[] = [];
+    for (const address of callbackUrls) finalPaths.push((await sso.openCallback(browser, address)).pathname);
+    expect(finalPaths).toEqual(pages);
   });
 
   it('links an existing user after a password check, and then disables that password', async () => {
@@ -158,14 +158,16 @@ describe('an invalid SSO sign-in', () => {
   it('is rejected from another browser, with a forged state, or when replayed', async () => {
     const browser = new PlainBrowser();
     const callback = await sso.authenticate(browser, sso.anAccount().login);
-    const arrive = async (client: PlainBrowser, address: string): Promise<string> =>
+    const rejectionReason = async (client: PlainBrowser, address: string): Promise<string> =>
       reasonOf(await sso.openCallback(client, address));
-    expect(await arrive(new PlainBrowser(), callback)).toContain('has expired or was started in another browser');
-    expect(await arrive(browser, callback.replace(/state=[^&]+/, 'state=forged'))).toContain(
+    expect(await rejectionReason(new PlainBrowser(), callback)).toContain(
+      'has expired or was started in another browser',
+    );
+    expect(await rejectionReason(browser, callback.replace(/state=[^&]+/, 'state=forged'))).toContain(
       'has expired or was started in another browser',
     );
     expect((await sso.openCallback(browser, callback)).search).toBe('');
-    expect(await arrive(browser, callback)).toContain('has expired or was started in another browser');
+    expect(await rejectionReason(browser, callback)).toContain('has expired or was started in another browser');
   });
 
   it('is rejected if the authorization code was already used', async () => {
@@ -236,12 +238,12 @@ describe('browser-based CLI login', () => {
     const code = createHash('sha256').update(secret).digest('hex').slice(0, 15);
     return {
       code,
-      fetchLogin: (fields: object = {}) => world.http('post', '/v1/auth/exchange').send({ secret, ...fields }),
+      exchange: (fields: object = {}) => world.http('post', '/v1/auth/exchange').send({ secret, ...fields }),
     };
   }
 
   it('creates a session once, after a user has authorized it', async () => {
-    const { code, fetchLogin: exchange } = aCliLogin();
+    const { code, exchange } = aCliLogin();
     expectProblem(await exchange(), 403, 'login-not-granted');
     const granted = await world.asAdmin('post', '/v1/auth/grants').send({ code, machine: 'laptop', isLocal: true });
     expectProblem(await exchange(), 403, 'login-not-granted');
@@ -254,7 +256,7 @@ describe('browser-based CLI login', () => {
   });
 
   it('expires after five minutes', async () => {
-    const { code, fetchLogin: exchange } = aCliLogin();
+    const { code, exchange } = aCliLogin();
     await world.asAdmin('post', '/v1/auth/grants').send({ code, machine: 'laptop' }).expect(200);
     const { clock } = world.app.get(ConsensusNode);
     clock.follow(clock.now + 5 * 60_000);

@@ -147,11 +147,11 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
   it('suspends a user whose refresh token cannot be decrypted, until the key is back', async () => {
     const user = await sso.aUser();
     const warn = jest.spyOn(PinoLogger.prototype, 'warn');
-    const open = jest.spyOn(SsoService.prototype, 'decryptToken').mockReturnValue(undefined);
+    const decryptSpy = jest.spyOn(SsoService.prototype, 'decryptToken').mockReturnValue(undefined);
     await sso.advanceClock(20);
     expect(await sso.accessOf(user)).toEqual(noAccess);
     expect(JSON.stringify(warn.mock.calls)).toContain('SECRETS_KEYS');
-    open.mockRestore();
+    decryptSpy.mockRestore();
     await sso.advanceClock(11);
     expect((await sso.accessOf(user)).apiToken).toBe(200);
   });
@@ -217,13 +217,13 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
 
     async function aUserWithoutRefreshToken(): Promise<SsoUser> {
       const execute = consensus.execute.bind(consensus);
-      const stored = jest
+      const executeSpy = jest
         .spyOn(consensus, 'execute')
         .mockImplementation((command, payload, context) =>
           execute(command, command.type === signIn.type ? { ...payload, token: null } : payload, context),
         );
       const user = await sso.aUser();
-      stored.mockRestore();
+      executeSpy.mockRestore();
       return user;
     }
 
@@ -275,10 +275,10 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
   });
 });
 
-describe('at the worst timing', () => {
+describe('with worst-case timing', () => {
   useProvider({ ...providerProfiles.gitlab, scopes: providerProfiles.okta.scopes });
 
-  it('suspends an account that alone keeps getting 503 within 20 minutes', async () => {
+  it('suspends an account within 20 minutes if it is the only one that keeps getting 503', async () => {
     // The other account has just been confirmed when the failures begin.
     const healthy = await sso.aUser();
     await sso.advanceClock(1);

@@ -73,7 +73,7 @@ describe.each(valueSets)('the %s values', (set) => {
   });
 
   it('render workloads and disruption budgets that select only their own pods', () => {
-    const own = (component: string) => ({
+    const componentLabels = (component: string) => ({
       'app.kubernetes.io/name': 'config-guardian',
       'app.kubernetes.io/instance': 'config-guardian',
       'app.kubernetes.io/component': component,
@@ -81,15 +81,15 @@ describe.each(valueSets)('the %s values', (set) => {
     for (const component of ['member', 'replica'] as const) {
       const each = podsOf(objects, component)?.spec;
       if (each === undefined) continue;
-      expect(each.selector.matchLabels).toEqual(own(component));
-      expect(each.template.metadata.labels).toMatchObject(own(component));
+      expect(each.selector.matchLabels).toEqual(componentLabels(component));
+      expect(each.template.metadata.labels).toMatchObject(componentLabels(component));
     }
     const budgets = objects.filter(({ kind }) => kind === 'PodDisruptionBudget');
     const { podDisruptionBudget: { enabled = true } = {} } = valuesOf(set) as {
       podDisruptionBudget?: { enabled?: boolean };
     };
     const budgeted = budgets.map((each) => (each.spec as PodSetSpec).selector.matchLabels);
-    const components = [own('member'), own('replica')].slice(0, specs.length);
+    const components = [componentLabels('member'), componentLabels('replica')].slice(0, specs.length);
     expect(budgeted).toEqual(enabled ? components : []);
   });
 
@@ -104,21 +104,21 @@ describe.each(valueSets)('the %s values', (set) => {
       const pod = `config-guardian-${ordinal}`;
       const script = container!.args![0]!.replace(/exec node \S+/, 'echo "$NODE_ID;$CLUSTER_PEERS;$CLUSTER_JOIN"');
       const output = execFileSync('sh', ['-c', script], { env: { ...config, NODE_ID: pod }, encoding: 'utf8' }).trim();
-      const [nodeId, peers, join_] = output.split(';');
+      const [nodeId, peers, clusterJoin] = output.split(';');
       const variables = podEnvironment(container!, pod);
       const environment = parseSettings({
         ...config,
         ...variables,
         NODE_ID: nodeId,
         ...(peers && { CLUSTER_PEERS: peers }),
-        ...(join_ && { CLUSTER_JOIN: join_ }),
+        ...(clusterJoin && { CLUSTER_JOIN: clusterJoin }),
       });
       expect(environment.nodeId).toBe(renamed[pod] ?? pod);
-      const own = `${pod}.${clusterDomain}:7400`;
-      expect(variables).toMatchObject({ RAFT_ADVERTISE: own });
+      const raftAddress = `${pod}.${clusterDomain}:7400`;
+      expect(variables).toMatchObject({ RAFT_ADVERTISE: raftAddress });
       const isInitial = ordinal < initial && !(pod in renamed);
-      if (isInitial) expect(peers!.split(',')).toContain(`${pod}=${own}`);
-      else expect(join_!.split(',')).toHaveLength(initial);
+      if (isInitial) expect(peers!.split(',')).toContain(`${pod}=${raftAddress}`);
+      else expect(clusterJoin!.split(',')).toHaveLength(initial);
       expect(Boolean(peers)).toBe(isInitial);
     }
   });

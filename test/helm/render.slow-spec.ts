@@ -31,14 +31,14 @@ describeUnless(
     });
 
     /** Renders the chart with these overrides on top of the development values. */
-    function render(values: object): { readonly objects: readonly KubernetesObject[]; readonly refused: string } {
+    function render(values: object): { readonly objects: readonly KubernetesObject[]; readonly error: string } {
       const [from, into] = ['from', 'into'].map((name) => mkdtempSync(join(folder, name))) as [string, string];
       writeFileSync(join(from, 'values.yaml'), JSON.stringify({ ...(valuesOf('development') as object), ...values }));
       const script = join(root, 'scripts', 'render-chart.mjs');
       const { status, stderr } = spawnSync(process.execPath, [script, into, from], { encoding: 'utf8' });
       return status === 0
-        ? { objects: objectsIn(join(into, 'values.yaml')), refused: '' }
-        : { objects: [], refused: stderr };
+        ? { objects: objectsIn(join(into, 'values.yaml')), error: '' }
+        : { objects: [], error: stderr };
     }
 
     const shared = { database: { mode: 'shared' }, secret: { existingSecret: 'x' } };
@@ -64,7 +64,7 @@ describeUnless(
         { members: { count: 1, initial: 1, renamed: { 'guardian-1': 'b' } } },
       ],
     ])('rejects conflicting values: %s', (message, values) => {
-      expect(render(values).refused).toContain(message);
+      expect(render(values).error).toContain(message);
     });
 
     it('starts no nodes and has no probes in maintenance mode', () => {

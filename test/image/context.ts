@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from './dockerfile';
 
 /** Compiles a .dockerignore pattern, which also matches everything below a matching directory. */
-function pattern(text: string): RegExp {
+function compilePattern(text: string): RegExp {
   const source = text
     .replaceAll(/[.+^${}()|[\]]/g, '\\$&')
     .replaceAll('**/', '<any>')
@@ -16,7 +16,7 @@ function pattern(text: string): RegExp {
 /** As in Docker, the last matching line wins. */
 export function isInContext(path: string, lines: readonly string[]): boolean {
   let included = true;
-  for (const line of lines) if (pattern(line.replace(/^!/, '')).test(path)) included = line.startsWith('!');
+  for (const line of lines) if (compilePattern(line.replace(/^!/, '')).test(path)) included = line.startsWith('!');
   return included;
 }
 

@@ -22,17 +22,18 @@ export interface Stage {
 
 /** The stages of the Dockerfile, each with its steps in order. */
 export function stages(): readonly Stage[] {
-  const found: { name: string; image: string; steps: Step[] }[] = [];
+  const parsedStages: { name: string; image: string; steps: Step[] }[] = [];
   for (const instruction of DockerfileParser.parse(readFileSync(join(root, 'Dockerfile'), 'utf8')).getInstructions()) {
     const keyword = instruction.getKeyword();
-    const step = partsOf(instruction);
-    if (keyword === 'FROM') found.push({ name: step.words[2] ?? 'final', image: step.words[0] ?? '', steps: [] });
-    else found.at(-1)?.steps.push({ keyword, ...step });
+    const step = parseArguments(instruction);
+    if (keyword === 'FROM')
+      parsedStages.push({ name: step.words[2] ?? 'final', image: step.words[0] ?? '', steps: [] });
+    else parsedStages.at(-1)?.steps.push({ keyword, ...step });
   }
-  return found;
+  return parsedStages;
 }
 
-function partsOf(instruction: Instruction): Omit<Step, 'keyword'> {
+function parseArguments(instruction: Instruction): Omit<Step, 'keyword'> {
   const text = (instruction.getRawArgumentsContent() ?? '').replaceAll(/\\\n\s*/g, '');
   const flags = instruction instanceof ModifiableInstruction ? instruction.getFlags() : [];
   return {

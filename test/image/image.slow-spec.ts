@@ -13,7 +13,7 @@ import { ImageBuild } from './build';
 import { context, isInContext } from './context';
 import { command, environment, onlyStep, root, stages } from './dockerfile';
 
-const minutes = 60_000;
+const minuteMs = 60_000;
 const allStages = stages();
 const final = allStages.at(-1)!;
 const [uid = '', gid = ''] = onlyStep(final, 'USER').text.split(':');
@@ -84,7 +84,7 @@ describe("the Dockerfile's commands, run in a clean directory", () => {
     for (const stage of allStages) build.runStage(stage);
     if (isRoot) execFileSync('chown', ['-R', `${uid}:${gid}`, volume]);
     else execFileSync('chmod', ['-R', 'a-w', app]);
-  }, 8 * minutes);
+  }, 8 * minuteMs);
 
   afterAll(() => {
     if (!isRoot) execFileSync('chmod', ['-R', 'u+w', app]);
@@ -167,8 +167,8 @@ describe("the Dockerfile's commands, run in a clean directory", () => {
       expect(probe(env)).toMatchObject({ status: 0, stdout: '200 {"status":"ok"}\n' });
       expect(probe(env, '/ready').stdout).toMatch(/^200 .*PostgreSQL is reachable/);
       expect(probe(env, '/nowhere').status).toBe(1);
-      const console = await servedConsole(`http://127.0.0.1:${env['PORT']}`);
-      expect([console.length > 2, ...new Set(console)]).toEqual([true, 200]);
+      const consoleStatuses = await servedConsole(`http://127.0.0.1:${env['PORT']}`);
+      expect([consoleStatuses.length > 2, ...new Set(consoleStatuses)]).toEqual([true, 200]);
       container.kill('SIGTERM');
       expect(await once(container, 'exit')).toEqual([0, null]);
       expect(probe(env)).toMatchObject({ status: 1, stdout: expect.stringContaining('no response') as string });

@@ -43,30 +43,30 @@ function fakeNode(configs: number): RequestListener {
     if (request.method === 'POST') return void response.writeHead(204).end();
     if (request.url?.startsWith('/v1/watch') !== true)
       return void response.writeHead(200, head).end(`{"index":10,"items":[${items.join()}]}`);
-    const beat = (): void => void response.write(': still here\nage: 0\nid: 10\n\n');
+    const sendHeartbeat = (): void => void response.write(': still here\nage: 0\nid: 10\n\n');
     response.writeHead(200, { 'Content-Type': 'text/event-stream' });
-    beat();
-    const beats = setInterval(beat, heartbeatMs);
-    response.once('close', () => clearInterval(beats));
+    sendHeartbeat();
+    const heartbeatTimer = setInterval(sendHeartbeat, heartbeatMs);
+    response.once('close', () => clearInterval(heartbeatTimer));
   };
 }
 
 /** Linux only. */
-function megabytes(pid: number, name: 'VmRSS' | 'RssAnon'): number {
+function readMemoryMb(pid: number, name: 'VmRSS' | 'RssAnon'): number {
   return (
     Number(new RegExp(`^${name}:\\s+(\\d+) kB$`, 'm').exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024
   );
 }
 
-async function figuresOf({ pid = 0 }: ChildProcess): Promise<AgentFigures> {
+async function measureProcess({ pid = 0 }: ChildProcess): Promise<AgentFigures> {
   await wait(settleMs);
   const before = cpuTime(pid).own;
   await wait(seconds * 1_000);
   const cpuSecondsPerHour = ((cpuTime(pid).own - before) / 1e6) * (3_600 / seconds);
-  return { residentMb: megabytes(pid, 'VmRSS'), privateMb: megabytes(pid, 'RssAnon'), cpuSecondsPerHour };
+  return { residentMb: readMemoryMb(pid, 'VmRSS'), privateMb: readMemoryMb(pid, 'RssAnon'), cpuSecondsPerHour };
 }
 
-async function agentWith(configs: number, folder: string): Promise<AgentFigures> {
+async function measureAgent(configs: number, folder: string): Promise<AgentFigures> {
   const server = createServer(fakeNode(configs)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -84,7 +84,7 @@ async function agentWith(configs: number, folder: string): Promise<AgentFigures>
   const agent = spawn(node, [join('dist', 'apps', 'cli', 'cg.js'), 'agent', ...options], { stdio: 'ignore' });
   try {
     await eventually('the file exists', () => existsSync(outputFile));
-    return await figuresOf(agent);
+    return await measureProcess(agent);
   } finally {
     agent.kill();
     server.close();
@@ -95,7 +95,7 @@ async function agentWith(configs: number, folder: string): Promise<AgentFigures>
 async function idleBaseline(): Promise<AgentFigures> {
   const idle = spawn(node, ['-e', 'setInterval(() => undefined, 1e6)'], { stdio: 'ignore' });
   try {
-    return await figuresOf(idle);
+    return await measureProcess(idle);
   } finally {
     idle.kill();
   }
@@ -105,7 +105,7 @@ async function main(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'agent-bench-'));
   writeFileSync(join(folder, 'key'), 'cfg_bench');
   try {
-    const all = await Promise.all([agentWith(1, folder), agentWith(1_000, folder), idleBaseline()]);
+    const all = await Promise.all([measureAgent(1, folder), measureAgent(1_000, folder), idleBaseline()]);
     const names = ['1 config', '1,000 configs', 'idle Node.js'];
     const rows = all.map(({ residentMb, privateMb, cpuSecondsPerHour }, n) => [
       names[n] ?? '',

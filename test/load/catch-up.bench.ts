@@ -20,11 +20,11 @@ const PER_SECOND = Number(process.env.PER_SECOND ?? 500);
 const PACED_MS = 10_000;
 const BYTES = 16;
 const print = (line: string): void => void process.stdout.write(`${line} (load average ${loadavg()[0]!.toFixed(1)})\n`);
-const line = ({ rate, p50, p99 }: Timings): string =>
+const formatTimings = ({ rate, p50, p99 }: Timings): string =>
   `${rate.toFixed(0)} writes/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms`;
 
 /** A Raft log whose child processes can be killed and restarted. */
-class Log {
+class LogCluster {
   constructor(
     private readonly directory: string,
     readonly children: ChildProcess[],
@@ -57,15 +57,15 @@ class Log {
     await exited;
   }
 
-  async restart(n: number, known: Readonly<Record<string, string>>): Promise<void> {
+  async restart(n: number, peerAddresses: Readonly<Record<string, string>>): Promise<void> {
     const child = fork(__filename, ['node', LOG_NODES[n]!, this.directory]);
     this.children[n] = child;
-    this.all({ ...known, [LOG_NODES[n]!]: await nextMessage([child], 'address') });
+    this.all({ ...peerAddresses, [LOG_NODES[n]!]: await nextMessage([child], 'address') });
   }
 }
 
-async function run(log: Log, addresses: Readonly<Record<string, string>>): Promise<void> {
-  const paced = async (until: Promise<unknown>): Promise<Timings> => {
+async function run(log: LogCluster, addresses: Readonly<Record<string, string>>): Promise<void> {
+  const measurePacedWrites = async (until: Promise<unknown>): Promise<Timings> => {
     log.all({ pace: PER_SECOND });
     await until;
     return log.figures({ endPace: true });
@@ -73,19 +73,21 @@ async function run(log: Log, addresses: Readonly<Record<string, string>>): Promi
   const fill = (count: number): Promise<Timings> =>
     log.figures({ measure: { count, inFlight: 1024, bytes: BYTES } satisfies Workload });
   await fill(20_000);
-  const before = await paced(wait(PACED_MS));
-  print(`All three up: ${line(before)}`);
+  const before = await measurePacedWrites(wait(PACED_MS));
+  print(`All three up: ${formatTimings(before)}`);
   const leader = await log.leader();
   const stopped = (leader + 1) % LOG_NODES.length;
   await log.kill(stopped);
-  const filled = await fill(ENTRIES);
-  print(`${ENTRIES} entries of ${BYTES} bytes written without ${LOG_NODES[stopped]}: ${filled.rate.toFixed(0)}/s`);
-  const degraded = await paced(wait(PACED_MS));
-  print(`Two up: ${line(degraded)}`);
-  const behind = (await log.position(leader)).commit;
-  const during = await paced(caughtUp(log, { leader, stopped, addresses, behind }));
+  const fillTimings = await fill(ENTRIES);
+  print(`${ENTRIES} entries of ${BYTES} bytes written without ${LOG_NODES[stopped]}: ${fillTimings.rate.toFixed(0)}/s`);
+  const degraded = await measurePacedWrites(wait(PACED_MS));
+  print(`Two up: ${formatTimings(degraded)}`);
+  const commitAtRestart = (await log.position(leader)).commit;
+  const during = await measurePacedWrites(
+    restartAndCatchUp(log, { leader, stopped, addresses, behind: commitAtRestart }),
+  );
   print(
-    `During catch-up: ${line(during)}; p99 is ${(during.p99 / before.p99).toFixed(2)} times the baseline ` +
+    `During catch-up: ${formatTimings(during)}; p99 is ${(during.p99 / before.p99).toFixed(2)} times the baseline ` +
       '(target: at most 2.00)',
   );
 }
@@ -98,19 +100,25 @@ interface Outage {
   readonly behind: number;
 }
 
-async function caughtUp(log: Log, { leader, stopped, addresses, behind }: Outage): Promise<void> {
-  const from = performance.now();
+async function restartAndCatchUp(
+  log: LogCluster,
+  { leader, stopped, addresses, behind: commitAtRestart }: Outage,
+): Promise<void> {
+  const startedAt = performance.now();
   await log.restart(stopped, addresses);
-  const opened = performance.now();
+  const openedAt = performance.now();
   for (;;) {
     const [leaderPosition, followerPosition] = [await log.position(leader), await log.position(stopped)];
-    if (followerPosition.applied >= behind && followerPosition.applied >= leaderPosition.commit - PER_SECOND / 10)
+    if (
+      followerPosition.applied >= commitAtRestart &&
+      followerPosition.applied >= leaderPosition.commit - PER_SECOND / 10
+    )
       break;
     await wait(20);
   }
-  const seconds = (performance.now() - opened) / 1000;
+  const seconds = (performance.now() - openedAt) / 1000;
   print(
-    `${LOG_NODES[stopped]} opened its log in ${((opened - from) / 1000).toFixed(1)} s and caught up ${ENTRIES} entries in ` +
+    `${LOG_NODES[stopped]} opened its log in ${((openedAt - startedAt) / 1000).toFixed(1)} s and caught up ${ENTRIES} entries in ` +
       `${seconds.toFixed(1)} s: ${(ENTRIES / seconds).toFixed(0)} entries/s`,
   );
 }
@@ -119,7 +127,7 @@ async function main(): Promise<void> {
   const directory = mkdtempSync(join(process.env.BENCH_DIR ?? tmpdir(), 'catch-up-bench-'));
   const { children, addresses } = await startLog(__filename, directory);
   try {
-    await run(new Log(directory, children), addresses);
+    await run(new LogCluster(directory, children), addresses);
   } finally {
     const running = children.filter(({ connected }) => connected);
     const exited = running.map((child) => once(child, 'exit'));

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { clientConfigs, contentOf, flagOf } from './client-flag-server';
 
+// client.bench.ts forks this file once per client library. It measures that library and sends back the figures.
 export type ClientName = 'ours' | 'unleash' | 'launchdarkly' | 'none';
 
 export interface ClientFigures {
@@ -12,14 +13,14 @@ export interface ClientFigures {
   readonly startCpuMs: number;
   /** The memory that the client added, after garbage collection. */
   readonly startedMb: number;
-  /** The same after reading every value once. */
+  /** The memory that the client added once every value has been read. */
   readonly readMb: number;
 }
 
 /** Returns the value of a key. */
 type LookUp = (key: string) => unknown;
 
-interface Ours {
+interface ConfigGuardianSdk {
   connect(options: object): Promise<{ get(key: string): unknown }>;
 }
 
@@ -40,7 +41,7 @@ const keys = Array.from({ length: clientConfigs }, (_, n) => flagOf(n));
 
 const clients: Readonly<Record<ClientName, () => Promise<LookUp>>> = {
   ours: async () => {
-    const { connect } = load('@config-guardian/client') as Ours;
+    const { connect } = load('@config-guardian/client') as ConfigGuardianSdk;
     const config = await connect({ urls: url, apiKey: 'cfg_bench', app: 'bench' });
     return (key) => config.get(key);
   },

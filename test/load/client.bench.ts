@@ -17,19 +17,19 @@ import { printTable } from './load-run';
  * npm run bench -- client            RUNS=5
  */
 const runs = Number(process.env['RUNS'] ?? 5);
-const others = ['unleash-client@6.12.2', '@launchdarkly/node-server-sdk@9.13.7'];
+const competitors = ['unleash-client@6.12.2', '@launchdarkly/node-server-sdk@9.13.7'];
 const names: Readonly<Record<ClientName, string>> = {
   ours: '@config-guardian/client',
-  unleash: others[0] ?? '',
-  launchdarkly: others[1] ?? '',
+  unleash: competitors[0] ?? '',
+  launchdarkly: competitors[1] ?? '',
   none: 'the parsed values in a Map',
 };
 
 /** `--install-links` installs a copy of the package, as from the registry, instead of a link into this checkout. */
 const install = ['install', '--ignore-scripts', '--install-links', '--no-audit', '--no-fund', '--silent', '--prefix'];
 
-async function figuresOf(name: ClientName, url: string, folder: string): Promise<ClientFigures> {
-  const child = fork(join(__dirname, 'client-subject.js'), [name, url, folder], { execArgv: ['--expose-gc'] });
+async function measureClient(name: ClientName, url: string, folder: string): Promise<ClientFigures> {
+  const child = fork(join(__dirname, 'client-probe.js'), [name, url, folder], { execArgv: ['--expose-gc'] });
   const exited = once(child, 'exit').then(([code]) => Promise.reject(new Error(`${names[name]} exited with ${code}`)));
   const [figures] = (await Promise.race([once(child, 'message'), exited])) as [ClientFigures];
   exited.catch(() => undefined);
@@ -45,12 +45,12 @@ async function main(): Promise<void> {
   const server = createServer(flagServer()).listen(0, '127.0.0.1');
   await once(server, 'listening');
   try {
-    execFileSync('npm', [...install, folder, ...others, join(process.cwd(), 'dist', 'libs', 'client')]);
+    execFileSync('npm', [...install, folder, ...competitors, join(process.cwd(), 'dist', 'libs', 'client')]);
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const figures = new Map<ClientName, ClientFigures[]>();
     for (let run = 0; run < runs; run += 1)
       for (const name of Object.keys(names) as ClientName[])
-        figures.set(name, [...(figures.get(name) ?? []), await figuresOf(name, url, folder)]);
+        figures.set(name, [...(figures.get(name) ?? []), await measureClient(name, url, folder)]);
     const columns = ['lookUpNs', 'startMs', 'startCpuMs', 'startedMb', 'readMb'] as const;
     const rows = [...figures].map(([name, all]) => [
       names[name],

@@ -30,14 +30,14 @@ const warmUpRounds = 4;
 type Results = Readonly<Record<string, readonly LoadStats[]>>;
 
 async function measure(loads: Readonly<Record<string, () => Promise<LoadStats>>>): Promise<Results> {
-  const chosen = Object.entries(loads).filter(
+  const selectedLoads = Object.entries(loads).filter(
     ([name]) => filters.length === 0 || filters.some((word) => name.includes(word)),
   );
   const results: Record<string, LoadStats[]> = {};
-  for (let round = 0; round < warmUpRounds; round += 1) for (const [, run] of chosen) await run();
+  for (let round = 0; round < warmUpRounds; round += 1) for (const [, run] of selectedLoads) await run();
   for (let round = 1; round <= Number(rounds); round += 1) {
     const rates: string[] = [];
-    for (const [name, run] of chosen) {
+    for (const [name, run] of selectedLoads) {
       const figures = await run();
       (results[name] ??= []).push(figures);
       rates.push(`${name} ${figures.perSecond.toFixed(0)}/s`);

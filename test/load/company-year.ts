@@ -7,7 +7,7 @@ import { logIn } from '../support/remote-world';
  *
  * npm run fill -- http://127.0.0.1:8080 'password of admin@example.com'
  */
-const names = [
+const projectNames = [
   'Webshop',
   'Payments',
   'Search',
@@ -21,7 +21,7 @@ const names = [
   '倉庫管理',
   'متجر الكتب',
 ] as const;
-const people = [
+const userNames = [
   'ada.lovelace',
   'grace.hopper',
   'alan.turing',
@@ -39,7 +39,7 @@ const people = [
   'john.backus',
 ] as const;
 const areas = ['cart', 'catalog', 'checkout', 'delivery', 'images', 'login', 'mail', 'prices', 'reviews', 'stock'];
-const reasons = [
+const changeNotes = [
   'Customers waited too long.',
   'Black Friday',
   'The provider asked for it.',
@@ -49,7 +49,7 @@ const reasons = [
   'Revert the last change',
 ] as const;
 const oldHost = 'db-old.internal';
-const versions = 40;
+const versionCount = 40;
 
 const schema = {
   type: 'object',
@@ -91,7 +91,7 @@ const cycle = <Item>(items: readonly Item[], n: number): Item => items[n % items
 async function aProject(call: ApiCall, name: string, n: number): Promise<CompanyProject> {
   const project = await call('POST', '/v1/projects', { name, description: `Runtime configuration for ${name}` });
   const path = `/v1/projects/${project.id}`;
-  for (const [index, email] of people.entries())
+  for (const [index, email] of userNames.entries())
     if (n === 0 || (index + n) % 3 === 0)
       await call('POST', `${path}/roles`, { email: `${email}@example.com`, role: index === n ? 'admin' : 'editor' });
   const [staging, production] = [
@@ -130,22 +130,23 @@ export async function fillYear(url: string, password: string): Promise<readonly 
     return (await response.json()) as Body;
   };
   const userPassword = 'a password of a year';
-  for (const name of people) await call('POST', '/v1/users', { email: `${name}@example.com`, password: userPassword });
+  for (const name of userNames)
+    await call('POST', '/v1/users', { email: `${name}@example.com`, password: userPassword });
   // Only a few users make changes, because each login takes a quarter of a second.
-  const activeUsers = people.slice(0, 4);
+  const activeUsers = userNames.slice(0, 4);
   for (const name of activeUsers) tokens.set(name, (await logIn(url, `${name}@example.com`, userPassword)).accessToken);
 
   const projects: CompanyProject[] = [];
-  for (const [n, name] of names.entries()) projects.push(await aProject(call, name, n));
+  for (const [n, name] of projectNames.entries()) projects.push(await aProject(call, name, n));
   const [shop, payments] = projects as [CompanyProject, CompanyProject];
 
   const change = async ({ id }: Created, key: string, next: object, n: number): Promise<void> => {
     const path = `/v1/projects/${id}/configs/${key}`;
     const { version, content } = await call<CurrentConfig>('GET', path, {});
-    const body = { content: { ...content, ...next }, expectedVersion: version, note: cycle(reasons, n) };
+    const body = { content: { ...content, ...next }, expectedVersion: version, note: cycle(changeNotes, n) };
     await call('PUT', path, body, cycle(activeUsers, n));
   };
-  for (let n = 1; n < versions; n++) await change(shop.production, 'catalog', { timeoutMs: 1_000 + n * 250 }, n);
+  for (let n = 1; n < versionCount; n++) await change(shop.production, 'catalog', { timeoutMs: 1_000 + n * 250 }, n);
   for (const [n, key] of areas.entries()) {
     await change(shop, key, { timeoutMs: 2_000 + n, greeting: cycle(['Hello', 'こんにちは', 'مرحبا'], n) }, n);
     if (n % 3 === 0) await change(shop.staging, key, { database: { host: 'db.staging', pool: 2 } }, n);
@@ -160,14 +161,14 @@ export async function fillYear(url: string, password: string): Promise<readonly 
         {},
       );
       const flags = { ...content.flags, fastCheckout: true };
-      const about = { projectId: shop.production.id, key, operation: 'update', expectedVersion: version };
-      return { ...about, content: { ...content, flags } };
+      const changeItem = { projectId: shop.production.id, key, operation: 'update', expectedVersion: version };
+      return { ...changeItem, content: { ...content, flags } };
     }),
   );
   await call(
     'POST',
     '/v1/changesets',
-    { title: 'Enable fast checkout for everyone', note: reasons[1], items },
+    { title: 'Enable fast checkout for everyone', note: changeNotes[1], items },
     activeUsers[0],
   );
   await call('PUT', `/v1/projects/${payments.production.id}/protection`, { approvals: 1 });

@@ -20,18 +20,18 @@ async function main(): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'configs-bench-'));
   const node = await NodeProcess.on(join(directory, 'node'), { ADMIN_PASSWORD: password });
   const rows: string[][] = [];
-  const noteMemory = async (when: string): Promise<void> => {
+  const recordMemory = async (when: string): Promise<void> => {
     await wait(settledMs);
     rows.push([when, memoryMb([node.pid]).toFixed(0)]);
   };
   try {
     await node.start();
-    await noteMemory('empty');
+    await recordMemory('empty');
     await LargeProject.create(node.url, Number(count));
-    await noteMemory(`after importing ${count} configs`);
+    await recordMemory(`after importing ${count} configs`);
     await node.stop();
     await node.start();
-    await noteMemory('after a restart');
+    await recordMemory('after a restart');
     printTable(['a node and its PostgreSQL', 'MB'], rows);
   } finally {
     await node.stop();

@@ -14,7 +14,7 @@ import { printTable } from './load-run';
  *
  * npm run bench -- console            FIELDS=500
  */
-const fields = Number(process.env['FIELDS'] ?? 500);
+const fieldCount = Number(process.env['FIELDS'] ?? 500);
 const kilobytes = (bytes: number): string => `${Math.round(bytes / 1000)} kB`;
 
 function sizes(): readonly (readonly string[])[] {
@@ -25,11 +25,11 @@ function sizes(): readonly (readonly string[])[] {
   ];
 }
 
-const kinds = [
-  { rules: { type: 'string' }, value: 'a' },
-  { rules: { type: 'integer' }, value: 1 },
-  { rules: { type: 'boolean' }, value: true },
-  { rules: { enum: ['fast', 'safe'] }, value: 'fast' },
+const fieldKinds = [
+  { schema: { type: 'string' }, value: 'a' },
+  { schema: { type: 'integer' }, value: 1 },
+  { schema: { type: 'boolean' }, value: true },
+  { schema: { enum: ['fast', 'safe'] }, value: 'fast' },
 ] as const;
 
 const admin = { email: 'admin@example.com', password };
@@ -46,14 +46,20 @@ async function post<T>(url: string, body: object, authorization = ''): Promise<T
 
 /** Returns the project ID. */
 async function aLargeConfig(url: string): Promise<string> {
-  const mapFields = <Value>(pick: (kind: (typeof kinds)[number]) => Value): Record<string, Value> =>
-    Object.fromEntries(Array.from({ length: fields }, (_, n) => [`field ${n}`, pick(kinds[n % 4] ?? kinds[0])]));
+  const mapFields = <Value>(pick: (kind: (typeof fieldKinds)[number]) => Value): Record<string, Value> =>
+    Object.fromEntries(
+      Array.from({ length: fieldCount }, (_, n) => [`field ${n}`, pick(fieldKinds[n % 4] ?? fieldKinds[0])]),
+    );
   const { accessToken } = await post<{ accessToken: string }>(`${url}/v1/auth/login`, admin);
-  const make = (path: string, body: object) => post<{ id: string }>(`${url}${path}`, body, `Bearer ${accessToken}`);
-  const { id: projectId } = await make('/v1/projects', { name: 'large' });
-  const rules = { type: 'object', properties: mapFields((kind) => kind.rules) };
-  const { id: schemaId } = await make('/v1/schemas', { name: 'large', content: rules });
-  await make(`/v1/projects/${projectId}/configs`, { key: 'large', schemaId, content: mapFields(({ value }) => value) });
+  const create = (path: string, body: object) => post<{ id: string }>(`${url}${path}`, body, `Bearer ${accessToken}`);
+  const { id: projectId } = await create('/v1/projects', { name: 'large' });
+  const objectSchema = { type: 'object', properties: mapFields((kind) => kind.schema) };
+  const { id: schemaId } = await create('/v1/schemas', { name: 'large', content: objectSchema });
+  await create(`/v1/projects/${projectId}/configs`, {
+    key: 'large',
+    schemaId,
+    content: mapFields(({ value }) => value),
+  });
   return projectId;
 }
 
@@ -79,16 +85,16 @@ async function main(): Promise<void> {
     await session.send('Performance.enable', { timeDomain: 'threadTicks' });
     const before = await cpuSeconds(session);
     await link.click();
-    await page.getByLabel(`field ${fields - 1}`, { exact: true }).waitFor();
-    const opened = await cpuSeconds(session);
+    await page.getByLabel(`field ${fieldCount - 1}`, { exact: true }).waitFor();
+    const afterOpening = await cpuSeconds(session);
     await page.getByLabel('field 0', { exact: true }).pressSequentially('ten digits');
-    const typed = await cpuSeconds(session);
+    const afterTyping = await cpuSeconds(session);
     printTable(
       ['', 'measured', 'budget'],
       [
         ...sizes(),
-        [`open a form with ${fields} fields`, `${(opened - before).toFixed(2)} s`, '0.70 s'],
-        ['one keystroke in it', `${((typed - opened) * 100).toFixed(0)} ms`, ''],
+        [`open a form with ${fieldCount} fields`, `${(afterOpening - before).toFixed(2)} s`, '0.70 s'],
+        ['one keystroke in it', `${((afterTyping - afterOpening) * 100).toFixed(0)} ms`, ''],
       ],
     );
   } finally {

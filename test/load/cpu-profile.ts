@@ -26,12 +26,13 @@ export interface SelfTime {
 }
 
 /** Pseudo frames that represent no work. */
-const idle = new Set(['(idle)', '(program)', '(root)']);
+const idleFrames = new Set(['(idle)', '(program)', '(root)']);
 
 function nameOf({ functionName, url, lineNumber }: CpuProfile['nodes'][number]['callFrame']): string {
   const path = url.startsWith('file://') ? relative(process.cwd(), fileURLToPath(url)) : url;
-  const place = path === '' ? '' : ` ${path.replace(/^.*node_modules\//, '').replace(/^dist\//, '')}:${lineNumber + 1}`;
-  return `${functionName === '' ? '(anonymous)' : functionName}${place}`;
+  const location =
+    path === '' ? '' : ` ${path.replace(/^.*node_modules\//, '').replace(/^dist\//, '')}:${lineNumber + 1}`;
+  return `${functionName === '' ? '(anonymous)' : functionName}${location}`;
 }
 
 const frame = (name: string): Frame => ({ name, self: 0, total: 0, children: new Map() });
@@ -39,8 +40,8 @@ const frame = (name: string): Frame => ({ name, self: 0, total: 0, children: new
 function timesOf({ samples, timeDeltas }: CpuProfile): Map<number, number> {
   const times = new Map<number, number>();
   // A delta is the time since the previous sample, so it is attributed to that sample.
-  for (const [place, id] of samples.entries())
-    times.set(id, (times.get(id) ?? 0) + Math.max(0, timeDeltas[place + 1] ?? 0));
+  for (const [index, id] of samples.entries())
+    times.set(id, (times.get(id) ?? 0) + Math.max(0, timeDeltas[index + 1] ?? 0));
   return times;
 }
 
@@ -51,7 +52,7 @@ export function callTree(profile: CpuProfile): Frame {
   const add = (id: number, into: Frame): number => {
     const node = byId.get(id)!;
     const name = nameOf(node.callFrame);
-    if (idle.has(name)) return 0;
+    if (idleFrames.has(name)) return 0;
     const merged = into.children.get(name) ?? frame(name);
     into.children.set(name, merged);
     const self = times.get(id) ?? 0;

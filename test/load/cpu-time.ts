@@ -23,9 +23,9 @@ export function cpuTime(pid: number): { readonly own: number; readonly descendan
 export const descendantsOf = (pid: number): readonly number[] => descendantsIn(readProcesses(), pid);
 
 const descendantsIn = (processes: ReadonlyMap<number, ProcessTime>, pid: number): readonly number[] =>
-  [...processes.keys()].filter((other) => other !== pid && descends(processes, other, pid));
+  [...processes.keys()].filter((other) => other !== pid && isDescendant(processes, other, pid));
 
-function descends(processes: ReadonlyMap<number, ProcessTime>, pid: number, ancestor: number): boolean {
+function isDescendant(processes: ReadonlyMap<number, ProcessTime>, pid: number, ancestor: number): boolean {
   for (let at = processes.get(pid)?.parent; at !== undefined; at = processes.get(at)?.parent) {
     if (at === ancestor) return true;
   }
@@ -33,8 +33,8 @@ function descends(processes: ReadonlyMap<number, ProcessTime>, pid: number, ance
 }
 
 function readProcesses(): Map<number, ProcessTime> {
-  const found = new Map<number, ProcessTime>();
-  for (const name of directory()) {
+  const processes = new Map<number, ProcessTime>();
+  for (const name of listProcEntries()) {
     if (!/^\d+$/.test(name)) continue;
     const stat = statOf(name);
     // The command name is in parentheses and may contain anything. The numeric fields follow it.
@@ -43,12 +43,12 @@ function readProcesses(): Map<number, ProcessTime> {
     if (parent === undefined || user === undefined || Number.isNaN(user)) continue;
     // PostgreSQL forks a process per connection, and the time of exited children is accounted to their parent.
     const childTicks = (childUser ?? 0) + (childSystem ?? 0);
-    found.set(Number(name), { parent, ticks: user + (system ?? 0) + childTicks });
+    processes.set(Number(name), { parent, ticks: user + (system ?? 0) + childTicks });
   }
-  return found;
+  return processes;
 }
 
-function directory(): string[] {
+function listProcEntries(): string[] {
   try {
     return readdirSync('/proc');
   } catch {
@@ -60,6 +60,6 @@ function statOf(pid: string): string | undefined {
   try {
     return readFileSync(`/proc/${pid}/stat`, 'utf8');
   } catch {
-    return undefined; // it exited in the meantime
+    return undefined; // The process has exited in the meantime.
   }
 }

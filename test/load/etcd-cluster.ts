@@ -9,7 +9,7 @@ import { document, json } from './http-target';
 import type { LoadStats } from './load-run';
 import { runLoad } from './load-run';
 
-const startMs = 20_000;
+const startTimeoutMs = 20_000;
 
 interface Member {
   readonly name: string;
@@ -37,13 +37,13 @@ export class EtcdCluster {
   }
 
   static async start(directory: string, { members: size = 3, v2 = false }: EtcdOptions = {}): Promise<EtcdCluster> {
-    const names = Array.from({ length: size }, (_, place) => `etcd-${place + 1}-of-${size}`);
+    const names = Array.from({ length: size }, (_, index) => `etcd-${index + 1}-of-${size}`);
     const url = async (): Promise<string> => `http://127.0.0.1:${await freePort()}`;
     const addresses = await Promise.all(names.map(async (name) => ({ name, url: await url(), peerUrl: await url() })));
     const initial = addresses.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
-    const members = addresses.map((place) => ({
-      ...place,
-      process: launch(place, join(directory, place.name), initial, v2),
+    const members = addresses.map((address) => ({
+      ...address,
+      process: launch(address, join(directory, address.name), initial, v2),
     }));
     const cluster = new EtcdCluster(members);
     try {
@@ -65,7 +65,7 @@ export class EtcdCluster {
 
   async leaderUrl(): Promise<string> {
     for (const { url } of this.members) {
-      const { header, leader } = await status(url);
+      const { header, leader } = await fetchStatus(url);
       if (header.member_id === leader) return url;
     }
     throw new Error('etcd has no leader');
@@ -107,8 +107,8 @@ function put(n: number, turn: number) {
   return { method: 'POST' as const, path: '/v3/kv/put', headers: json, body: JSON.stringify({ key, value }) };
 }
 
-function launch(place: Omit<Member, 'process'>, dataDirectory: string, initial: string, v2: boolean): ChildProcess {
-  const { name, url, peerUrl } = place;
+function launch(address: Omit<Member, 'process'>, dataDirectory: string, initial: string, v2: boolean): ChildProcess {
+  const { name, url, peerUrl } = address;
   const options = {
     name,
     'data-dir': dataDirectory,
@@ -134,7 +134,7 @@ interface Status {
   readonly leader?: string;
 }
 
-async function status(url: string): Promise<Status> {
+async function fetchStatus(url: string): Promise<Status> {
   const response = await fetch(`${url}/v3/maintenance/status`, { method: 'POST', body: '{}' });
   return (await response.json()) as Status;
 }
@@ -142,8 +142,8 @@ async function status(url: string): Promise<Status> {
 async function untilServing({ name, url, process: child }: Member): Promise<void> {
   const isServing = async (): Promise<boolean> => {
     if (child.exitCode !== null) throw new Error(`${name} exited before it started serving`);
-    const current = await status(url).catch(() => undefined);
+    const current = await fetchStatus(url).catch(() => undefined);
     return current?.leader !== undefined && current.leader !== '0';
   };
-  await eventually(`${name} serves`, isServing, startMs);
+  await eventually(`${name} serves`, isServing, startTimeoutMs);
 }

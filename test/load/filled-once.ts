@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SeedCounts, SeededData } from './queries-seed';
 import { seedDatabase } from './queries-seed';
 
-/** `Filled` as stored in a file. */
+/** `SeededData` as stored in a file, with the `configsOf` function replaced by an array. */
 interface SavedSeed {
   readonly amounts: SeedCounts;
   readonly filled: Omit<SeededData, 'configsOf'>;

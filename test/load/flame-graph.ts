@@ -1,5 +1,6 @@
 import type { Frame, SelfTime } from './cpu-profile';
 
+/** A call tree node in compact form: `n` is the name, `t` the total time, `s` the self time and `c` the children. */
 interface GraphNode {
   readonly n: string;
   readonly t: number;
@@ -10,14 +11,14 @@ interface GraphNode {
 /** Frames below this share would be too thin to see. */
 const minShare = 0.0005;
 
-function toGraphNode({ name, total, self, children }: Frame, all: number): GraphNode {
-  const visible = [...children.values()].filter((child) => child.total >= all * minShare);
+function toGraphNode({ name, total, self, children }: Frame, rootTotal: number): GraphNode {
+  const visible = [...children.values()].filter((child) => child.total >= rootTotal * minShare);
   visible.sort((a, b) => (a.name < b.name ? -1 : 1));
   return {
     n: name,
     t: total,
     s: self,
-    ...(visible.length > 0 && { c: visible.map((child) => toGraphNode(child, all)) }),
+    ...(visible.length > 0 && { c: visible.map((child) => toGraphNode(child, rootTotal)) }),
   };
 }
 

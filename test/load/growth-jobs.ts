@@ -22,7 +22,7 @@ import { apiKeyOf, configPayload, contextOf } from './queries-seed';
 
 export interface GrowthJob {
   readonly run: () => Promise<unknown>;
-  /** What it scans, if its time is allowed to grow with the node's data. */
+  /** The data that the job scans. If set, the job's time may grow with the amount of data on the node. */
   readonly scans?: string;
 }
 
@@ -30,16 +30,16 @@ const concurrentWatchers = 20;
 const concurrentUpdates = 500;
 
 /** The node's background work. The last job deletes half of the configs. */
-export function growthJobs(node: GrowthNode, filled: SeededData, adminId: string): Readonly<Record<string, GrowthJob>> {
+export function growthJobs(node: GrowthNode, seeded: SeededData, adminId: string): Readonly<Record<string, GrowthJob>> {
   const resolveProvider = <Part>(type: abstract new (...args: never[]) => Part): Part =>
     node.app.get(type, { strict: false });
   const [consensus, consensusNode] = [resolveProvider(ConsensusService), resolveProvider(ConsensusNode)];
   const update = (n: number): Promise<unknown> => {
-    const config = { projectId: filled.projects[0] ?? '', ...configPayload(n % filled.configsOf(0), Math.random()) };
+    const config = { projectId: seeded.projects[0] ?? '', ...configPayload(n % seeded.configsOf(0), Math.random()) };
     const change = { ...config, namesSchema: false, expectedVersion: null, ifMatch: null };
     return consensus.execute(updateConfig, change, contextOf(adminId));
   };
-  const all = `/v1/read/${apiKeyOf(0)}`;
+  const readAllPath = `/v1/read/${apiKeyOf(0)}`;
   const tasks = node.tasks.map((task): [string, GrowthJob] => [`leader: ${task.name}`, { run: () => task.perform() }]);
   return {
     'state hash': { run: () => Promise.resolve(consensusNode.machine.hash) },
@@ -53,7 +53,7 @@ export function growthJobs(node: GrowthNode, filled: SeededData, adminId: string
     'all configs, not modified, after each change': {
       run: async () => {
         await update(1);
-        await node.get(all, { 'if-none-match': `"${consensus.appliedIndex}"` }, true);
+        await node.get(readAllPath, { 'if-none-match': `"${consensus.appliedIndex}"` }, true);
       },
     },
     [`watch: ${concurrentWatchers} concurrent full syncs`]: {
@@ -67,7 +67,7 @@ export function growthJobs(node: GrowthNode, filled: SeededData, adminId: string
     },
     'snapshot for another node': {
       scans: 'every row of the state',
-      run: () => inDirectory((directory) => consensusNode.snapshots?.take(directory)),
+      run: () => withTemporaryDirectory((directory) => consensusNode.snapshots?.take(directory)),
     },
     'history for another node': {
       scans: 'every version and audit record',
@@ -86,7 +86,7 @@ export function growthJobs(node: GrowthNode, filled: SeededData, adminId: string
     'delete the largest project': {
       scans: 'every config of the project, half of all',
       run: async () => {
-        const [projectId = ''] = filled.projects;
+        const [projectId = ''] = seeded.projects;
         const environments = Array.from(environmentsOf(consensus.state, projectId), (each) => each.projectId);
         for (const id of [...environments, projectId])
           await consensus.execute(deleteProject, { projectId: id, ifMatch: null }, contextOf(adminId));
@@ -95,7 +95,7 @@ export function growthJobs(node: GrowthNode, filled: SeededData, adminId: string
   };
 }
 
-async function inDirectory(work: (directory: string) => Promise<unknown> | undefined): Promise<void> {
+async function withTemporaryDirectory(work: (directory: string) => Promise<unknown> | undefined): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'config-guardian-growth-'));
   try {
     await work(directory);
@@ -107,7 +107,7 @@ async function inDirectory(work: (directory: string) => Promise<unknown> | undef
 /** Fills a read worker that never applies backpressure. */
 async function fillWorker(feed: ReadFeed): Promise<void> {
   let onFilled = (): void => undefined;
-  const filled = new Promise<void>((resolve) => (onFilled = resolve));
+  const filledPromise = new Promise<void>((resolve) => (onFilled = resolve));
   const reader = new FrameReader((message) => {
     if ((message as FromNode).type === 'filled') onFilled();
   });
@@ -122,7 +122,7 @@ async function fillWorker(feed: ReadFeed): Promise<void> {
     onBehind: () => undefined,
   });
   feed.add(channel);
-  await filled;
+  await filledPromise;
   feed.remove(channel);
 }
 

@@ -1,6 +1,6 @@
 import { routeCases, routesWithoutCase } from './growth-routes';
 
-const filled = {
+const seeded = {
   projects: ['project-0', 'project-1'],
   users: Array.from({ length: 100 }, (_, n) => `user-${n}`),
   configsOf: () => 10,
@@ -17,8 +17,8 @@ const filled = {
 
 describe('the growth benchmark', () => {
   it('covers every GET route in the OpenAPI document, and reports a missing one', () => {
-    const { 'audit: verify': _verify, ...others } = routeCases(filled);
-    expect(routesWithoutCase(routeCases(filled))).toEqual([]);
+    const { 'audit: verify': _verify, ...others } = routeCases(seeded);
+    expect(routesWithoutCase(routeCases(seeded))).toEqual([]);
     expect(routesWithoutCase(others)).toEqual(['/v1/audit/verify']);
   });
 });

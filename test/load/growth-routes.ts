@@ -11,7 +11,7 @@ export interface RouteCase {
   readonly headers?: Readonly<Record<string, string>>;
   /** Whether to omit the administrator's credentials. */
   readonly isPublic?: boolean;
-  /** What it scans beyond what it returns. If absent, its time may grow only with the response size. */
+  /** The data that the route scans beyond what it returns. If unset, its time may grow only with the response size. */
   readonly scans?: string;
 }
 
@@ -25,10 +25,10 @@ const searches: Readonly<Record<string, string>> = {
   'all projects: words': 'every config',
 };
 
-/** A case for every GET route. `filled` describes the node's data. */
-export function routeCases(filled: SeededData): Readonly<Record<string, RouteCase>> {
-  const [apiKey, project, user] = [apiKeyOf(0), filled.projects[0] ?? '', filled.users[2] ?? ''];
-  const inLarge = (n: number): string => keyOf((n * 7_919) % filled.configsOf(0));
+/** Returns a benchmark case for every GET route. */
+export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCase>> {
+  const [apiKey, project, user] = [apiKeyOf(0), seeded.projects[0] ?? '', seeded.users[2] ?? ''];
+  const largeProjectKey = (n: number): string => keyOf((n * 7_919) % seeded.configsOf(0));
   const read = `/v1/read/${apiKey}`;
   const publicRoute = (
     path: string | ((n: number) => string),
@@ -42,17 +42,17 @@ export function routeCases(filled: SeededData): Readonly<Record<string, RouteCas
     path: () => path,
     ...(scans !== undefined && { scans }),
   });
-  const lists = Object.entries(queryKinds(filled)).map(([name, path]): [string, RouteCase] => [
+  const lists = Object.entries(queryKinds(seeded)).map(([name, path]): [string, RouteCase] => [
     name,
     { path, ...(name in searches && { scans: searches[name] }) },
   ]);
   return {
-    'read: one config': publicRoute((n) => `${read}/${inLarge(n)}`),
-    'read: one config, by header': publicRoute((n) => `/v1/read/${inLarge(n)}`, { 'x-api-key': apiKey }),
+    'read: one config': publicRoute((n) => `${read}/${largeProjectKey(n)}`),
+    'read: one config, by header': publicRoute((n) => `/v1/read/${largeProjectKey(n)}`, { 'x-api-key': apiKey }),
     'read: all configs': publicRoute('/v1/read', { 'x-api-key': apiKey }),
     'read: all configs, gzip': publicRoute(read, { 'accept-encoding': 'gzip' }),
     'watch: start over': publicRoute(`/v1/watch/${apiKey}`, { 'last-event-id': '0' }),
-    'watch: start over, one key': publicRoute(`/v1/watch?keys=${inLarge(1)}`, {
+    'watch: start over, one key': publicRoute(`/v1/watch?keys=${largeProjectKey(1)}`, {
       'last-event-id': '0',
       'x-api-key': apiKey,
     }),
@@ -73,7 +73,7 @@ export function routeCases(filled: SeededData): Readonly<Record<string, RouteCas
     instances: routeAt(`/v1/projects/${project}/instances`),
     'permissions in a project': routeAt(`/v1/projects/${project}/permissions`),
     user: routeAt(`/v1/users/${user}`),
-    people: routeAt(`/v1/people?ids=${filled.users.slice(0, 100).join()}`),
+    people: routeAt(`/v1/people?ids=${seeded.users.slice(0, 100).join()}`),
     me: routeAt('/v1/auth/me'),
     sessions: routeAt('/v1/auth/sessions'),
     'tokens of a user': routeAt(`/v1/users/${user}/tokens`),
@@ -81,18 +81,18 @@ export function routeCases(filled: SeededData): Readonly<Record<string, RouteCas
     'export: json': routeAt(`/v1/projects/${project}/export`),
     'export: yaml': routeAt(`/v1/projects/${project}/export?format=yaml`),
     changesets: routeAt('/v1/changesets'),
-    changeset: routeAt(`/v1/changesets/${filled.changesetId}`),
+    changeset: routeAt(`/v1/changesets/${seeded.changesetId}`),
     requests: routeAt('/v1/requests', 'every open change request, for its creation time'),
     'requests of a project': routeAt(`/v1/requests?projectId=${project}`),
-    request: routeAt(`/v1/requests/${filled.requestId}`),
+    request: routeAt(`/v1/requests/${seeded.requestId}`),
     protection: routeAt(`/v1/projects/${project}/protection`),
     secrets: routeAt(`/v1/projects/${project}/secrets`, 'every config of the project, for its references'),
     environments: routeAt(`/v1/projects/${project}/environments`),
-    overrides: routeAt(`/v1/projects/${filled.environmentId}/configs/own/overrides`),
+    overrides: routeAt(`/v1/projects/${seeded.environmentId}/configs/own/overrides`),
     webhooks: routeAt(`/v1/projects/${project}/webhooks`),
-    webhook: routeAt(`/v1/projects/${project}/webhooks/${filled.webhookId}`),
-    'deliveries of a webhook': routeAt(`/v1/projects/${project}/webhooks/${filled.webhookId}/deliveries`),
-    'a delivery': routeAt(`/v1/projects/${project}/webhooks/${filled.webhookId}/deliveries/${filled.deliveryId}`),
+    webhook: routeAt(`/v1/projects/${project}/webhooks/${seeded.webhookId}`),
+    'deliveries of a webhook': routeAt(`/v1/projects/${project}/webhooks/${seeded.webhookId}/deliveries`),
+    'a delivery': routeAt(`/v1/projects/${project}/webhooks/${seeded.webhookId}/deliveries/${seeded.deliveryId}`),
     cluster: routeAt('/v1/cluster'),
     'mirror: status': routeAt('/v1/cluster/mirror'),
     backup: routeAt('/v1/cluster/backup'),

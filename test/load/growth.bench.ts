@@ -91,14 +91,14 @@ async function measureJobs(costs: Costs, jobs: Readonly<Record<string, GrowthJob
   }
 }
 
-async function measure(variables: Readonly<Record<string, string>>, filled: SeededData): Promise<Costs> {
+async function measure(variables: Readonly<Record<string, string>>, seeded: SeededData): Promise<Costs> {
   const costs: Costs = new Map();
   const start = cpuMs();
   const node = await GrowthNode.start(variables);
   costs.set('boot', { ms: cpuMs() - start, bytes: 0, scans: 'every row of the state' });
   await node.logIn();
   await eventually('the node is idle', isIdle);
-  const cases = routeCases(filled);
+  const cases = routeCases(seeded);
   const missing = routesWithoutCase(cases);
   if (missing.length > 0) print(`GET routes without a case in test/load/growth-routes.ts: ${missing.join(', ')}`);
   for (const [name, { path, headers, isPublic, scans }] of Object.entries(cases)) {
@@ -107,7 +107,7 @@ async function measure(variables: Readonly<Record<string, string>>, filled: Seed
   }
   const { state } = node.app.get(ConsensusService, { strict: false });
   const adminId = state.of(users).find('email', 'admin@example.com')?.id ?? '';
-  await measureJobs(costs, growthJobs(node, filled, adminId));
+  await measureJobs(costs, growthJobs(node, seeded, adminId));
   await node.close();
   return costs;
 }
@@ -134,12 +134,12 @@ async function costsAt(configs: number, redisUrl: string | undefined): Promise<C
       ACCESS_TOKEN_TTL: '1d',
     };
     const start = performance.now();
-    const filled = await seedDatabase(variables, { configs, revisions: configs * 1.1, logins: configs / 10 });
+    const seeded = await seedDatabase(variables, { configs, revisions: configs * 1.1, logins: configs / 10 });
     print(`${configs} configs: seeded in ${((performance.now() - start) / 1_000).toFixed(0)} s`);
     await vacuum(postgres.connectionUrl);
     return await measure(
       { ...variables, ...(redisUrl !== undefined && { REDIS_URL: redisUrl, REDIS_MIRROR: 'true' }) },
-      filled,
+      seeded,
     );
   } finally {
     await postgres.stop();
@@ -149,12 +149,15 @@ async function costsAt(configs: number, redisUrl: string | undefined): Promise<C
 
 /** Builds a table row, and checks whether the cost grows faster than allowed. */
 function compareCosts(name: string, few: Cost, many: Cost): { readonly cells: string[]; readonly isCliff: boolean } {
-  const grown = many.ms / few.ms;
-  const data = sizes[1] / sizes[0];
-  const allowed = many.scans === undefined ? Math.max(1, many.bytes / Math.max(1, few.bytes)) : data;
-  const isCliff = many.ms - few.ms * allowed > negligibleMs && grown > allowed * tolerance;
-  const note = isCliff ? 'GROWS FASTER' : (many.scans ?? '');
-  return { cells: [name, few.ms.toFixed(2), many.ms.toFixed(2), grown.toFixed(1), allowed.toFixed(1), note], isCliff };
+  const growth = many.ms / few.ms;
+  const dataGrowth = sizes[1] / sizes[0];
+  const allowed = many.scans === undefined ? Math.max(1, many.bytes / Math.max(1, few.bytes)) : dataGrowth;
+  const growsTooFast = many.ms - few.ms * allowed > negligibleMs && growth > allowed * tolerance;
+  const note = growsTooFast ? 'GROWS FASTER' : (many.scans ?? '');
+  return {
+    cells: [name, few.ms.toFixed(2), many.ms.toFixed(2), growth.toFixed(1), allowed.toFixed(1), note],
+    isCliff: growsTooFast,
+  };
 }
 
 async function main(): Promise<void> {
@@ -173,7 +176,7 @@ async function main(): Promise<void> {
     print(
       `grows faster than its data: ${
         rows
-          .filter(({ isCliff }) => isCliff)
+          .filter(({ isCliff: growsTooFast }) => growsTooFast)
           .map(({ cells }) => cells[0])
           .join(', ') || 'nothing'
       }`,

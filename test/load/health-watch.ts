@@ -6,9 +6,9 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 
 const pauseMs = 2;
 /** After this many responses, both sides are warmed up. */
-const warmAfter = 200;
+const warmUpResponses = 200;
 
-interface Watched {
+interface ProbedNode {
   readonly url: string;
   readonly pid: number;
 }
@@ -20,7 +20,7 @@ interface Watched {
 export class HealthWatch {
   private constructor(private readonly worker: Worker) {}
 
-  static async of({ url, pid }: Watched): Promise<HealthWatch> {
+  static async of({ url, pid }: ProbedNode): Promise<HealthWatch> {
     const worker = new Worker(__filename, { workerData: { url, pid } });
     await once(worker, 'message');
     return new HealthWatch(worker);
@@ -31,8 +31,8 @@ export class HealthWatch {
     this.worker.postMessage('begin');
     await work();
     this.worker.postMessage('end');
-    const [longest] = (await once(this.worker, 'message')) as [number];
-    return longest;
+    const [maxLatencyMs] = (await once(this.worker, 'message')) as [number];
+    return maxLatencyMs;
   }
 
   async close(): Promise<void> {
@@ -44,26 +44,26 @@ export class HealthWatch {
 const waitedMs = (thread: string): number =>
   Number(readFileSync(`/proc/${thread}/schedstat`, 'utf8').split(' ')[1]) / 1_000_000;
 
-async function watch({ url, pid }: Watched): Promise<void> {
+async function watch({ url, pid }: ProbedNode): Promise<void> {
   const now = (): number => performance.now() - waitedMs(`${pid}/task/${pid}`) - waitedMs('thread-self');
   const agent = new Agent({ keepAlive: true });
   const probe = (): Promise<void> =>
     new Promise((resolve, reject) => {
       get(`${url}/health`, { agent }, (response) => response.resume().once('end', resolve)).once('error', reject);
     });
-  let [longest, isOver] = [0, false];
+  let [maxLatencyMs, isReportDue] = [0, false];
   parentPort?.on('message', (message: 'begin' | 'end') => {
-    isOver = message === 'end';
-    if (!isOver) longest = 0;
+    isReportDue = message === 'end';
+    if (!isReportDue) maxLatencyMs = 0;
   });
   for (let count = 1; ; count++) {
     const from = now();
     await probe();
-    longest = Math.max(longest, now() - from);
-    if (count === warmAfter || isOver) parentPort?.postMessage(longest);
-    isOver = false;
+    maxLatencyMs = Math.max(maxLatencyMs, now() - from);
+    if (count === warmUpResponses || isReportDue) parentPort?.postMessage(maxLatencyMs);
+    isReportDue = false;
     await wait(pauseMs);
   }
 }
 
-if (!isMainThread) void watch(workerData as Watched);
+if (!isMainThread) void watch(workerData as ProbedNode);

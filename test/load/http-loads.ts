@@ -57,7 +57,7 @@ export class HttpLoads {
 
   /** Each connection sends the requests that `next` returns, one at a time. */
   async #perConnection(next: (n: number, turn: number) => Request): Promise<LoadStats> {
-    await this.#learnVersions();
+    await this.#loadCurrentVersions();
     let connection = 0;
     return runLoad({
       url: this.urls,
@@ -74,7 +74,7 @@ export class HttpLoads {
   }
 
   /** The previous run may have ended with updates in flight, whose responses were never read. */
-  async #learnVersions(): Promise<void> {
+  async #loadCurrentVersions(): Promise<void> {
     const { url, configs, authorization } = this.target;
     const page = await fetch(`${url}${configs}?limit=200`, { headers: { authorization } });
     const { items } = (await page.json()) as { items: { key: string; version: number }[] };

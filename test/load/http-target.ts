@@ -9,7 +9,7 @@ export const document = (seed: number) => ({
   })),
   flags: { beta: seed % 2 === 0, region: 'eu-west-1', retries: seed % 7 },
 });
-/** The schema for `document`. */
+/** The schema for `sampleConfig`. */
 export const schema = {
   type: 'object',
   required: ['name', 'endpoints'],
@@ -37,6 +37,7 @@ export interface Target {
   readonly pid: number;
   readonly authorization: string;
   readonly apiKey: string;
+  /** The path of the project's config collection. */
   readonly configs: string;
 }
 

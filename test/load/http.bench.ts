@@ -15,11 +15,11 @@ import { captureResponse, startRawServer } from './raw-baseline';
  */
 const [rounds = '10', seconds = '3', ...filters] = process.argv.slice(2);
 
-const updated = 'config update (PUT)';
-const constant = 'same PUT, constant response';
-const bareConstant = 'constant (GET /health)';
-const read = 'read by API key';
-const raw = 'raw node:http, same bytes';
+const updateLoad = 'config update (PUT)';
+const constantLoad = 'same PUT, constant response';
+const healthLoad = 'constant (GET /health)';
+const readLoad = 'read by API key';
+const rawLoad = 'raw node:http, same bytes';
 
 type Rounds = Readonly<Record<string, readonly LoadStats[]>>;
 
@@ -72,17 +72,17 @@ async function main(): Promise<void> {
   const loads = new HttpLoads(target, Number(seconds));
   const constantLoads = new HttpLoads(constantTarget, Number(seconds));
   const results = await measure({
-    [constant]: () => constantLoads.updates(),
-    [updated]: () => loads.updates(),
-    [bareConstant]: () => loads.get('/health'),
+    [constantLoad]: () => constantLoads.updates(),
+    [updateLoad]: () => loads.updates(),
+    [healthLoad]: () => loads.get('/health'),
     'mixed admin, a quarter PUT': () => loads.mixed(),
-    [read]: () => loads.get(path),
-    [raw]: () => runLoad({ url: rawBaseline.url, pid: rawBaseline.pid, connections, duration: Number(seconds) }),
+    [readLoad]: () => loads.get(path),
+    [rawLoad]: () => runLoad({ url: rawBaseline.url, pid: rawBaseline.pid, connections, duration: Number(seconds) }),
   });
   printStats(Object.fromEntries(Object.entries(results).map(([name, all]) => [name, medianRun(all)])));
-  printRatio(results, updated, constant);
-  printRatio(results, updated, bareConstant);
-  printRatio(results, read, raw);
+  printRatio(results, updateLoad, constantLoad);
+  printRatio(results, updateLoad, healthLoad);
+  printRatio(results, readLoad, rawLoad);
   rawBaseline.close();
   await Promise.all([node.stop(), constantNode.stop()]);
   rmSync(directory, { recursive: true, force: true });

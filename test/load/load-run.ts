@@ -7,6 +7,7 @@ export interface LoadStats {
   readonly p95: number;
   readonly p99: number;
   readonly errors: number;
+  /** The number of responses with a status other than 2xx. */
   readonly refused: number;
   /** CPU microseconds per request: `cpu` for the server process, `databaseCpu` for its child processes. */
   readonly cpu: number;

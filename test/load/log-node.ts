@@ -66,8 +66,8 @@ export async function measure(proposer: Proposer, { count, inFlight, bytes }: Wo
 
 function summarize(latencies: Float64Array, ms: number): Timings {
   latencies.sort();
-  const at = (q: number): number => latencies[Math.floor(latencies.length * q)] ?? Number.NaN;
-  return { rate: (latencies.length / ms) * 1000, p50: at(0.5), p99: at(0.99) };
+  const quantile = (q: number): number => latencies[Math.floor(latencies.length * q)] ?? Number.NaN;
+  return { rate: (latencies.length / ms) * 1000, p50: quantile(0.5), p99: quantile(0.99) };
 }
 
 /** Proposes at a fixed rate without waiting for earlier proposals, until the returned function is called. */

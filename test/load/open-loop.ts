@@ -68,16 +68,16 @@ export async function openLoop(
 ): Promise<ReadStats> {
   const { perSecond, connections, seconds } = options;
   const total = Math.round(perSecond * (seconds + warmUpMs / 1000));
-  const free: Connection[] = [];
+  const idleConnections: Connection[] = [];
   const dueTimes = new Map<Connection, number>();
   const latencies: number[] = [];
   let [sent, completed, failed, startedAt] = [0, 0, 0, Infinity];
   const sendDue = (): void => {
     const due = Math.min(total, Math.floor(((performance.now() - startedAt) / 1000) * perSecond));
     for (
-      let connection = sent < due ? free.pop() : undefined;
+      let connection = sent < due ? idleConnections.pop() : undefined;
       connection;
-      connection = sent < due ? free.pop() : undefined
+      connection = sent < due ? idleConnections.pop() : undefined
     ) {
       dueTimes.set(connection, (sent++ / perSecond) * 1000);
       connection.send();
@@ -87,18 +87,18 @@ export async function openLoop(
     const due = dueTimes.get(connection) ?? 0;
     completed++;
     if (due >= warmUpMs) latencies.push(performance.now() - startedAt - due);
-    if (connection.isHealthy) free.push(connection);
+    if (connection.isHealthy) idleConnections.push(connection);
     else failed++;
     sendDue();
   };
   const pool = await Promise.all(Array.from({ length: connections }, () => Connection.open(new URL(url), onResponse)));
-  free.push(...pool);
-  const [cpuBefore, ownBefore] = [totalCpuTime(pids), process.cpuUsage()];
+  idleConnections.push(...pool);
+  const [cpuBefore, generatorCpuBefore] = [totalCpuTime(pids), process.cpuUsage()];
   startedAt = performance.now();
   const deadline = startedAt + (total / perSecond) * 1000 + drainTimeoutMs;
   for (; completed < total && failed < connections && performance.now() < deadline; await wait(1)) sendDue();
   const elapsedMs = performance.now() - startedAt - warmUpMs;
-  const { user, system } = process.cpuUsage(ownBefore);
+  const { user, system } = process.cpuUsage(generatorCpuBefore);
   const serverCpu = (totalCpuTime(pids) - cpuBefore) / completed;
   for (const connection of pool) connection.end();
   const quantile = quantilesOf(latencies);

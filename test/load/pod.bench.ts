@@ -72,8 +72,8 @@ async function main(): Promise<void> {
       rows.push([updates.toFixed(0), seconds, ...(await sampleMemory(node))]);
     }
     printTable(['updates', 'elapsed, s', 'process, MiB', 'heap', 'heap in use', 'external'], rows);
-    const [own, all] = [peakMb(node.pid), memoryMb([node.pid]).toFixed(0)];
-    process.stdout.write(`Peak: ${own} MiB. With PostgreSQL: ${all} MiB. Node ${process.versions.node}.\n`);
+    const [nodePeakMb, totalMb] = [peakMb(node.pid), memoryMb([node.pid]).toFixed(0)];
+    process.stdout.write(`Peak: ${nodePeakMb} MiB. With PostgreSQL: ${totalMb} MiB. Node ${process.versions.node}.\n`);
     for (const socket of sockets) socket.destroy();
   } finally {
     await node.stop();

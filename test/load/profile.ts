@@ -31,11 +31,11 @@ const profileTimeoutMs = 60_000;
 const createLoads = (
   target: Target,
 ): Readonly<Record<string, (seconds: number) => Promise<{ readonly perSecond: number }>>> => {
-  const read = (query: string) => (time: number) =>
+  const read = (query: string) => (durationSeconds: number) =>
     closedLoop(
       { url: `${target.url}/v1/read/${target.apiKey}/config-1${query}`, pids: [target.pid] },
       connections,
-      time,
+      durationSeconds,
     );
   return {
     read: read(''),

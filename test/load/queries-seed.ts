@@ -104,8 +104,8 @@ export async function seedDatabase(
   if (!admin) throw new Error('the node has no administrator');
   const userIds = Array.from({ length: userCount }, (_, n) => `user-${n}`);
   const projectIds = Array.from({ length: smallProjects + 1 }, (_, n) => `project-${n}`);
-  const large = Math.ceil(configs / 2);
-  const projectOf = (n: number): string => projectIds[n < large ? 0 : 1 + (n % smallProjects)] ?? '';
+  const largeProjectSize = Math.ceil(configs / 2);
+  const projectOf = (n: number): string => projectIds[n < largeProjectSize ? 0 : 1 + (n % smallProjects)] ?? '';
   const asUser = (actorId: string): RequestContext => contextOf(actorId);
 
   await runBatched(consensus, userCount, (n) =>
@@ -219,7 +219,7 @@ export async function seedDatabase(
   await consensus.waitForFlush(Deadline.after(600_000));
   await app.close();
   const configsOf = (project: number): number =>
-    project === 0 ? large : Math.floor((configs - large) / smallProjects);
+    project === 0 ? largeProjectSize : Math.floor((configs - largeProjectSize) / smallProjects);
   return {
     projects: projectIds,
     users: userIds,
@@ -236,10 +236,10 @@ export async function seedDatabase(
   };
 }
 
-let requests = 0;
+let requestCount = 0;
 
 export function contextOf(actorId: string): RequestContext {
-  const id = `fill-${++requests}`;
+  const id = `fill-${++requestCount}`;
   return {
     requestId: id,
     trace: null,

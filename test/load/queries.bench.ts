@@ -119,16 +119,16 @@ async function main(): Promise<void> {
   await wait(statisticsDelayMs);
   const scanned = (await tableScans(database)).map(({ name, rows: rowCount, scans }) => ({
     name,
-    held: rowCount,
+    rowCount,
     scans: scans - (before.get(name) ?? 0),
   }));
   printTable(
     ['table', 'rows', 'sequential scans'],
-    scanned.map(({ name, held: rowCount, scans }) => [name, String(rowCount), String(scans)]),
+    scanned.map(({ name, rowCount, scans }) => [name, String(rowCount), String(scans)]),
   );
   const slow = rows.filter((row) => Number(row[2]) >= 50).map(([name]) => name);
   const seqScanned = scanned
-    .filter(({ held: rowCount, scans }) => rowCount >= largeTableRows && scans > 0)
+    .filter(({ rowCount, scans }) => rowCount >= largeTableRows && scans > 0)
     .map(({ name }) => name);
   print(`queries with p95 of 50 ms or more: ${slow.join(', ') || 'none'}`);
   print(`large tables with sequential scans: ${seqScanned.join(', ') || 'none'}`);

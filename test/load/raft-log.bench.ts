@@ -21,7 +21,7 @@ const PROPOSALS = Number(process.env.PROPOSALS ?? 40_000);
 const IN_FLIGHT = Number(process.env.IN_FLIGHT ?? 64);
 const BYTES = Number(process.env.BYTES ?? 256);
 const ROUNDS = Number(process.env.ROUNDS ?? 5);
-const print = (format: string): void => void process.stdout.write(`${format}\n`);
+const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 interface RunStats extends Timings {
   /** CPU microseconds per proposal across all threads, for the leader and for both followers. */
@@ -56,7 +56,7 @@ async function runPrototype(path: string, ports: readonly number[]): Promise<voi
   let inFlightBatch: typeof waiting = [];
   let batch = 0;
   const acknowledged = [0, 0, 0];
-  const synced = (node: number, count = 1): void => {
+  const onSynced = (node: number, count = 1): void => {
     acknowledged[node]! += count;
     const majority = [...acknowledged].sort((a, b) => a - b)[1]!;
     if (inFlightBatch.length === 0 || majority < batch) return;
@@ -65,10 +65,10 @@ async function runPrototype(path: string, ports: readonly number[]): Promise<voi
     flush();
     for (const { resolve } of done) resolve();
   };
-  const file = await syncedFile(path, () => synced(0));
+  const file = await syncedFile(path, () => onSynced(0));
   const followers = ports.map((port, n) => {
     const socket = connect(port, '127.0.0.1').setNoDelay();
-    return socket.on('data', (chunk: Buffer) => synced(n + 1, chunk.length));
+    return socket.on('data', (chunk: Buffer) => onSynced(n + 1, chunk.length));
   });
   await Promise.all(followers.map((socket) => once(socket, 'connect')));
   function flush(): void {

@@ -68,7 +68,7 @@ function compact(members: Map<string, Member>): void {
   }
 }
 
-function throughput(): void {
+function measureThroughput(): void {
   const members = aGroup();
   const leader = members.get('n1#a')!;
   leader.node.campaign();
@@ -94,7 +94,7 @@ function throughput(): void {
 }
 
 /** Measures the leader's memory per uncommitted entry while a follower is unresponsive. */
-function memory(): void {
+function measureMemory(): void {
   const members = aGroup();
   const leader = members.get('n1#a')!;
   leader.node.campaign();
@@ -117,5 +117,5 @@ function memory(): void {
   );
 }
 
-throughput();
-memory();
+measureThroughput();
+measureMemory();

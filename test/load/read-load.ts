@@ -44,6 +44,7 @@ interface WrkStats {
   readonly p95: number;
   readonly p99: number;
   readonly errors: number;
+  /** The number of responses that wrk counts as HTTP errors. */
   readonly refused: number;
   readonly cpuSeconds: number;
 }

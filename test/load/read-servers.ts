@@ -34,7 +34,7 @@ export const names = {
   etcd: 'etcd, one: v3 linearizable',
 } as const;
 
-const key = (size: Size): string => `bytes-${sizes[size]}`;
+const keyOf = (size: Size): string => `bytes-${sizes[size]}`;
 const bySize = <T>(of: (size: Size) => T): Readonly<Record<Size, T>> => ({
   '400 B': of('400 B'),
   '16 kB': of('16 kB'),
@@ -43,11 +43,11 @@ const bySize = <T>(of: (size: Size) => T): Readonly<Record<Size, T>> => ({
 /** Returns a config whose read API response has exactly this size. */
 function buildDocument(size: Size): object & { readonly filler: string } {
   const plain = document(1);
-  const bytes = JSON.stringify({ key: key(size), version: 1, content: { ...plain, filler: '' } }).length;
+  const bytes = JSON.stringify({ key: keyOf(size), version: 1, content: { ...plain, filler: '' } }).length;
   return { ...plain, filler: 'x'.repeat(sizes[size] - bytes) };
 }
 
-const documents = Object.fromEntries((Object.keys(sizes) as Size[]).map((size) => [key(size), buildDocument(size)]));
+const documents = Object.fromEntries((Object.keys(sizes) as Size[]).map((size) => [keyOf(size), buildDocument(size)]));
 
 /** The same length as the key of a document without a secret. */
 const keyWithSecret = (size: Size): string => `value-${sizes[size]}`;
@@ -64,10 +64,10 @@ const documentsWithSecrets = Object.fromEntries(
 
 function readLoads(url: string, apiKey: string, pids: readonly number[], local: boolean): Record<Size, ReadLoad> {
   const query = local ? '?consistency=local' : '';
-  return bySize((size) => ({ url: `${url}/v1/read/${apiKey}/${key(size)}${query}`, pids }));
+  return bySize((size) => ({ url: `${url}/v1/read/${apiKey}/${keyOf(size)}${query}`, pids }));
 }
 
-async function oneNode(directory: string): Promise<ReadServers> {
+async function startOneNode(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', SECRETS_KEYS: `a:${'k'.repeat(32)}` };
   const node = await NodeProcess.on(join(directory, 'node'), variables);
   await node.start();
@@ -101,9 +101,9 @@ async function oneNode(directory: string): Promise<ReadServers> {
 }
 
 /**
- * For comparison with a node without a per-key read limit. The limit is set to its maximum, so no request is rejected.
+ * Measures the overhead of a per-key read limit. The limit is set to its maximum, so no request is rejected.
  */
-async function withLimit(directory: string): Promise<ReadServers> {
+async function startWithRateLimit(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', RATE_LIMIT_READ: '100000000' };
   const node = await NodeProcess.on(join(directory, 'with-limit'), variables);
   await node.start();
@@ -115,7 +115,7 @@ async function withLimit(directory: string): Promise<ReadServers> {
 }
 
 /** A node with CORS enabled for one origin, which the load sends. */
-async function withCors(directory: string): Promise<ReadServers> {
+async function startWithCors(directory: string): Promise<ReadServers> {
   const origin = 'https://console.example.com';
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', CORS_ORIGINS: origin };
   const node = await NodeProcess.on(join(directory, 'for-pages'), variables);
@@ -129,7 +129,7 @@ async function withCors(directory: string): Promise<ReadServers> {
 }
 
 /** Runs alongside a node without workers, so that background load affects both. */
-async function withWorkers(directory: string): Promise<ReadServers> {
+async function startWithWorkers(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', READ_WORKERS: '2' };
   const node = await NodeProcess.on(join(directory, 'with-workers'), variables);
   await node.start();
@@ -144,7 +144,7 @@ async function withWorkers(directory: string): Promise<ReadServers> {
   };
 }
 
-async function threeNodes(directory: string): Promise<ReadServers> {
+async function startThreeNodes(directory: string): Promise<ReadServers> {
   const cluster = await BenchCluster.start(directory);
   const { apiKey, authorization } = await prepare(cluster.nodes[0]!, 0, documents);
   const leader = await cluster.leader(authorization);
@@ -170,10 +170,10 @@ function etcdLoads(label: string, url: string, pids: readonly number[]): Record<
   const range = (serializable: boolean) =>
     bySize((size) => ({
       url: `${url}/v3/kv/range`,
-      body: JSON.stringify({ key: base64(key(size)), serializable }),
+      body: JSON.stringify({ key: base64(keyOf(size)), serializable }),
       pids,
     }));
-  const v2 = (quorum: boolean) => bySize((size) => ({ url: `${url}/v2/keys/${key(size)}?quorum=${quorum}`, pids }));
+  const v2 = (quorum: boolean) => bySize((size) => ({ url: `${url}/v2/keys/${keyOf(size)}?quorum=${quorum}`, pids }));
   const loads = [range(false), range(true), v2(true), v2(false)];
   return Object.fromEntries(etcdReads.map((read, index) => [`${label}: ${read}`, loads[index]!]));
 }
@@ -210,11 +210,11 @@ export const groups: readonly {
   readonly names: readonly string[];
   readonly start: (directory: string) => Promise<ReadServers>;
 }[] = [
-  { names: [names.raw, names.bare, names.linearizable, names.secret, names.local, 'open loop'], start: oneNode },
-  { names: [names.limited], start: withLimit },
-  { names: [names.page], start: withCors },
-  { names: [names.workers, names.workersLocal], start: withWorkers },
-  { names: [names.leader, names.leaderLocal, names.follower, names.followerLocal], start: threeNodes },
+  { names: [names.raw, names.bare, names.linearizable, names.secret, names.local, 'open loop'], start: startOneNode },
+  { names: [names.limited], start: startWithRateLimit },
+  { names: [names.page], start: startWithCors },
+  { names: [names.workers, names.workersLocal], start: startWithWorkers },
+  { names: [names.leader, names.leaderLocal, names.follower, names.followerLocal], start: startThreeNodes },
   ...(EtcdCluster.isInstalled()
     ? [
         { names: etcdNames('etcd, one'), start: (directory: string) => startEtcd(1, directory) },

@@ -149,12 +149,12 @@ export class RecoveryCluster {
     return secondsUntil(`${node.id} has caught up`, async () => {
       const fetchStatus = ({ url }: RecoveryNode) =>
         this.request<ClusterStatus>('GET', '/v1/cluster?consistency=local', undefined, url);
-      const [own, other] = [
+      const [nodeStatus, other] = [
         await fetchStatus(node),
         await fetchStatus(this.nodes.find((candidate) => candidate !== node) ?? node),
       ];
-      const isVoter = own.members.some(({ id, role }) => id === node.id && role === 'voter');
-      return isVoter && own.flushedIndex >= other.commitIndex;
+      const isVoter = nodeStatus.members.some(({ id, role }) => id === node.id && role === 'voter');
+      return isVoter && nodeStatus.flushedIndex >= other.commitIndex;
     });
   }
 

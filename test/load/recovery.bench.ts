@@ -18,11 +18,11 @@ const [configs = 10_000, bytes = 1_000] = process.argv.slice(2).map(Number);
 const concurrency = 32;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
-function report(label: string, seconds: number, more = ''): void {
-  print(`| ${label.padEnd(98)} | ${seconds.toFixed(2).padStart(7)} s | ${more}`);
+function report(label: string, seconds: number, detail = ''): void {
+  print(`| ${label.padEnd(98)} | ${seconds.toFixed(2).padStart(7)} s | ${detail}`);
 }
 
-class Recovery {
+class RecoveryBenchmark {
   readonly #directory = mkdtempSync(join(process.env.BENCH_DIR ?? tmpdir(), 'recovery-bench-'));
   readonly #backup = join(this.#directory, 'backup.gz');
   readonly #cluster = new RecoveryCluster(this.#directory);
@@ -65,7 +65,7 @@ class Recovery {
     this.#path = `/v1/projects/${id}/configs`;
     const startedAt = performance.now();
     let next = 0;
-    const one = async (): Promise<void> => {
+    const runWriter = async (): Promise<void> => {
       for (let n = next++; n < configs; n = next++) {
         const text = randomBytes(bytes)
           .toString('base64')
@@ -73,7 +73,7 @@ class Recovery {
         await this.#cluster.request('POST', this.#path, { key: `config-${n}`, schemaId, content: { n, text } });
       }
     };
-    await Promise.all(Array.from({ length: concurrency }, one));
+    await Promise.all(Array.from({ length: concurrency }, runWriter));
     report(`(seeding through the API, concurrency ${concurrency})`, (performance.now() - startedAt) / 1000);
   }
 
@@ -199,8 +199,8 @@ class Recovery {
       rmSync(filler);
       const seconds = await node.secondsToStart();
       this.#cluster.nodes.push(node);
-      const more = await this.#cluster.secondsUntilCaughtUp(node);
-      report('disk full, then space freed: node restarted, until fully flushed', seconds + more);
+      const catchUpSeconds = await this.#cluster.secondsUntilCaughtUp(node);
+      report('disk full, then space freed: node restarted, until fully flushed', seconds + catchUpSeconds);
       this.#cluster.exclude(node);
       await this.#cluster.request('DELETE', `/v1/cluster/members/${node.id}`);
     } finally {
@@ -226,13 +226,13 @@ class Recovery {
   }
 
   async #majorityDown(): Promise<void> {
-    const [one, ...others] = this.#cluster.nodes;
+    const [survivor, ...others] = this.#cluster.nodes;
     await Promise.all(others.map(({ process }) => process.kill()));
     const startedAt = performance.now();
     await Promise.all(others.map((node) => node.process.start()));
     await this.#secondsUntilWritten();
     report(
-      `majority down, disks intact (${one!.id} stays up): both restarted, until a write is acknowledged`,
+      `majority down, disks intact (${survivor!.id} stays up): both restarted, until a write is acknowledged`,
       (performance.now() - startedAt) / 1000,
     );
   }
@@ -277,7 +277,7 @@ class Recovery {
     const file = readFileSync(this.#backup);
     const startedAt = performance.now();
     await cluster.restoreByApi(file, node);
-    await secondsUntil('it is ready', () => node.process.isReady());
+    await secondsUntil('the node is ready', () => node.process.isReady());
     report(
       'all nodes lost: restore by API into a running empty node, until ready',
       (performance.now() - startedAt) / 1000,
@@ -286,7 +286,7 @@ class Recovery {
 }
 
 async function main(): Promise<void> {
-  const recovery = new Recovery();
+  const recovery = new RecoveryBenchmark();
   try {
     await recovery.run();
   } finally {

@@ -8,14 +8,14 @@ import type * as Loads from './requests-load';
  * adds to updates in an unprotected project. `npm run bench -- requests`
  */
 /** Change requests per project. */
-const requests = 500;
+const requestsPerProject = 500;
 const projects = 10;
 const processes = 7;
 const rounds = 15;
 const updatesPerRound = 5_000;
 
 /** A build without the project protection check. */
-const withoutCheck: Mutant = {
+const withoutProtectionCheck: Mutant = {
   name: 'no protection check',
   file: 'apps/server/src/configs/config.rules.ts',
   find: `  const after = content === null ? undefined : { schemaId, content };
@@ -46,16 +46,16 @@ function measure(load: Load, build: Mutant | null): Measurement {
   node.update(10 * updatesPerRound);
   const updateMs = median(Array.from({ length: rounds }, () => node.update(updatesPerRound)));
   // Warm up first, so that newly compiled code is not counted as change request memory.
-  node.open('first', requests);
+  node.open('first', requestsPerProject);
   const before = heapBytes();
-  for (let n = 0; n < projects; n++) node.open(`project-${n}`, requests);
-  return { updateMs, requestBytes: (heapBytes() - before) / requests / projects };
+  for (let n = 0; n < projects; n++) node.open(`project-${n}`, requestsPerProject);
+  return { updateMs, requestBytes: (heapBytes() - before) / requestsPerProject / projects };
 }
 
 /** `part` names the build that this child process measures. Omit it to run the whole benchmark. */
 export function run(load: Load, program: string, part?: string): void {
   if (part !== undefined) {
-    process.stdout.write(JSON.stringify(measure(load, part === 'unchecked' ? withoutCheck : null)));
+    process.stdout.write(JSON.stringify(measure(load, part === 'unchecked' ? withoutProtectionCheck : null)));
     return;
   }
   const start = (build: string): Measurement =>
@@ -74,7 +74,7 @@ export function run(load: Load, program: string, part?: string): void {
   printTable(
     ['requests', ''],
     [
-      [`${requests} open change requests, kB`, ((bytes * requests) / 1_024).toFixed(0)],
+      [`${requestsPerProject} open change requests, kB`, ((bytes * requestsPerProject) / 1_024).toFixed(0)],
       ['each, bytes', bytes.toFixed(0)],
       ['updates applied per second, unprotected project', ((updatesPerRound / updateMs) * 1_000).toFixed(0)],
       ['relative to a build without the protection check', ratio.toFixed(2)],

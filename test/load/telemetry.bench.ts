@@ -14,7 +14,7 @@ import { printStats, quantilesOf } from './load-run';
  */
 const [rounds = '5', seconds = '3'] = process.argv.slice(2);
 
-const target = 0.9;
+const targetRatio = 0.9;
 const median = (values: readonly number[]): number => quantilesOf(values)(0.5);
 const medianRun = (all: readonly LoadStats[]): LoadStats =>
   [...all].sort((a, b) => a.perSecond - b.perSecond)[all.length >> 1] as LoadStats;
@@ -48,9 +48,9 @@ async function measure(nodes: Readonly<Record<'on' | 'off', Node>>): Promise<voi
       median(results.on.map((on, round) => value(on, results.off[round] as LoadStats))).toFixed(2);
     const rate = medianRatio((on, off) => on.perSecond / off.perSecond);
     const cpu = medianRatio((on, off) => off.cpu / on.cpu);
-    if (Number(rate) < target) process.exitCode = 1;
+    if (Number(rate) < targetRatio) process.exitCode = 1;
     ratios.push(
-      `${kind}, everything on / off: ${rate} by rate, ${cpu} by CPU time (target ${target.toFixed(2)} and above)`,
+      `${kind}, everything on / off: ${rate} by rate, ${cpu} by CPU time (target ${targetRatio.toFixed(2)} and above)`,
     );
     for (const mode of ['on', 'off'] as const) medians[`${kind}, ${mode}`] = medianRun(results[mode]);
   }

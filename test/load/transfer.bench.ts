@@ -60,9 +60,9 @@ async function main(): Promise<void> {
   try {
     await node.start();
     const project = await LargeProject.create(node.url, Number(count));
-    let [round, sent] = [1, ''];
+    let [round, lastImport] = [1, ''];
     /** Returns the file with a new value in every config. */
-    const changed = (text: string): string => (sent = text.replaceAll('eu-west-1', `eu-west-${++round}`));
+    const changed = (text: string): string => (lastImport = text.replaceAll('eu-west-1', `eu-west-${++round}`));
     const [asJson, asYaml] = [await project.export('json'), await project.export('yaml')];
     const operations: readonly (readonly [string, () => Promise<unknown>])[] = [
       ['nothing', () => wait(3_000)],
@@ -70,7 +70,7 @@ async function main(): Promise<void> {
       ['export, YAML', () => project.export('yaml')],
       ['import, all changed, JSON', () => project.import(changed(asJson))],
       ['import, all changed, YAML', () => project.import(changed(asYaml))],
-      ['import, nothing changed', () => project.import(sent)],
+      ['import, nothing changed', () => project.import(lastImport)],
       ['changeset of 200 items', () => project.change(0)],
       ['changeset of 200 items, 4 MB', () => project.change(19_000)],
     ];

@@ -12,8 +12,9 @@ import { password } from './http-target';
 const maxWaitMs = 100;
 
 /**
- * Sends the requests of the limits test at full size. Yields one row per content shape, and fails the run if /health is
- * blocked for too long.
+ * Sends the requests from limits.slow-spec.ts at full size. Their contents are large in two dimensions at once, such as
+ * many values under a long field name. Yields one row per content shape, and fails the run if /health is blocked for
+ * too long.
  */
 export async function* waitsInTwoDimensions(
   directory: string,

@@ -19,7 +19,7 @@ import { waitsInTwoDimensions } from './two-dimensions';
 const [filter = ''] = process.argv.slice(2);
 const [projectSize, importSize, configsPerSchema, fieldsPerObject, streams] = [50_000, 100_000, 30_000, 60_000, 9_000];
 const pauseMs = 2_000;
-const day = 24 * 3_600_000;
+const dayMs = 24 * 3_600_000;
 const variables = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', MAX_REQUEST_BYTES: '8MiB' };
 const clockAheadScript = join(process.cwd(), 'test', 'support', 'clock-ahead.cjs');
 
@@ -158,7 +158,7 @@ async function measurePurge(directory: string): Promise<readonly string[]> {
   await before.stop();
   const node = await NodeProcess.on(
     directory,
-    { ...variables, CLOCK_AHEAD_MS: String(day + 60_000) },
+    { ...variables, CLOCK_AHEAD_MS: String(dayMs + 60_000) },
     clockAheadScript,
   );
   await node.start();

@@ -59,10 +59,10 @@ class Watcher {
   }
 
   #read(text: string): void {
-    const found = /"version":(\d+)/.exec(this.#rest + text);
-    this.#rest = found || text.endsWith('\n\n') ? '' : (this.#rest + text).slice(-4_096);
-    if (!found) return;
-    this.version = Number(found[1]);
+    const match = /"version":(\d+)/.exec(this.#rest + text);
+    this.#rest = match || text.endsWith('\n\n') ? '' : (this.#rest + text).slice(-4_096);
+    if (!match) return;
+    this.version = Number(match[1]);
     this.receivedAt = performance.now();
   }
 }
@@ -104,7 +104,7 @@ async function collectedKb(pid: number): Promise<number> {
   return totalResidentKb(pid);
 }
 
-async function memory({ url, pid, apiKey }: Target): Promise<void> {
+async function measureMemory({ url, pid, apiKey }: Target): Promise<void> {
   // Warm up, so that one-time costs are not attributed to each connection.
   close(await open([url], apiKey, warmUps, 'config-1'));
   await wait(settleMs);
@@ -146,7 +146,7 @@ async function withHighPriority<T>(clients: () => Promise<T>): Promise<T> {
   }
 }
 
-async function propagation(
+async function measurePropagation(
   name: string,
   urls: readonly string[],
   target: Target,
@@ -187,8 +187,10 @@ async function main(): Promise<void> {
   try {
     await node.start();
     const target = await prepare(node, 2);
-    await memory(target);
-    rows.push(await withHighPriority(() => propagation(`${watcherCount} watchers on one node`, [node.url], target)));
+    await measureMemory(target);
+    rows.push(
+      await withHighPriority(() => measurePropagation(`${watcherCount} watchers on one node`, [node.url], target)),
+    );
     await node.stop();
     const cluster = await BenchCluster.start(directory, { READ_WORKERS: readWorkers });
     try {
@@ -196,7 +198,7 @@ async function main(): Promise<void> {
       const prepared = await prepare(first, 1);
       const name = `${watcherCount} watchers on three nodes (the two that did not get the write)`;
       const isOther = (nodeUrl: string): boolean => nodeUrl !== prepared.url;
-      rows.push(await withHighPriority(() => propagation(name, cluster.urls, prepared, isOther)));
+      rows.push(await withHighPriority(() => measurePropagation(name, cluster.urls, prepared, isOther)));
     } finally {
       await cluster.stop();
     }

@@ -13,7 +13,7 @@ import { memoryMb } from './process-memory';
 /**
  * Compares the two consensus modes on three nodes, alternating in one run on the same disk: Raft, where each node has
  * its own log and PostgreSQL, and one shared PostgreSQL with a synchronous standby. Reports updates and reads spread
- * across the nodes, memory, and the CPU time of all processes including the databases. `npm run bench -- ways [rounds
+ * across the nodes, memory, and the CPU time of all processes including the databases. `npm run bench -- consensus-modes [rounds
  * seconds]`
  */
 const [rounds = '5', seconds = '5'] = process.argv.slice(2);
@@ -30,7 +30,7 @@ const loads = {
 } as const;
 type Load = keyof typeof loads;
 
-interface Running {
+interface RunningCluster {
   readonly loads: HttpLoads;
   /** The nodes, plus any database servers that they do not start themselves. */
   readonly pids: readonly number[];
@@ -39,14 +39,14 @@ interface Running {
 const medianRun = (all: readonly LoadStats[]): LoadStats =>
   [...all].sort((a, b) => a.perSecond - b.perSecond)[Math.floor(all.length / 2)]!;
 
-async function prepareCluster(cluster: BenchCluster, servers: readonly number[]): Promise<Running> {
+async function prepareCluster(cluster: BenchCluster, servers: readonly number[]): Promise<RunningCluster> {
   const target = await prepare(cluster.nodes[0]!, connections);
   const pids = [...cluster.pids, ...servers];
   return { loads: new HttpLoads(target, Number(seconds), cluster.urls, pids), pids };
 }
 
 async function measure(
-  running: Readonly<Record<Mode, Running>>,
+  running: Readonly<Record<Mode, RunningCluster>>,
 ): Promise<Readonly<Record<string, readonly LoadStats[]>>> {
   const results: Record<string, LoadStats[]> = {};
   for (let round = 1 - warmUpRounds; round <= Number(rounds); round += 1) {
@@ -92,8 +92,8 @@ function ratiosOf(results: Readonly<Record<string, readonly LoadStats[]>>, load:
     readonly LoadStats[],
     readonly LoadStats[],
   ];
-  const ratio = (httpLoads: (stats: LoadStats) => number): string =>
-    quantilesOf(shared.map((stats, round) => httpLoads(stats) / httpLoads(raft[round]!)))(0.5).toFixed(2);
+  const ratio = (metric: (stats: LoadStats) => number): string =>
+    quantilesOf(shared.map((stats, round) => metric(stats) / metric(raft[round]!)))(0.5).toFixed(2);
   return [load, ratio(({ perSecond }) => perSecond), ratio(({ cpu, databaseCpu }) => cpu + databaseCpu)];
 }
 

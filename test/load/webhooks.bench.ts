@@ -18,8 +18,8 @@ const configs = 16;
 async function addWebhook({ url, configs: path, authorization }: Target, receiver: WebhookReceiver): Promise<void> {
   const body = JSON.stringify({ url: receiver.url, events: ['config.changed'] });
   const headers = { ...json, authorization };
-  const answer = await fetch(`${url}${path.replace(/configs$/, 'webhooks')}`, { method: 'POST', headers, body });
-  if (!answer.ok) throw new Error(`${answer.status} ${await answer.text()}`);
+  const response = await fetch(`${url}${path.replace(/configs$/, 'webhooks')}`, { method: 'POST', headers, body });
+  if (!response.ok) throw new Error(`${response.status} ${await response.text()}`);
 }
 
 /** Returns the milliseconds from each change's response to its delivery, for every receiver. */
@@ -35,8 +35,8 @@ async function measureDelays(target: Target, receivers: readonly WebhookReceiver
   const change = async (n: number): Promise<void> => {
     const headers = { ...json, authorization, 'if-match': '*' };
     const body = JSON.stringify({ content: document(n) });
-    const answer = await fetch(`${url}${path}/config-${n % configs}`, { method: 'PUT', headers, body });
-    respondedAt.set(((await answer.json()) as { modIndex: number }).modIndex, performance.now());
+    const response = await fetch(`${url}${path}/config-${n % configs}`, { method: 'PUT', headers, body });
+    respondedAt.set(((await response.json()) as { modIndex: number }).modIndex, performance.now());
   };
   const changes: Promise<void>[] = [];
   const startedAt = performance.now();

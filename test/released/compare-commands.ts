@@ -3,13 +3,14 @@ import type { Command, Option } from 'commander';
 /** A command's arguments and options, with the allowed values of each. */
 export interface KnownCommand {
   readonly arguments: readonly { readonly name: string; readonly isRequired: boolean; readonly isRepeated: boolean }[];
-  readonly options: readonly KnownOption[];
+  readonly options: readonly OptionSignature[];
 }
 
-interface KnownOption {
+interface OptionSignature {
   readonly names: readonly string[];
   readonly value: 'none' | 'optional' | 'required';
   readonly choices: readonly string[] | null;
+  /** Whether the option is mandatory. The name is stored in each release's commands.json. */
   readonly isNeeded: boolean;
 }
 
@@ -17,9 +18,9 @@ interface KnownOption {
 export type KnownCommands = Readonly<Record<string, KnownCommand>>;
 
 /** Describes a command and all its subcommands. */
-export function commandsOf(command: Command, before = ''): KnownCommands {
-  const name = `${before}${command.name()}`;
-  const known: KnownCommand = {
+export function commandsOf(command: Command, prefix = ''): KnownCommands {
+  const name = `${prefix}${command.name()}`;
+  const signature: KnownCommand = {
     arguments: command.registeredArguments.map((argument) => ({
       name: argument.name(),
       isRequired: argument.required,
@@ -27,10 +28,13 @@ export function commandsOf(command: Command, before = ''): KnownCommands {
     })),
     options: command.options.map(optionOf),
   };
-  return Object.assign({ [name]: known }, ...command.commands.map((subcommand) => commandsOf(subcommand, `${name} `)));
+  return Object.assign(
+    { [name]: signature },
+    ...command.commands.map((subcommand) => commandsOf(subcommand, `${name} `)),
+  );
 }
 
-const optionOf = ({ short, long, required, optional, argChoices, mandatory }: Option): KnownOption => ({
+const optionOf = ({ short, long, required, optional, argChoices, mandatory }: Option): OptionSignature => ({
   names: [short, long].filter((name) => name !== undefined),
   value: required ? 'required' : optional ? 'optional' : 'none',
   choices: argChoices ?? null,
@@ -59,7 +63,7 @@ function argumentBreaks(before: KnownCommand, now: KnownCommand): readonly strin
 }
 
 function optionBreaks(before: KnownCommand, now: KnownCommand): readonly string[] {
-  const find = (name: string): KnownOption | undefined => now.options.find(({ names }) => names.includes(name));
+  const find = (name: string): OptionSignature | undefined => now.options.find(({ names }) => names.includes(name));
   const lost = before.options.flatMap(({ names, value, choices }) =>
     names.flatMap((name) => {
       const option = find(name);

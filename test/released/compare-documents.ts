@@ -128,17 +128,17 @@ class OperationBreaks {
     const isNamed = released.$ref !== undefined && current.$ref !== undefined;
     if (isNamed && this.#inProgress.has(pair)) return [];
     this.#inProgress.add(pair);
-    const [before, now] = [alternatives(released, this.released), alternatives(current, this.current)];
+    const [before, now] = [expandAlternatives(released, this.released), expandAlternatives(current, this.current)];
     // Everything that clients send must still be accepted, and everything returned must still be something they know.
     const [produced, accepted] = direction === 'request' ? [before, now] : [now, before];
-    const found = produced.flatMap((one) => {
+    const breaks = produced.flatMap((one) => {
       const candidates = accepted.map((other) =>
         direction === 'request' ? this.#shapes(one, other, at, direction) : this.#shapes(other, one, at, direction),
       );
       return candidates.reduce((best, candidate) => (candidate.length < best.length ? candidate : best));
     });
     this.#inProgress.delete(pair);
-    return [...new Set(found)];
+    return [...new Set(breaks)];
   }
 
   #shapes(released: Schema, current: Schema, at: string, direction: Direction): readonly string[] {
@@ -149,7 +149,9 @@ class OperationBreaks {
     const lost = (released.enum ?? []).filter((value) => current.enum && !current.enum.includes(value));
     return [
       ...lost.map((value) => `${at}: ${JSON.stringify(value)} was removed`),
-      ...(direction === 'request' ? narrowed(released, current, at) : changedFormat(released, current, at)),
+      ...(direction === 'request'
+        ? findNarrowedConstraints(released, current, at)
+        : findChangedFormat(released, current, at)),
       ...this.#fields(released, current, at, direction),
       ...(released.items && current.items ? this.#schemas(released.items, current.items, `${at}[]`, direction) : []),
     ];
@@ -190,14 +192,14 @@ class OperationBreaks {
 }
 
 /** Expands a schema into the alternative shapes that it allows, with references resolved. */
-function alternatives(schema: Schema, document: ApiDocument): readonly Schema[] {
-  const { $ref, allOf = [], anyOf, oneOf, nullable, ...own } = schema;
+function expandAlternatives(schema: Schema, document: ApiDocument): readonly Schema[] {
+  const { $ref, allOf = [], anyOf, oneOf, nullable, ...inlineKeywords } = schema;
   const parts = [...($ref === undefined ? [] : [resolveRef($ref, document)]), ...allOf];
   const combined = parts.reduce<readonly Schema[]>(
-    (results, part) => results.flatMap((one) => alternatives(part, document).map((other) => merge(one, other))),
-    [own],
+    (results, part) => results.flatMap((one) => expandAlternatives(part, document).map((other) => merge(one, other))),
+    [inlineKeywords],
   );
-  const options = (anyOf ?? oneOf)?.flatMap((option) => alternatives(option, document));
+  const options = (anyOf ?? oneOf)?.flatMap((option) => expandAlternatives(option, document));
   const shapes = options ? combined.flatMap((shape) => options.map((option) => merge(shape, option))) : combined;
   return nullable ? [...shapes, { type: 'null' }] : shapes;
 }
@@ -218,7 +220,7 @@ const merge = (one: Schema, other: Schema): Schema => ({
 const lowerBounds = ['minimum', 'minLength', 'minItems', 'minProperties'];
 const upperBounds = ['maximum', 'maxLength', 'maxItems', 'maxProperties'];
 
-function narrowed(released: Schema, current: Schema, at: string): readonly string[] {
+function findNarrowedConstraints(released: Schema, current: Schema, at: string): readonly string[] {
   const boundOf = (schema: Schema, name: string, fallback: number): number => Number(schema[name] ?? fallback);
   const names = [
     ...lowerBounds.filter((name) => boundOf(current, name, -Infinity) > boundOf(released, name, -Infinity)),
@@ -236,5 +238,5 @@ function narrowed(released: Schema, current: Schema, at: string): readonly strin
 const isSameFormat = (released: Schema, current: Schema): boolean =>
   released.format === current.format || (released.format === undefined && current.format === 'int64');
 
-const changedFormat = (released: Schema, current: Schema, at: string): readonly string[] =>
+const findChangedFormat = (released: Schema, current: Schema, at: string): readonly string[] =>
   isSameFormat(released, current) ? [] : [`${at} had the format ${released.format} and has ${current.format}`];

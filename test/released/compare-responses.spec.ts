@@ -7,15 +7,15 @@ const response = (path: string, text: string, status = 200) => ({
   etag: null,
   type: path === '/metrics' ? 'text/plain' : status < 400 ? 'application/json' : 'application/problem+json',
 });
-const compare = (path: string, released: unknown, today: unknown): readonly string[] =>
-  responseDifferences(response(path, JSON.stringify(released)), response(path, JSON.stringify(today)));
+const compare = (path: string, released: unknown, current: unknown): readonly string[] =>
+  responseDifferences(response(path, JSON.stringify(released)), response(path, JSON.stringify(current)));
 
 describe('comparing a current response with a recorded one', () => {
   const config = { key: 'a', version: 2, content: { list: [{ n: 1 }, null], '': 'x' } };
 
   it('allows new fields and any field order', () => {
-    const today = { owner: null, content: { '': 'x', list: [{ n: 1, m: 2 }, null] }, version: 2, key: 'a' };
-    expect(compare('/v1/x', config, today)).toEqual([]);
+    const current = { owner: null, content: { '': 'x', list: [{ n: 1, m: 2 }, null] }, version: 2, key: 'a' };
+    expect(compare('/v1/x', config, current)).toEqual([]);
   });
 
   it.each([
@@ -25,8 +25,8 @@ describe('comparing a current response with a recorded one', () => {
     ['a field that became null', { ...config, content: null }, /^content was .* and is null$/],
     ['a missing item', { ...config, content: { list: [{ n: 1 }], '': 'x' } }, 'content.list had 2 items and has 1'],
     ['a deeply nested change', { ...config, content: { list: [{ n: 2 }, null], '': 'x' } }, /^content\.list\.0\.n was/],
-  ])('reports %s', (_label, today, expected) => {
-    expect(compare('/v1/x', config, today)).toEqual([
+  ])('reports %s', (_label, current, expected) => {
+    expect(compare('/v1/x', config, current)).toEqual([
       typeof expected === 'string' ? expected : expect.stringMatching(expected),
     ]);
   });

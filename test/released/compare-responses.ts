@@ -8,38 +8,38 @@ const ignoredFields: readonly {
   readonly path: RegExp;
   /** Limits the exception to responses whose recorded text matches. */
   readonly text?: RegExp;
-  readonly members: RegExp;
+  readonly fields: RegExp;
   readonly reason: string;
 }[] = [
   {
     path: /\/webhooks\b/,
     text: chatWebhook,
-    members: /^(items\.)?modIndex$/,
+    fields: /^(items\.)?modIndex$/,
     reason: 'the URL of a chat webhook is encrypted after the upgrade',
   },
-  { path: /./, members: /^requestId$/, reason: 'it is unique per request' },
-  { path: /./, members: /^nextCursor$/, reason: 'cursors are opaque' },
-  { path: /^\/problems/, members: /^items\.(title|explanation)$/, reason: 'it is human-readable text' },
-  { path: /^\/v1\/requests/, members: /^(items\.)?problem$/, reason: 'it is human-readable text' },
-  { path: /\/promotions$/, members: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
-  { path: /^\/ready/, members: /^checks\.\w+\.detail$/, reason: 'it is human-readable text' },
+  { path: /./, fields: /^requestId$/, reason: 'it is unique per request' },
+  { path: /./, fields: /^nextCursor$/, reason: 'cursors are opaque' },
+  { path: /^\/problems/, fields: /^items\.(title|explanation)$/, reason: 'it is human-readable text' },
+  { path: /^\/v1\/requests/, fields: /^(items\.)?problem$/, reason: 'it is human-readable text' },
+  { path: /\/promotions$/, fields: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
+  { path: /^\/ready/, fields: /^checks\.\w+\.detail$/, reason: 'it is human-readable text' },
   {
     path: /\/configs\/large\/diff/,
-    members: /^(patch|changes)$/,
+    fields: /^(patch|changes)$/,
     reason: 'a busy node returns a coarser diff',
   },
-  { path: /^\/v1\/auth\/sessions/, members: /^items\.isCurrent$/, reason: 'it depends on the calling session' },
+  { path: /^\/v1\/auth\/sessions/, fields: /^items\.isCurrent$/, reason: 'it depends on the calling session' },
   {
     path: /\/tokens$/,
-    members: /^items\.lastUsedOn$/,
+    fields: /^items\.lastUsedOn$/,
     reason: 'the recorded requests use the tokens, and a shared database has the current date',
   },
-  { path: /^\/v1\/audit\/verify/, members: /^(checked|headIndex|headHash)$/, reason: 'the audit log keeps growing' },
-  { path: /\/(promotions|revert)$/, members: /^(changesets\.)?createdAt$/, reason: 'a dry run has the current time' },
-  { path: /\/instances$/, members: /^(index|startingNodes)$/, reason: 'it depends on when the node was started' },
+  { path: /^\/v1\/audit\/verify/, fields: /^(checked|headIndex|headHash)$/, reason: 'the audit log keeps growing' },
+  { path: /\/(promotions|revert)$/, fields: /^(changesets\.)?createdAt$/, reason: 'a dry run has the current time' },
+  { path: /\/instances$/, fields: /^(index|startingNodes)$/, reason: 'it depends on when the node was started' },
   {
     path: /^\/v1\/cluster$/,
-    members:
+    fields:
       /^(term|(commit|applied|flushed)Index|stateHash|clusterVersion|members\.(apiAddress|version|matchIndex|lastContactMs))$/,
     reason: 'the log keeps growing, with a different build on a different port',
   },
@@ -61,7 +61,7 @@ export function responseDifferences(released: RecordedExchange, current: Recorde
   const isCompared = (field: string): boolean =>
     !(isProblem && problemTextFields.test(field)) &&
     !ignoredFields.some(
-      (rule) => rule.path.test(path) && rule.members.test(field) && (rule.text?.test(released.text) ?? true),
+      (rule) => rule.path.test(path) && rule.fields.test(field) && (rule.text?.test(released.text) ?? true),
     );
   const read = type === 'application/yaml' ? (text: string): unknown => parse(text) : parseWithExactNumbers;
   return differences(read(released.text), read(current.text), '', { isCompared, mayGrow: growingLists.test(path) });

@@ -31,6 +31,7 @@ export type RecordedExchange = RecordedRequest & RecordedResponse;
 export interface Recording {
   /** The node's clock at the time of the recording. */
   readonly askedAt: string;
+  /** The recorded requests, each with its response. */
   readonly answers: readonly RecordedExchange[];
   /** Present for releases that have webhooks. */
   readonly webhooks?: readonly SeededWebhook[];
@@ -43,21 +44,21 @@ export interface Recording {
 export type Tokens = Readonly<Record<Person, string>>;
 
 /** Yields requests for every read route. `until` is the end of the scenario, and excludes later audit records. */
-export function* requestsFor(story: Scenario, until: string): Generator<RecordedRequest> {
+export function* requestsFor(scenario: Scenario, until: string): Generator<RecordedRequest> {
   for (const path of ['/health', '/ready', '/metrics', '/problems', '/problems/version-conflict']) yield { path };
   for (const as of Object.keys(people) as Person[]) {
-    for (const request of requestsForEveryUser(story, until)) yield { ...request, as };
+    for (const request of requestsForEveryUser(scenario, until)) yield { ...request, as };
     // All of these need the same permission, so they are requested as only one user.
-    if (as === 'admin') for (const request of requestsForAdmin(story, until)) yield { ...request, as };
+    if (as === 'admin') for (const request of requestsForAdmin(scenario, until)) yield { ...request, as };
   }
-  for (const token of story.tokens)
-    for (const request of requestsForApiTokens(story))
+  for (const token of scenario.tokens)
+    for (const request of requestsForApiTokens(scenario))
       yield { ...request, headers: { ...request.headers, authorization: `Bearer ${token}` } };
-  for (const apiKey of story.apiKeys) yield* requestsForApiKey(apiKey);
+  for (const apiKey of scenario.apiKeys) yield* requestsForApiKey(apiKey);
 }
 
-function* requestsForEveryUser(story: Scenario, until: string): Generator<RecordedRequest> {
-  const { users, projects, schemas, changesets, webhooks, changeRequests } = story;
+function* requestsForEveryUser(scenario: Scenario, until: string): Generator<RecordedRequest> {
+  const { users, projects, schemas, changesets, webhooks, changeRequests } = scenario;
   const get = function* (base: string, suffixes: readonly string[]): Generator<RecordedRequest> {
     for (const suffix of suffixes) yield { path: `${base}${suffix}` };
   };

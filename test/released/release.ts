@@ -33,10 +33,12 @@ export const variablesAt = (time: string, secretsKeys?: string): Readonly<Record
 
 /** The recorded data and responses of a release, and the checks of a current node against them. */
 export class Release {
+  /** The recorded requests, each with its response. */
   readonly answers: readonly RecordedExchange[];
   readonly webhooks: readonly SeededWebhook[];
   readonly pendingChanges: readonly PendingChange[];
   readonly sso: SsoCredentials | undefined;
+  /** The node's clock at the time of the recording. */
   readonly askedAt: string;
   readonly secretsKeys: string | undefined;
 

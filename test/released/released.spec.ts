@@ -16,9 +16,9 @@ const root = join(__dirname, '..', '..');
 const textOf = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8');
 
 it('upgrade.md promises compatibility for every release, including those before 1.0', () => {
-  const [, promised = ''] = textOf(root, 'docs', 'operate', 'upgrade.md').split('## What is promised\n');
-  expect(promised).toMatch(/works with every later one, whatever its number/);
-  expect(promised).not.toMatch(/may break|before 1\.0/i);
+  const [, promiseSection = ''] = textOf(root, 'docs', 'operate', 'upgrade.md').split('## What is promised\n');
+  expect(promiseSection).toMatch(/works with every later one, whatever its number/);
+  expect(promiseSection).not.toMatch(/may break|before 1\.0/i);
 });
 
 it('the cluster tests know the build of every release', () => {
@@ -33,13 +33,13 @@ describe.each(releaseNames)('compatibility with release %s', (release) => {
   });
 
   it('still accepts every environment variable with its example value', () => {
-    const known = new Map<string, Setting<unknown>>(
+    const settingsByName = new Map<string, Setting<unknown>>(
       Object.values(settingDefinitions).map((setting) => [setting.name, setting]),
     );
     const examples = [...textOf(__dirname, release, 'env.example').matchAll(/^# ([A-Z_0-9]+)=(.*)$/gm)];
     expect(examples.length).toBeGreaterThan(40);
     for (const [, name = '', value] of examples) {
-      const setting = known.get(name);
+      const setting = settingsByName.get(name);
       expect([name, setting?.name]).toEqual([name, name]);
       if (setting) expect(() => readSetting(setting, { [name]: value }, () => undefined)).not.toThrow();
     }

@@ -33,6 +33,7 @@ export interface Scenario {
   /** API tokens: valid, revoked and expired ones. */
   readonly tokens: readonly string[];
   readonly webhooks: readonly SeededWebhook[];
+  /** Requests with an Idempotency-Key, which later builds must replay. */
   readonly repeats: readonly RepeatableRequest[];
   readonly changeRequests: readonly string[];
   /** The log indexes of the latest config changes. */
@@ -64,34 +65,34 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     return Seeder.on(url);
   };
   try {
-    const before = await seederAt(2);
-    await restoreOwnBackup(before.admin);
-    await before.admin.logIn();
-    await untilNewestVersion(before.admin);
-    const expired = await seedOneDayToken(before);
-    const failingWebhook = await seedFailingWebhook(before, receivers);
-    const earlierRequests = await seedEarlierChangeRequests(before, Date.now() - 2 * 24 * 3_600_000);
+    const earlySeeder = await seederAt(2);
+    await restoreOwnBackup(earlySeeder.admin);
+    await earlySeeder.admin.logIn();
+    await untilNewestVersion(earlySeeder.admin);
+    const expired = await seedOneDayToken(earlySeeder);
+    const failingWebhook = await seedFailingWebhook(earlySeeder, receivers);
+    const earlierRequests = await seedEarlierChangeRequests(earlySeeder, Date.now() - 2 * 24 * 3_600_000);
     const leaver = await seedLeaver(sso);
 
     const seeder = await seederAt(0);
-    const first = await seedBasics(seeder);
-    const changesets = await seedChangesets(seeder, first);
-    const tea = await seedEnvironments(seeder, first);
+    const basics = await seedBasics(seeder);
+    const changesets = await seedChangesets(seeder, basics);
+    const tea = await seedEnvironments(seeder, basics);
     const garden = await seedImports(seeder);
-    const repeats = await seedIdempotentRequests(seeder, first);
-    const tokens = await seedTokens(seeder, first, tea.project);
-    const secrets = await seedSecrets(seeder, first);
-    const requests = await seedChangeRequests(seeder, first, earlierRequests);
+    const repeats = await seedIdempotentRequests(seeder, basics);
+    const tokens = await seedTokens(seeder, basics, tea.project);
+    const secrets = await seedSecrets(seeder, basics);
+    const requests = await seedChangeRequests(seeder, basics, earlierRequests);
     const signedIn = await seedSso(seeder, sso, leaver);
-    const restored = await seedRestores(seeder, first);
+    const restored = await seedRestores(seeder, basics);
     const webhooks = [
-      ...(await seedWebhooks(seeder, first, receivers, failingWebhook)),
+      ...(await seedWebhooks(seeder, basics, receivers, failingWebhook)),
       await seedChatWebhook(seeder, tea.project, receivers),
     ];
 
     const activity = await seeder.admin.call<{ items: readonly { index: number }[] }>('GET', '/v1/activity?limit=12');
     const projects = new Set([
-      ...first.projects,
+      ...basics.projects,
       ...changesets.projects,
       tea.project,
       ...tea.environments,
@@ -101,14 +102,14 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       ...[signedIn, restored, ...webhooks].map(({ projectId }) => projectId),
     ]);
     return {
-      users: [...first.users, ...signedIn.users, restored.userId],
+      users: [...basics.users, ...signedIn.users, restored.userId],
       projects: [...projects].map((id) => ({ id, configs: seeder.versionsIn(id) })),
       schemas: [
-        ...first.schemas,
+        ...basics.schemas,
         ...[tea.schema, ...garden.schemas, restored.schemaId].map((id) => ({ id, versions: 1 })),
       ],
       apiKeys: [
-        ...first.apiKeys,
+        ...basics.apiKeys,
         ...tea.apiKeys.map((apiKey) => ({ apiKey, configs: ['checkout', 'banner'] })),
         ...secrets.apiKeys,
       ],
@@ -127,7 +128,10 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
   }
 }
 
-/** Until then the node behaves as during an upgrade, and rejects features that the first release lacks. */
+/**
+ * Until the cluster version is raised, the node behaves as during an upgrade and rejects features that the first
+ * release lacks.
+ */
 const untilNewestVersion = (admin: ApiClient): Promise<true> =>
   eventually('the cluster runs at the newest version', async () => {
     const { clusterVersion } = await admin.call<{ clusterVersion: number }>('GET', '/v1/cluster');

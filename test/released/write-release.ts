@@ -46,7 +46,7 @@ async function write(): Promise<void> {
     mkdirSync(target, { recursive: true });
     writeFileSync(join(target, 'backup.gz'), backupFile);
     const pidFile = join(dataDir, 'postgres', 'cluster', 'postmaster.pid');
-    await eventually('its PostgreSQL has stopped too', () => !existsSync(pidFile));
+    await eventually("the node's PostgreSQL has stopped", () => !existsSync(pidFile));
     packDirectory(dataDir, join(target, 'data-directory.tar.br'));
     // Restart before recording, because every later build also starts from the stored directory.
     const askedAt = new Date().toISOString();

@@ -6,7 +6,7 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { sendRaw } from '../support/raw-http';
 import { adminPassword } from '../support/remote-world';
 
-interface Line {
+interface LogLine {
   readonly level: number;
   readonly reqId?: string;
   readonly actorId?: string;
@@ -44,9 +44,9 @@ describe.each([0, 1])('the log of a node with %d read workers', (workers) => {
     directory.remove();
   });
 
-  const lines = (): readonly Line[] =>
-    node.output.split('\n').flatMap((text) => (text.startsWith('{') ? [JSON.parse(text) as Line] : []));
-  const lineOf = (requestId: string): Promise<Line> =>
+  const lines = (): readonly LogLine[] =>
+    node.output.split('\n').flatMap((text) => (text.startsWith('{') ? [JSON.parse(text) as LogLine] : []));
+  const lineOf = (requestId: string): Promise<LogLine> =>
     eventually(`the log line for ${requestId}`, () => lines().find(({ reqId }) => reqId === requestId));
   const read = (key: string, requestId: string) =>
     fetch(`${node.url}/v1/read/${project.apiKey}/${key}`, { headers: { 'x-request-id': requestId } });
@@ -54,8 +54,8 @@ describe.each([0, 1])('the log of a node with %d read workers', (workers) => {
   it('samples one in a thousand successful reads, with the sampling rate and project', async () => {
     for (let n = 0; n < reads; n += 1) expect((await read('app', `well-${n}`)).status).toBe(200);
     const logged = await eventually('a sampled line', () => {
-      const found = lines().filter(({ reqId }) => reqId?.startsWith('well-'));
-      return found.length > 0 ? found : undefined;
+      const sampled = lines().filter(({ reqId }) => reqId?.startsWith('well-'));
+      return sampled.length > 0 ? sampled : undefined;
     });
     // The node samples forwarded requests separately from its workers.
     expect(logged.length).toBeLessThanOrEqual(2 + workers);

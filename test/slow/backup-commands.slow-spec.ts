@@ -65,8 +65,8 @@ describe('the backup and restore commands', () => {
   });
 
   it('writes a verified backup, and overwrites a file only with --force', async () => {
-    const taken = await backUp(['--url', source.url, '--out', file]);
-    expect(taken).toEqual({
+    const result = await backUp(['--url', source.url, '--out', file]);
+    expect(result).toEqual({
       code: 0,
       output: expect.stringMatching(/Saved and verified \S+: \d+ rows[^]*state hash {2}[0-9a-f]{64}/),
     });

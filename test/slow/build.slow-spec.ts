@@ -18,7 +18,7 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 const root = join(__dirname, '..', '..');
-const modules = 60;
+const moduleCount = 60;
 /** The files that the CLI and console builds read in addition to the sources. */
 const buildInputs = ['package.json', 'package-lock.json', 'tsconfig.json', 'LICENSE', 'apps/cli/package.json'].concat(
   ['apps/cli/README.md', 'apps/console/vite.config.mjs', 'apps/console/tsconfig.json'],
@@ -34,10 +34,10 @@ describe('npm run build', () => {
   /**
    * Writes an edition number into every module. The entry point loads them all and prints the editions that it finds.
    */
-  function write(edition: number): void {
+  function writeEdition(edition: number): void {
     writeFileSync(join(checkout, 'apps', 'cli', 'src', 'cg.ts'), `console.log(${edition});\n`);
     writeFileSync(join(checkout, 'apps', 'console', 'src', 'main.ts'), `document.title = 'edition ${edition}';\n`);
-    for (let n = 0; n < modules; n++)
+    for (let n = 0; n < moduleCount; n++)
       writeFileSync(join(checkout, 'libs', `module-${n}.ts`), `export const edition: number = ${edition};\n`);
   }
   const serverEditions = async (): Promise<readonly number[]> =>
@@ -75,30 +75,32 @@ describe('npm run build', () => {
     const page = '<!doctype html><html><body><script type="module" src="/src/main.ts"></script></body></html>';
     writeFileSync(join(checkout, 'apps', 'console', 'index.html'), page);
     symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'));
-    const names = Array.from({ length: modules }, (_, n) => n);
+    const names = Array.from({ length: moduleCount }, (_, n) => n);
     const imports = names.map((n) => `import { edition as e${n} } from '../../../libs/module-${n}';`);
     const text = `console.log(JSON.stringify([...new Set([${names.map((n) => `e${n}`).join()}])]));`;
     writeFileSync(join(checkout, 'apps', 'server', 'src', 'main.ts'), [...imports, text].join('\n'));
-    write(1);
+    writeEdition(1);
     await build();
   });
   afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 
   it('rebuilds only what has changed', async () => {
     const folder = join(checkout, 'dist', 'libs');
-    const written = () => readdirSync(folder).map((name) => [name, statSync(join(folder, name)).ino]);
-    const before = written();
-    expect(before).toHaveLength(2 * modules);
+    const listOutputInodes = () => readdirSync(folder).map((name) => [name, statSync(join(folder, name)).ino]);
+    const before = listOutputInodes();
+    expect(before).toHaveLength(2 * moduleCount);
     await build();
-    expect(written()).toEqual(before);
+    expect(listOutputInodes()).toEqual(before);
     writeFileSync(join(checkout, 'libs', 'module-7.ts'), 'export const edition: number = 1 + 0;\n');
     await build();
-    const changed = written().filter(([name, inode], n) => before[n]?.[0] !== name || before[n]?.[1] !== inode);
+    const changed = listOutputInodes().filter(
+      ([name, inode], n) => before[n]?.[0] !== name || before[n]?.[1] !== inode,
+    );
     expect(changed.map(([name]) => name)).toEqual(['module-7.js', 'module-7.js.map']);
   });
 
   it('can run concurrently, while starting nodes always find complete files', async () => {
-    write(2);
+    writeEdition(2);
     let isBuilt = false;
     const builds = Promise.all([build(), build()]).finally(() => (isBuilt = true));
     const seen: number[] = [];
@@ -106,12 +108,12 @@ describe('npm run build', () => {
     await builds;
     expect(seen.filter((edition) => edition !== 1 && edition !== 2)).toEqual([]);
     expect([await serverEditions(), await shippedEditions()]).toEqual([[2], [2, 2]]);
-    expect(readdirSync(join(checkout, 'dist', 'libs'))).toHaveLength(2 * modules);
+    expect(readdirSync(join(checkout, 'dist', 'libs'))).toHaveLength(2 * moduleCount);
   });
 
   it('can be killed at any time, and the next build finishes the work', async () => {
     for (const [edition, afterMs] of [50, 250, 700].entries()) {
-      write(10 + edition);
+      writeEdition(10 + edition);
       const child = spawn(process.execPath, [join(checkout, 'scripts', 'build.mjs')], { stdio: 'ignore' });
       const ended = once(child, 'exit');
       await wait(afterMs);

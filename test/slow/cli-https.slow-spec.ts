@@ -10,8 +10,8 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
 /** The node's certificate is from one private CA, and it requires client certificates from another. */
-const [servers, users] = [anAuthority('servers'), anAuthority('people')];
-const clientCertificate = users.issue('laptop');
+const [serverCa, userCa] = [anAuthority('servers'), anAuthority('people')];
+const clientCertificate = userCa.issue('laptop');
 const directory = temporaryDirectory();
 const shell = new CommandLine();
 const files = { CG_CA: 'servers.crt', CG_CERT: 'laptop.crt', CG_CERT_KEY: 'laptop.key' };
@@ -28,7 +28,7 @@ async function post(path: string, body: object): Promise<Readonly<Record<string,
   const headers = { Authorization: `Bearer ${accessToken}`, 'Content-Type': 'application/json' };
   const responseText = await new Promise<string>((resolve, reject) => {
     const { cert, key } = clientCertificate;
-    const outgoing = request(url + path, { method: 'POST', headers, ca: servers.ca, cert, key, agent: false });
+    const outgoing = request(url + path, { method: 'POST', headers, ca: serverCa.ca, cert, key, agent: false });
     outgoing.once('response', (response) => void text(response).then(resolve, reject));
     outgoing.once('error', reject);
     outgoing.end(JSON.stringify(body));
@@ -37,12 +37,12 @@ async function post(path: string, body: object): Promise<Readonly<Record<string,
 }
 
 beforeAll(async () => {
-  shell.write('servers.crt', servers.ca);
+  shell.write('servers.crt', serverCa.ca);
   shell.write('laptop.crt', clientCertificate.cert);
   shell.write('laptop.key', clientCertificate.key);
   const caFile = join(directory.path, 'people.crt');
-  writeFileSync(caFile, users.ca);
-  const { cert, key } = servers.issue('127.0.0.1');
+  writeFileSync(caFile, userCa.ca);
+  const { cert, key } = serverCa.issue('127.0.0.1');
   node = await NodeProcess.onTestServer(join(directory.path, 'data'), {
     ADMIN_PASSWORD: adminPassword,
     TLS_CERT: cert,

@@ -6,7 +6,7 @@ import { eventually } from '../support/eventually';
 const fixture = new ClientFixture();
 afterAll(() => fixture.end());
 
-const second = 1_000;
+const secondMs = 1_000;
 
 describe('ten thousand reconnects', () => {
   it('leak no memory, timers or connections, and never overlap', async () => {
@@ -22,10 +22,10 @@ describe('ten thousand reconnects', () => {
     const [heaps, timers]: [number[], number[]] = [[], []];
     for (let round = 1; round <= 10_000; round += 1) {
       const next = node.nextStream();
-      const backoffStarted = fixture.clock.waitForTimer(second);
+      const backoffStarted = fixture.clock.waitForTimer(secondMs);
       node.endStreams();
       await backoffStarted;
-      fixture.clock.advance(second);
+      fixture.clock.advance(secondMs);
       await next;
       node.requests.length = 0;
       if (round % 2_000 === 0) {

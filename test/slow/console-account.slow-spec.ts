@@ -20,7 +20,7 @@ describeConsole('console SSO', () => {
   let user: ConsoleUser;
   let page: Page;
   let project: TestProject;
-  let members: string;
+  let membersPath: string;
 
   beforeAll(async () => {
     sso = await SsoSetup.start();
@@ -30,7 +30,7 @@ describeConsole('console SSO', () => {
     ]);
     sso.serve(world);
     project = await world.aProject();
-    members = `/projects/${project.id}/members`;
+    membersPath = `/projects/${project.id}/members`;
   });
   afterAll(async () => {
     await browser?.close();
@@ -75,7 +75,7 @@ describeConsole('console SSO', () => {
   it('takes a new user to the requested page, with the current roles of their groups', async () => {
     const { login, email } = sso.anAccount({ groups: [group] });
     const admin = await ConsoleUser.with(browser, sso.url);
-    await admin.page.goto(`${sso.url}/console${members}`);
+    await admin.page.goto(`${sso.url}/console${membersPath}`);
     await button('Use a password', admin.page).click();
     await admin.page.getByLabel('Email').fill(world.admin.email);
     await admin.page.getByLabel('Password', { exact: true }).fill(world.admin.password);
@@ -87,10 +87,10 @@ describeConsole('console SSO', () => {
     await admin.page.getByText(`Group ${group} now has the editor role.`).waitFor();
     expect(await admin.a11yViolationsOnAllDevices()).toEqual([]);
 
-    await user.open(members);
+    await user.open(membersPath);
     await signIn(login);
     await page.getByText(`You have the editor role through the group ${group}.`).waitFor();
-    expect(new URL(page.url()).pathname).toBe(`/console${members}`);
+    expect(new URL(page.url()).pathname).toBe(`/console${membersPath}`);
 
     await button(`Remove ${group}`, admin.page).click();
     await button('Remove', admin.page.getByRole('dialog')).click();
@@ -104,7 +104,7 @@ describeConsole('console SSO', () => {
 
   it('keeps a notification about a maximum-length group name within the viewport', async () => {
     const longName = 'g'.repeat(250);
-    await user.open(members);
+    await user.open(membersPath);
     await button('Use a password').click();
     await page.getByLabel('Email').fill(world.admin.email);
     await password().fill(world.admin.password);
@@ -121,7 +121,7 @@ describeConsole('console SSO', () => {
     const credentials = { email, password: 'correct horse battery' };
     await world.asAdmin('post', '/v1/users').send(credentials).expect(201);
     await world.asAdmin('post', `/v1/projects/${project.id}/roles`).send({ email, role: 'editor' }).expect(201);
-    await user.open(members);
+    await user.open(membersPath);
     await signIn(login);
     await heading('Link your existing account').waitFor();
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
@@ -133,7 +133,7 @@ describeConsole('console SSO', () => {
     await allowOfflineAccess(page);
     await heading('Members').waitFor();
     await page.getByRole('cell', { name: email }).waitFor();
-    expect(new URL(page.url()).pathname).toBe(`/console${members}`);
+    expect(new URL(page.url()).pathname).toBe(`/console${membersPath}`);
   });
 
   it('signs out and back in across two tabs', async () => {
@@ -171,7 +171,7 @@ describeConsole('console SSO', () => {
   });
 
   describe('for `cg login`', () => {
-    const fetchLogin = (more: object) => world.http('post', '/v1/auth/exchange').send(more);
+    const exchangeGrant = (body: object) => world.http('post', '/v1/auth/exchange').send(body);
 
     it('redirects the grant to a local CLI after sign-in', async () => {
       const { secret, code } = generateDeviceCode();
@@ -191,7 +191,7 @@ describeConsole('console SSO', () => {
       expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
       await button('Authorize').click();
       const answer = (await callback).searchParams.get('answer');
-      expect((await fetchLogin({ secret, answer }).expect(200)).body.user.email).toBe(email);
+      expect((await exchangeGrant({ secret, answer }).expect(200)).body.user.email).toBe(email);
       cli.closeAllConnections();
       cli.close();
     });
@@ -206,7 +206,7 @@ describeConsole('console SSO', () => {
       await page.getByRole('textbox', { name: 'Code' }).fill(code.toUpperCase().replace(/(.{5})(?=.)/g, '$1-'));
       await button('Authorize').click();
       await heading('cg is authorized').waitFor();
-      expect((await fetchLogin({ secret }).expect(200)).body.user.email).toBe(email);
+      expect((await exchangeGrant({ secret }).expect(200)).body.user.email).toBe(email);
       expect(user.browserErrors).toEqual([]);
     });
   });

@@ -18,8 +18,8 @@ const jsonSchema = {
   },
 };
 /** JavaScript would print both numbers differently. */
-const exact = '"id":9223372036854775807,"rate":1.0';
-const content = `{${exact},"port":8080,"host":"a","list":[1,2,3]}`;
+const exactNumbers = '"id":9223372036854775807,"rate":1.0';
+const content = `{${exactNumbers},"port":8080,"host":"a","list":[1,2,3]}`;
 
 describeConsole("the console's editor", () => {
   let world: World;
@@ -37,11 +37,11 @@ describeConsole("the console's editor", () => {
       .type('application/json')
       .send(`{"key":"${name}","schemaId":"${schemaId}","content":${text}}`)
       .expect(201);
-  const stored = async (name = key): Promise<string> => {
+  const readStoredContent = async (name = key): Promise<string> => {
     const { text } = await world.http('get', `/v1/read/${project.apiKey}/${name}?raw=true`).expect(200);
     return text;
   };
-  const inFocus = () => page.evaluate(`document.activeElement?.getAttribute('aria-label')`);
+  const focusedLabel = () => page.evaluate(`document.activeElement?.getAttribute('aria-label')`);
 
   beforeAll(async () => {
     [world, browser] = await Promise.all([aWorld(), launchChromium()]);
@@ -66,7 +66,7 @@ describeConsole("the console's editor", () => {
     await page.keyboard.type('9090');
     expect(await user.a11yViolations()).toEqual([]);
     await publish(page);
-    expect(await stored()).toBe(content.replace('8080', '9090'));
+    expect(await readStoredContent()).toBe(content.replace('8080', '9090'));
     expect(user.browserErrors).toEqual([]);
   });
 
@@ -96,7 +96,7 @@ describeConsole("the console's editor", () => {
     release();
     await page.getByRole('button', { name: 'Publish' }).waitFor();
     await page.keyboard.type('88');
-    expect(await inFocus()).toBe(`Schema ${name}`);
+    expect(await focusedLabel()).toBe(`Schema ${name}`);
     expect(await page.getByRole('textbox', { name: `Schema ${name}` }).innerText()).toContain('"maximum": 9988');
     await page.unroute('**/v1/auth/me');
     await page.getByRole('button', { name: 'Discard' }).click();
@@ -110,15 +110,15 @@ describeConsole("the console's editor", () => {
     await page.getByText('Some fields have incomplete input').waitFor();
     expect(await page.getByText('No changes').count()).toBe(0);
     await page.getByRole('button', { name: 'Remove list 1' }).press('Enter');
-    expect(await inFocus()).toBe('Remove list 1');
+    expect(await focusedLabel()).toBe('Remove list 1');
     expect(await field(page, 'list 1').inputValue()).toBe('-');
     await page.getByRole('button', { name: 'Move list 2 up' }).press('Enter');
-    expect(await inFocus()).toBe('Move list 1 up');
+    expect(await focusedLabel()).toBe('Move list 1 up');
     expect(await field(page, 'list 1').inputValue()).toBe('3');
     await field(page, 'list 2').press('End');
     await page.keyboard.type('5');
     await publish(page);
-    expect(await stored()).toBe(content.replace('[1,2,3]', '[3,-5]'));
+    expect(await readStoredContent()).toBe(content.replace('[1,2,3]', '[3,-5]'));
   });
 
   it('explains why publishing is disabled, and jumps to the error', async () => {
@@ -131,18 +131,18 @@ describeConsole("the console's editor", () => {
     await page.keyboard.press('Backspace');
     expect(await field(page, 'port').inputValue()).toBe('9999');
     await publish(page);
-    expect(await stored()).toBe(content.replace('8080', '9999'));
+    expect(await readStoredContent()).toBe(content.replace('8080', '9999'));
   });
 
   it('publishes once when the response is cut off', async () => {
     let isBroken = false;
     const proxy = createServer((incoming, outgoing) => {
       const { method, headers, url = '' } = incoming;
-      const upstream = request(world.url + url, { method, headers }, (released) => {
-        outgoing.writeHead(released.statusCode ?? 502, released.headers);
-        if (isBroken || method !== 'PUT' || !url.endsWith(key)) return void released.pipe(outgoing);
+      const upstream = request(world.url + url, { method, headers }, (upstreamResponse) => {
+        outgoing.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers);
+        if (isBroken || method !== 'PUT' || !url.endsWith(key)) return void upstreamResponse.pipe(outgoing);
         isBroken = true;
-        released.once('data', (part: Buffer) => outgoing.write(part.subarray(0, 20), () => outgoing.destroy()));
+        upstreamResponse.once('data', (part: Buffer) => outgoing.write(part.subarray(0, 20), () => outgoing.destroy()));
       });
       // Handle requests that the page aborts, and streams that end with it.
       upstream.on('error', () => outgoing.destroy());
@@ -158,7 +158,7 @@ describeConsole("the console's editor", () => {
     await visitorPage.getByRole('button', { name: 'Review' }).click();
     await visitorPage.getByRole('button', { name: 'Publish', exact: true }).click();
     await visitorPage.getByText('Version 2 published').waitFor();
-    expect([isBroken, await stored()]).toEqual([true, content.replace('8080', '9090')]);
+    expect([isBroken, await readStoredContent()]).toEqual([true, content.replace('8080', '9090')]);
     await visitor.close();
     proxy.closeAllConnections();
     proxy.close();

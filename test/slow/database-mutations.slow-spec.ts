@@ -5,9 +5,11 @@ import { promisify } from 'node:util';
 const root = join(__dirname, '..', '..');
 const program = ['--no-warnings', 'test/properties/shared-database/planted-bugs.cjs'];
 
-interface Line {
+interface MutationResult {
   readonly name: string;
+  /** Whether this run has a mutation. The unmodified code runs too. */
   readonly isPlanted: boolean;
+  /** The guarantee that the run violated, if any. */
   readonly broken: string | null;
 }
 
@@ -17,7 +19,7 @@ describe('the guarantees of the shared-database log', () => {
     const lines = stdout
       .trim()
       .split('\n')
-      .map((line) => JSON.parse(line) as Line);
+      .map((line) => JSON.parse(line) as MutationResult);
     expect(lines).toHaveLength(10);
     expect(lines.filter(({ isPlanted, broken }) => isPlanted !== (broken !== null))).toEqual([]);
   }, 3_600_000);

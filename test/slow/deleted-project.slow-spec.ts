@@ -8,7 +8,7 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { adminPassword } from '../support/world';
 
 const dayMs = 24 * 3_600_000;
-const configs = 3_000;
+const configCount = 3_000;
 
 describe('a deleted project whose node is killed', () => {
   const directory = temporaryDirectory();
@@ -35,7 +35,10 @@ describe('a deleted project whose node is killed', () => {
     const { id, apiKey } = await first.client.call<{ id: string; apiKey: string }>('POST', '/v1/projects', {
       name: 'shop',
     });
-    const contents = Array.from({ length: configs }, (_, n) => [`key-${n}`, { schema: 'any', content: n }] as const);
+    const contents = Array.from(
+      { length: configCount },
+      (_, n) => [`key-${n}`, { schema: 'any', content: n }] as const,
+    );
     const file = { format: 1, schemas: { any: true }, configs: Object.fromEntries(contents) };
     await first.client.call('POST', `/v1/projects/${id}/import`, file);
     await first.client.call('DELETE', `/v1/projects/${id}`);
@@ -52,11 +55,11 @@ describe('a deleted project whose node is killed', () => {
     const third = await aNode(2 * dayMs);
     await third.node.kill();
     const { node, client } = await aNode(2 * dayMs);
-    const removed = async (): Promise<true | undefined> => {
+    const isRemoved = async (): Promise<true | undefined> => {
       const path = '/v1/audit?command=project.remove';
       return (await client.call<{ items: readonly object[] }>('GET', path)).items.length > 0 || undefined;
     };
-    await eventually('the project is removed', removed);
+    await eventually('the project is removed', isRemoved);
     expect((await client.send('POST', `/v1/projects/${id}/restore`, {})).status).toBe(404);
     const { items } = await client.call<{ items: readonly { id: string }[] }>('GET', '/v1/schemas');
     expect((await client.send('DELETE', `/v1/schemas/${items[0]?.id}`)).status).toBe(204);

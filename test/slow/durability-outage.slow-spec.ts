@@ -54,8 +54,8 @@ const maxGrowthMiB = 600;
 /** Returns a process's resident memory, or undefined if the system does not report it. */
 function residentMiB(processId: number): number | undefined {
   try {
-    const found = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${processId}/status`, 'utf8'))?.[1];
-    return found === undefined ? undefined : Number(found) / 1024;
+    const kilobytes = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${processId}/status`, 'utf8'))?.[1];
+    return kilobytes === undefined ? undefined : Number(kilobytes) / 1024;
   } catch {
     return undefined;
   }

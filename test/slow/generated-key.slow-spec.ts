@@ -57,7 +57,10 @@ describe('a single node without SECRETS_KEYS', () => {
     await untilKeyCheck(node, 'Keys in use: "a".');
     const second = await cluster.join('node-2');
     await second.spawn();
-    await eventually('it is unready', async () => (await untilKeyCheck(second, 'key "a" is missing')) === 503);
+    await eventually(
+      'the second node is not ready',
+      async () => (await untilKeyCheck(second, 'key "a" is missing')) === 503,
+    );
     await second.stop();
     await second.start({ SECRETS_KEYS: secretsKeys });
     expect(await project.read(second)).toBe('first');

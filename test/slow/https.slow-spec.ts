@@ -117,7 +117,7 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
     port = Number(new URL(node.url).port);
     node.launch();
     const isReady = async () => (await send('GET', '/ready').catch(() => undefined))?.status === 200 || undefined;
-    await eventually('it is ready', isReady);
+    await eventually('the node is ready', isReady);
     const partialHandshake = openPlain();
     partialHandshake.write(Buffer.from('160301020001', 'hex'));
     stalledHandshakes = Promise.all([readUntilClose(openPlain()), readUntilClose(partialHandshake)]);
@@ -206,7 +206,7 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
   });
 
   it('reloads its certificate without a restart, and logs one error and keeps the current pair if the new one is invalid', async () => {
-    const open = await openTls();
+    const existingSocket = await openTls();
     const first = await servedFingerprint();
     const next = authority.issue('127.0.0.1');
     secret.put(next);
@@ -214,8 +214,8 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
       const now = await servedFingerprint();
       return now === first ? undefined : now;
     });
-    open.write('GET /health HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n');
-    expect((await readResponse(open)).status).toBe(200);
+    existingSocket.write('GET /health HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n');
+    expect((await readResponse(existingSocket)).status).toBe(200);
 
     secret.put({ cert: authority.issue('127.0.0.1').cert, key: next.key });
     const rejectionLines = () => node.output.split('\n').filter((line) => line.includes('keeping the current ones'));

@@ -14,7 +14,7 @@ describe('an Idempotency-Key across a crash and beyond the window', () => {
   let client: ApiClient;
   let configs: string;
   let schemaId: string;
-  let keys = 0;
+  let configCount = 0;
 
   beforeAll(async () => {
     node = await NodeProcess.onTestServer(
@@ -36,7 +36,7 @@ describe('an Idempotency-Key across a crash and beyond the window', () => {
   });
 
   async function createConfig(): Promise<string> {
-    const key = `config-${++keys}`;
+    const key = `config-${++configCount}`;
     await client.call('POST', configs, { key, schemaId, content: 0 });
     return `${configs}/${key}`;
   }

@@ -271,9 +271,9 @@ describe('every operation, with inputs and stored state that are large in two di
     fill: fc.constantFrom(0.02, ...(isNightly ? [0.1, 0.3, 1] : [])),
   });
 
-  it.each(Object.entries(contentShapes).map(([name, shape], shapeIndex) => ({ name, shape, place: shapeIndex })))(
+  it.each(Object.entries(contentShapes).map(([name, shape], shapeIndex) => ({ name, shape, shapeIndex })))(
     'does not crash, fail or exceed its response limit for $name',
-    ({ shape, place: shapeIndex }) => {
+    ({ shape, shapeIndex }) => {
       // Each shape draws its own sample from the same seed.
       const samples = fc.tuple(...Object.keys(contentShapes).map(() => fc.tuple(dimensions, fc.nat(1_000))));
       const property = fc.asyncProperty(

@@ -14,20 +14,20 @@ const SETTINGS = { segmentBytes: 256 << 10, keptEntries: 256 };
 const KILLS = Number(process.env.WAL_KILLS ?? 8);
 
 describe('the log on a worker thread and a real file system', () => {
-  let world: ReturnType<typeof aTemporaryDirectory>;
+  let sandbox: ReturnType<typeof aTemporaryDirectory>;
   let entryPoint: string;
   let raftNode: typeof Library;
-  let data: string;
+  let dataDir: string;
 
   beforeAll(async () => {
-    world = aTemporaryDirectory();
-    entryPoint = compileSources(join(world.directory, 'library'));
+    sandbox = aTemporaryDirectory();
+    entryPoint = compileSources(join(sandbox.directory, 'library'));
     raftNode = (await import(entryPoint)) as typeof Library;
   });
-  afterAll(() => world.remove());
+  afterAll(() => sandbox.remove());
   beforeEach(() => {
-    data = join(world.directory, `data-${Math.trunc(performance.now() * 1000)}`);
-    mkdirSync(data);
+    dataDir = join(sandbox.directory, `data-${Math.trunc(performance.now() * 1000)}`);
+    mkdirSync(dataDir);
   });
 
   function open(): ReturnType<typeof raftNode.openRaftLog<string>> {
@@ -35,7 +35,7 @@ describe('the log on a worker thread and a real file system', () => {
       throw error;
     };
     return raftNode.openRaftLog<string>({
-      directory: data,
+      directory: dataDir,
       nodeId: 'node-1',
       begin: { ...raftNode.singleNodeLog('node-1'), startIndex: 0 },
       onFatal,
@@ -43,7 +43,7 @@ describe('the log on a worker thread and a real file system', () => {
     });
   }
 
-  function contentOf(directory: string): Map<string, string> {
+  function hashFilesIn(directory: string): Map<string, string> {
     const digest = (name: string): string =>
       createHash('sha256')
         .update(readFileSync(join(directory, name)))
@@ -51,9 +51,9 @@ describe('the log on a worker thread and a real file system', () => {
     return new Map(readdirSync(directory).map((name) => [name, digest(name)]));
   }
 
-  /** Returns the acknowledgements that a child printed before it was killed at a random moment. */
-  async function acknowledgedByAKilledChild(): Promise<Map<number, string>> {
-    const child = spawn(process.execPath, [CHILD, entryPoint, data, JSON.stringify(SETTINGS)], {
+  /** Starts a writing child, kills it at a random moment, and returns the acknowledgements that it printed. */
+  async function runAndKillChild(): Promise<Map<number, string>> {
+    const child = spawn(process.execPath, [CHILD, entryPoint, dataDir, JSON.stringify(SETTINGS)], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     let output = '';
@@ -62,10 +62,10 @@ describe('the log on a worker thread and a real file system', () => {
     await sleep(Math.random() * 400);
     child.kill('SIGKILL');
     await once(child, 'close');
-    return linesOf(output);
+    return parseAcknowledgements(output);
   }
 
-  function linesOf(output: string): Map<number, string> {
+  function parseAcknowledgements(output: string): Map<number, string> {
     const lines = output.split('\n').slice(1, -1);
     return new Map(lines.map((line) => [Number(line.slice(0, line.indexOf(' '))), line.slice(line.indexOf(' ') + 1)]));
   }
@@ -85,28 +85,28 @@ describe('the log on a worker thread and a real file system', () => {
   }
 
   it('writes nothing after a pause in which another process took its lock, and acknowledges only what is on disk', async () => {
-    const child = spawn(process.execPath, [CHILD, entryPoint, data, JSON.stringify(SETTINGS)], {
+    const child = spawn(process.execPath, [CHILD, entryPoint, dataDir, JSON.stringify(SETTINGS)], {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     let [output, errors] = ['', ''];
     child.stdout.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
     child.stderr.setEncoding('utf8').on('data', (chunk: string) => (errors += chunk));
     const closed = once(child, 'close');
-    while (linesOf(output).size < 40) await once(child.stdout, 'data');
+    while (parseAcknowledgements(output).size < 40) await once(child.stdout, 'data');
     child.kill('SIGSTOP');
     // As if the owner ran in another container, where only its heartbeat shows whether it is alive.
-    const lock = join(data, 'lock');
+    const lock = join(dataDir, 'lock');
     const owner = JSON.parse(readFileSync(lock, 'utf8')) as { world: string };
     writeFileSync(lock, JSON.stringify({ ...owner, world: `${owner.world.split(' ')[0]} pid:[1]` }));
-    const unlock = await raftNode.lockDirectory(data);
-    const before = contentOf(data);
+    const unlock = await raftNode.lockDirectory(dataDir);
+    const before = hashFilesIn(dataDir);
     child.kill('SIGCONT');
     expect(await closed).toEqual([null, 'SIGKILL']);
     expect(errors).toContain(`was taken by process ${process.pid}`);
-    expect(contentOf(data)).toEqual(before);
+    expect(hashFilesIn(dataDir)).toEqual(before);
     unlock();
     // After the pause, the child may still acknowledge entries that were committed before it.
-    const acknowledged = linesOf(output);
+    const acknowledged = parseAcknowledgements(output);
     const { lost, log } = await findLost(acknowledged);
     expect(lost).toEqual([]);
     await log.stop();
@@ -116,7 +116,7 @@ describe('the log on a worker thread and a real file system', () => {
     const acknowledged = new Map<number, string>();
     // On a slow disk, some children are killed before they acknowledge anything, so more rounds may be needed.
     for (let round = 0; round < KILLS || acknowledged.size <= KILLS * 10; round += 1) {
-      for (const [index, text] of await acknowledgedByAKilledChild()) acknowledged.set(index, text);
+      for (const [index, text] of await runAndKillChild()) acknowledged.set(index, text);
     }
     expect(acknowledged.size).toBeGreaterThan(KILLS * 10);
     const { lost, consumer, log } = await findLost(acknowledged);
@@ -154,7 +154,7 @@ describe('the log on a worker thread and a real file system', () => {
     await log.propose(Buffer.from('x'.repeat(300)));
     await log.propose(Buffer.from('y'.repeat(300)));
     await log.stop();
-    const file = openSync(join(data, '0000000000000001.wal'), 'r+');
+    const file = openSync(join(dataDir, '0000000000000001.wal'), 'r+');
     const byte = Buffer.alloc(1);
     readSync(file, byte, 0, 1, 700);
     byte[0]! ^= 1;

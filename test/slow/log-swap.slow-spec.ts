@@ -9,8 +9,8 @@ import type { TestDatabase } from '../support/postgres';
 import { fastDirectory } from '../support/postgres-directory';
 import { recoverLogSwap, swapLog } from '../../apps/server/src/consensus/log-swap';
 
-const next = { clusterId: 'cluster-2', nodeId: 'node-1', incarnation: 'second' };
-const begin = (logIdentity: typeof identity, index: number): LogContinuation => ({
+const nextIdentity = { clusterId: 'cluster-2', nodeId: 'node-1', incarnation: 'second' };
+const continuationOf = (logIdentity: typeof identity, index: number): LogContinuation => ({
   identity: logIdentity,
   configuration: {
     voters: [memberId(logIdentity.nodeId, logIdentity.incarnation)],
@@ -41,7 +41,7 @@ class CrashInjector {
   get fileSystem(): FileSystem {
     const real = new RealFileSystem();
     const step = this.step.bind(this);
-    const before =
+    const withCrashPoint =
       <Arguments extends unknown[], Result>(work: (...args: Arguments) => Result) =>
       (...args: Arguments): Result => {
         step();
@@ -50,18 +50,18 @@ class CrashInjector {
     const file = (opened: OpenFile): OpenFile => ({
       size: opened.size,
       readAt: (position, length) => opened.readAt(position, length),
-      writeAt: before((position, bytes) => opened.writeAt(position, bytes)),
-      sync: before(() => opened.sync()),
+      writeAt: withCrashPoint((position, bytes) => opened.writeAt(position, bytes)),
+      sync: withCrashPoint(() => opened.sync()),
       close: () => opened.close(),
     });
     return {
-      makeDirectory: before((directory) => real.makeDirectory(directory)),
+      makeDirectory: withCrashPoint((directory) => real.makeDirectory(directory)),
       list: (directory) => real.list(directory),
-      create: before((path, size) => file(real.create(path, size))),
+      create: withCrashPoint((path, size) => file(real.create(path, size))),
       open: (path) => file(real.open(path)),
-      rename: before((from, to) => real.rename(from, to)),
-      remove: before((path) => real.remove(path)),
-      syncDirectory: before((directory) => real.syncDirectory(directory)),
+      rename: withCrashPoint((from, to) => real.rename(from, to)),
+      remove: withCrashPoint((path) => real.remove(path)),
+      syncDirectory: withCrashPoint((directory) => real.syncDirectory(directory)),
       lock: (directory) => real.lock(directory),
     };
   }
@@ -69,27 +69,27 @@ class CrashInjector {
 
 describe('swapping a log and a database together', () => {
   let database: TestDatabase;
-  let source: DataSource;
+  let dataSource: DataSource;
   let directory: string;
   let template: string;
   let log: string;
 
   beforeAll(async () => {
     template = mkdtempSync(join(fastDirectory(), 'config-guardian-swap-'));
-    writeContinuedLog(template, begin(identity, 0));
+    writeContinuedLog(template, continuationOf(identity, 0));
     database = await aMigratedDatabase();
-    source = await openedDataSource(database.url);
-    const node = await PersistedNode.boot(source);
+    dataSource = await openedDataSource(database.url);
+    const node = await PersistedNode.boot(dataSource);
     await node.persister.stop();
   });
   afterAll(async () => {
-    await source.destroy();
+    await dataSource.destroy();
     await database.drop();
     rmSync(template, { recursive: true });
   });
 
   const assignDatabaseTo = ({ clusterId, nodeId, incarnation }: typeof identity) =>
-    source.query('UPDATE raft_meta SET cluster_id = $1, node_id = $2, incarnation = $3', [
+    dataSource.query('UPDATE raft_meta SET cluster_id = $1, node_id = $2, incarnation = $3', [
       clusterId,
       nodeId,
       incarnation,
@@ -112,10 +112,10 @@ describe('swapping a log and a database together', () => {
     try {
       await swapLog(
         log,
-        begin(next, 500),
+        continuationOf(nextIdentity, 500),
         async () => {
           injector.step();
-          await assignDatabaseTo(next);
+          await assignDatabaseTo(nextIdentity);
         },
         injector.fileSystem,
       );
@@ -127,13 +127,13 @@ describe('swapping a log and a database together', () => {
   }
 
   async function expectConsistent(): Promise<string> {
-    const [owner] = await source.query<{ cluster_id: string }[]>('SELECT cluster_id FROM raft_meta');
+    const [owner] = await dataSource.query<{ cluster_id: string }[]>('SELECT cluster_id FROM raft_meta');
     const opened = await StoppedLog.open(log);
     const { clusterId } = opened.identity;
     const { firstIndex, lastIndex } = opened;
     opened.close();
     expect(clusterId).toBe(owner?.cluster_id);
-    expect([firstIndex, lastIndex]).toEqual(clusterId === next.clusterId ? [501, 501] : [1, 1]);
+    expect([firstIndex, lastIndex]).toEqual(clusterId === nextIdentity.clusterId ? [501, 501] : [1, 1]);
     expect(existsSync(`${log}.next`)).toBe(false);
     return clusterId;
   }
@@ -143,15 +143,15 @@ describe('swapping a log and a database together', () => {
     for (let steps = 0; ; steps += 1) {
       await reset();
       if ((await swap(new CrashInjector(steps))) === 'done') break;
-      await recoverLogSwap(log, source);
+      await recoverLogSwap(log, dataSource);
       outcomes.push(await expectConsistent());
     }
-    expect(await expectConsistent()).toBe(next.clusterId);
-    const commitPoint = outcomes.indexOf(next.clusterId);
+    expect(await expectConsistent()).toBe(nextIdentity.clusterId);
+    const commitPoint = outcomes.indexOf(nextIdentity.clusterId);
     expect(commitPoint).toBeGreaterThan(10);
     expect(outcomes.length - commitPoint).toBeGreaterThanOrEqual(4);
     expect(new Set(outcomes.slice(0, commitPoint))).toEqual(new Set([identity.clusterId]));
-    expect(new Set(outcomes.slice(commitPoint))).toEqual(new Set([next.clusterId]));
+    expect(new Set(outcomes.slice(commitPoint))).toEqual(new Set([nextIdentity.clusterId]));
     expect(readdirSync(directory).sort()).toEqual(['log', expect.stringMatching(/^log\.before-/)]);
   });
 
@@ -163,12 +163,14 @@ describe('swapping a log and a database together', () => {
       for (let steps = 0; ; steps += 1) {
         await reset();
         expect(await swap(new CrashInjector(total.steps - stepsLeft))).toBe('crashed');
-        const recovery = recoverLogSwap(log, source, new CrashInjector(steps).fileSystem).catch((error: unknown) => {
-          if (isCrash(error)) return 'crashed';
-          throw error;
-        });
+        const recovery = recoverLogSwap(log, dataSource, new CrashInjector(steps).fileSystem).catch(
+          (error: unknown) => {
+            if (isCrash(error)) return 'crashed';
+            throw error;
+          },
+        );
         if ((await recovery) !== 'crashed') break;
-        await recoverLogSwap(log, source);
+        await recoverLogSwap(log, dataSource);
         await expectConsistent();
       }
     }
@@ -176,7 +178,7 @@ describe('swapping a log and a database together', () => {
 
   it('works when there was no previous log', async () => {
     expect(await swap(new CrashInjector(Infinity))).toBe('done');
-    expect(await expectConsistent()).toBe(next.clusterId);
+    expect(await expectConsistent()).toBe(nextIdentity.clusterId);
     expect(readdirSync(directory)).toEqual(['log']);
   });
 
@@ -185,7 +187,7 @@ describe('swapping a log and a database together', () => {
     await swap(new CrashInjector(Infinity));
     cpSync(log, `${log}.next`, { recursive: true });
     await assignDatabaseTo({ ...identity, clusterId: 'cluster-3' });
-    await expect(recoverLogSwap(log, source)).resolves.toBe('none');
+    await expect(recoverLogSwap(log, dataSource)).resolves.toBe('none');
     expect(existsSync(`${log}.next`)).toBe(true);
   });
 
@@ -193,7 +195,7 @@ describe('swapping a log and a database together', () => {
     await reset();
     cpSync(template, `${log}.next`, { recursive: true });
     const unlock = await new RealFileSystem().lock(directory);
-    await expect(recoverLogSwap(log, source)).rejects.toThrow(DirectoryInUse);
+    await expect(recoverLogSwap(log, dataSource)).rejects.toThrow(DirectoryInUse);
     unlock();
   });
 });

@@ -27,8 +27,8 @@ afterAll(async () => {
 });
 
 async function nextExport() {
-  const seen = receiver.metrics.length;
-  await eventually('two more exports arrive', () => receiver.metrics.length >= seen + 2);
+  const exportsBefore = receiver.metrics.length;
+  await eventually('two more exports arrive', () => receiver.metrics.length >= exportsBefore + 2);
   return new Map(receiver.metrics.at(-1)?.map((metric) => [metric.name, metric]));
 }
 
@@ -93,7 +93,7 @@ describe('metrics over OTLP', () => {
     receiver.isEndless = true;
     const bytesBefore = receiver.endlessBytes;
     const sent = receiver.metrics.length;
-    await eventually('some were sent', () => receiver.metrics.length >= sent + 5);
+    await eventually('five more exports arrive', () => receiver.metrics.length >= sent + 5);
     receiver.isEndless = false;
     // At most a connection's buffers per export.
     expect(receiver.endlessBytes - bytesBefore).toBeLessThan((receiver.metrics.length - sent) * 16 * 1024 ** 2);

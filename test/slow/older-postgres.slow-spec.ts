@@ -28,7 +28,7 @@ describe.each(releaseNames)(
   (name) => {
     const release = new Release(name);
     /** The copy itself compares all rows. This sample shows that the node serves them. */
-    const someAnswers = release.exchangesAfterRestore.filter((_answer, index) => index % 10 === 0);
+    const sampledExchanges = release.exchangesAfterRestore.filter((_answer, index) => index % 10 === 0);
     const directory = temporaryDirectory();
     const original = (): string => join(directory.path, 'original');
     let originalReady: Promise<void> | undefined;
@@ -87,10 +87,10 @@ describe.each(releaseNames)(
         killed.launch();
         await wait((upgradeMs * (round + Math.random())) / rounds);
         await killed.kill();
-        const left = clusters(`killed-${round}`);
-        console.info(`killed in round ${round}, which left ${left.join(' ')}`);
+        const leftovers = clusters(`killed-${round}`);
+        console.info(`killed in round ${round}, which left ${leftovers.join(' ')}`);
         await killed.start(timeoutMs);
-        expect(await release.changedResponses(killed.url, someAnswers)).toEqual({});
+        expect(await release.changedResponses(killed.url, sampledExchanges)).toEqual({});
         await killed.stop();
         expect(clusters(`killed-${round}`)).toEqual(['cluster']);
       }
@@ -102,7 +102,7 @@ describe.each(releaseNames)(
       renameSync(join(postgres, 'cluster'), join(postgres, `replaced-${older?.version}`));
       mkdirSync(join(postgres, 'upgrading-1-1'));
       await between.start(timeoutMs);
-      expect(await release.changedResponses(between.url, someAnswers)).toEqual({});
+      expect(await release.changedResponses(between.url, sampledExchanges)).toEqual({});
       await between.stop();
       expect(clusters('between')).toEqual(['cluster']);
     });
@@ -126,7 +126,7 @@ describe.each(releaseNames)(
           expect(clusters('disk/node')).toEqual(['cluster']);
           execFileSync('mount', ['-o', 'remount,size=1g', disk]);
           await full.start(timeoutMs);
-          expect(await release.changedResponses(full.url, someAnswers)).toEqual({});
+          expect(await release.changedResponses(full.url, sampledExchanges)).toEqual({});
           await full.stop();
         } finally {
           await node?.kill();

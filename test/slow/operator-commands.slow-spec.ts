@@ -69,8 +69,8 @@ describe("operator commands on a node's machine", () => {
       const isRaised = async () =>
         (await client.call<{ clusterVersion: number }>('GET', '/v1/cluster')).clusterVersion > 1 || undefined;
       await eventually('the cluster version is raised', isRaised);
-      const chosen = await reset([adminEmail.toUpperCase(), '--password-stdin'], 'chosen by the operator\n');
-      expect(chosen).toEqual({ code: 0, output: expect.not.stringContaining('chosen by') });
+      const result = await reset([adminEmail.toUpperCase(), '--password-stdin'], 'chosen by the operator\n');
+      expect(result).toEqual({ code: 0, output: expect.not.stringContaining('chosen by') });
       await client.logIn(adminEmail, 'chosen by the operator');
       const { items } = await client.call<{ items: object[] }>(
         'GET',

@@ -37,7 +37,7 @@ async function makeChanges(target: Target, name: string): Promise<ClientState> {
 }
 
 interface Pair {
-  readonly places: readonly [Target, Target];
+  readonly targets: readonly [Target, Target];
   close(): Promise<void>;
 }
 
@@ -71,7 +71,7 @@ async function restoredTwice(): Promise<Pair> {
     return { world, admin: await world.logIn(adminEmail, adminPassword), projectId, apiKey };
   };
   return {
-    places: [await restored(), await restored()],
+    targets: [await restored(), await restored()],
     close: async () => {
       for (const world of worlds) await world.close();
     },
@@ -86,7 +86,7 @@ async function createdIndependently(): Promise<Pair> {
     return { world: node.world(), admin: node.world().admin, projectId, apiKey };
   };
   return {
-    places: [targetOf(nodes[0]), targetOf(nodes[1])],
+    targets: [targetOf(nodes[0]), targetOf(nodes[1])],
     close: async () => {
       for (const node of nodes) await node.close();
     },
@@ -98,23 +98,26 @@ describe.each([
   ['created independently', createdIndependently],
 ])('two clusters %s', (_which, createPair) => {
   let pair: Pair;
-  /** Test both directions: one cluster's index is ahead of the other's, and the other's is behind. */
-  let clients: readonly { readonly kept: ClientState; readonly at: Target }[];
+  /**
+   * Each client's state from one cluster, paired with the other cluster. This covers an index that is ahead and one
+   * that is behind.
+   */
+  let clients: readonly { readonly state: ClientState; readonly target: Target }[];
 
   beforeAll(async () => {
     pair = await createPair();
-    const [one, other] = pair.places;
+    const [one, other] = pair.targets;
     const [first, second] = [await makeChanges(one, 'one'), await makeChanges(other, 'other')];
     clients = [
-      { kept: first, at: other },
-      { kept: second, at: one },
+      { state: first, target: other },
+      { state: second, target: one },
     ];
   });
   afterAll(() => pair.close());
 
   it("reject each other's ETags for both reads and writes", async () => {
-    for (const { kept, at: target } of clients) {
-      const [first = '', projectEtag = ''] = kept.etags;
+    for (const { state, target } of clients) {
+      const [first = '', projectEtag = ''] = state.etags;
       await read(target).set('If-None-Match', first).expect(200);
       await target.world.http('get', `/v1/read/${target.apiKey}`).set('If-None-Match', projectEtag).expect(200);
       const put = target.world.as(target.admin, 'put', configOf(target)).set('If-Match', first);
@@ -123,8 +126,8 @@ describe.each([
   });
 
   it.each(['', '&consistency=local'])("reject each other's minIndex and waitIndex %s", async (consistency) => {
-    for (const { kept, at: target } of clients) {
-      const [min, wait] = [`?minIndex=${kept.index}${consistency}`, `?waitIndex=${kept.index}&wait=5s${consistency}`];
+    for (const { state, target } of clients) {
+      const [min, wait] = [`?minIndex=${state.index}${consistency}`, `?waitIndex=${state.index}&wait=5s${consistency}`];
       expectProblem(await read(target, wait), 503, 'index-not-reached');
       expectProblem(await read(target, min), 503, 'index-not-reached');
     }
@@ -133,9 +136,9 @@ describe.each([
   it.each(['', '?consistency=local'])(
     "resync a stream that resumes from the other cluster's index %s",
     async (query) => {
-      for (const { kept, at: target } of clients) {
+      for (const { state, target } of clients) {
         const url = `${target.world.url}/v1/watch/${target.apiKey}${query}`;
-        const stream = await EventStream.open(url, { lastEventId: kept.index });
+        const stream = await EventStream.open(url, { lastEventId: state.index });
         try {
           expect(await stream.first(1)).toMatchObject([{ event: 'resync', data: { items: [{ key: 'app' }] } }]);
           await change(target, { seen: query });
@@ -148,7 +151,7 @@ describe.each([
   );
 
   it('still accept their own ETags and indexes', async () => {
-    for (const target of pair.places) {
+    for (const target of pair.targets) {
       const { index, etags } = await makeChanges(target, 'own');
       await read(target)
         .set('If-None-Match', etags[0] ?? '')

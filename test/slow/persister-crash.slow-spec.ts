@@ -48,7 +48,7 @@ describe('Persister with a crashing server', () => {
       ['schemas', aSchemaRow('schema-1')],
     ] as const,
   };
-  const version = (n: number) => ({
+  const versionChange = (n: number) => ({
     put: [
       ['configs', aConfigRow('project-1', `key-${n % 13}`, { version: n, content: JSON.stringify({ n }) })],
     ] as const,
@@ -58,20 +58,20 @@ describe('Persister with a crashing server', () => {
   it("rewrites commits that a crash lost from the server's memory", async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
     node.change(basics);
-    let lost = 0;
+    let rewriteCount = 0;
     // The server may have flushed its WAL just before the crash, so that nothing was lost. In that case, try another
     // round.
-    for (let round = 1; round <= 5 && lost === 0; round++) {
+    for (let round = 1; round <= 5 && rewriteCount === 0; round++) {
       for (let n = 0; n < 50; n++) {
-        node.change(version(100 * round + n));
+        node.change(versionChange(100 * round + n));
         await node.flush();
       }
       await crash(await processOf('config-guardian persister'));
-      node.change(version(100 * round + 99));
+      node.change(versionChange(100 * round + 99));
       await node.flush();
-      lost = node.warnings.filter((warning) => warning.includes('writing them again')).length;
+      rewriteCount = node.warnings.filter((warning) => warning.includes('writing them again')).length;
     }
-    expect(lost).toBeGreaterThan(0);
+    expect(rewriteCount).toBeGreaterThan(0);
     await expectDatabaseMatches(node);
     await node.persister.stop();
   });
@@ -88,7 +88,7 @@ describe('Persister with a crashing server', () => {
     const load = (async () => {
       while (running) {
         await node.persister.ready();
-        node.change(version(++written), version(++written));
+        node.change(versionChange(++written), versionChange(++written));
         await new Promise((resolve) => setImmediate(resolve));
       }
     })();
@@ -120,7 +120,7 @@ describe('Persister with a crashing server', () => {
     node.change(basics);
     for (let round = 0; round < 3; round++) {
       for (let n = 0; n < 40; n++) {
-        node.change(version(100 * round + n));
+        node.change(versionChange(100 * round + n));
         await new Promise((resolve) => setTimeout(resolve, 1));
       }
       const durableIndex = node.persister.status().durableIndex;

@@ -25,7 +25,7 @@ const directory = temporaryDirectory();
 const executable = temporaryDirectory(tmpdir());
 const log = (): void => undefined;
 let count = 0;
-const fresh = (parent = directory): string => join(parent.path, `node-${(count += 1)}`);
+const freshDataDirectory = (parent = directory): string => join(parent.path, `node-${(count += 1)}`);
 
 afterAll(() => {
   directory.remove();
@@ -48,7 +48,7 @@ async function withDatabase(
 describe('when the install script has not created the library symlinks', () => {
   it('creates the symlinks', async () => {
     const binariesDirectory = binariesWithoutLinks(join(executable.path, 'unlinked'));
-    const database = await startEmbeddedPostgres({ dataDirectory: fresh(), binariesDirectory, log });
+    const database = await startEmbeddedPostgres({ dataDirectory: freshDataDirectory(), binariesDirectory, log });
     await database.stop();
     expect(links(binariesDirectory)).not.toEqual([]);
   });
@@ -59,7 +59,7 @@ describe('when the install script has not created the library symlinks', () => {
     async () => {
       const binariesDirectory = binariesWithoutLinks(join(executable.path, 'read-only'));
       const release = makeReadOnly(binariesDirectory);
-      const dataDirectory = fresh(executable);
+      const dataDirectory = freshDataDirectory(executable);
       const copyOfEarlierBuild = join(dataDirectory, 'binaries-18.4');
       mkdirSync(copyOfEarlierBuild, { recursive: true });
       try {
@@ -112,7 +112,9 @@ describe('when running as root with the binaries in a private home directory', (
   });
 
   itUnless(withoutRoot, 'runs a copy as nobody if user namespaces are unavailable', async () => {
-    const node = new HostProcess(host.program, [fresh(executable), privateHome()], { PATH: pathWithoutUnshare() });
+    const node = new HostProcess(host.program, [freshDataDirectory(executable), privateHome()], {
+      PATH: pathWithoutUnshare(),
+    });
     const { url, postgres } = await node.until('started');
     expect(await queryOnce(url, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
     expect(statSync(`/proc/${postgres}`).uid).toBe(Number(execFileSync('id', ['-u', 'nobody'], { encoding: 'utf8' })));
@@ -121,7 +123,7 @@ describe('when running as root with the binaries in a private home directory', (
   });
 
   it('keeps other users out of the cluster and its socket', async () => {
-    const dataDirectory = fresh();
+    const dataDirectory = freshDataDirectory();
     await withDatabase(dataDirectory, async ({ connectionOptions, connectionUrl }) => {
       for (const closed of [join(dataDirectory, 'cluster'), connectionOptions.host]) {
         expect(statSync(closed).mode & 0o777).toBe(0o700);
@@ -158,7 +160,7 @@ describe('locale and encoding', () => {
       PGCLIENTENCODING: 'LATIN1',
       TZ: 'Asia/Tokyo',
     };
-    const node = new HostProcess(host.program, [fresh()], callerEnvironment);
+    const node = new HostProcess(host.program, [freshDataDirectory()], callerEnvironment);
     const { url } = await node.until('started');
     const [database] = await queryOnce(
       url,

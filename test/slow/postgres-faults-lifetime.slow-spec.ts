@@ -16,7 +16,7 @@ const host = compiledHost();
 const directory = temporaryDirectory();
 const log = (): void => undefined;
 let count = 0;
-const fresh = (): string => join(directory.path, `node-${(count += 1)}`);
+const freshDataDirectory = (): string => join(directory.path, `node-${(count += 1)}`);
 
 afterAll(() => {
   directory.remove();
@@ -37,17 +37,17 @@ async function withDatabase(
 
 describe('when the node is killed', () => {
   it('shuts postgres down automatically', async () => {
-    const dataDirectory = fresh();
+    const dataDirectory = freshDataDirectory();
     const node = new HostProcess(host.program, [dataDirectory]);
     const { postgres } = await node.until('started');
     expect(runningProcess(postgres)?.zombie).toBe(false);
     node.kill('SIGKILL');
-    await eventually('postgres has exited', () => !alive(postgres));
+    await eventually('postgres has exited', () => !isAlive(postgres));
     expect(readFileSync(join(dataDirectory, 'postgres.log'), 'utf8')).toMatch(/database system is shut down\s*$/);
   });
 
   it('restarts immediately with every committed row', async () => {
-    const dataDirectory = fresh();
+    const dataDirectory = freshDataDirectory();
     for (let round = 1; round <= 5; round++) {
       const node = new HostProcess(host.program, [dataDirectory]);
       const { url } = await node.until('started');
@@ -62,7 +62,7 @@ describe('when the node is killed', () => {
   });
 
   itUnless(withoutProc, 'starts after node, watchdog and postgres were all killed', async () => {
-    const dataDirectory = fresh();
+    const dataDirectory = freshDataDirectory();
     await simulateCrash(dataDirectory);
     await withDatabase(dataDirectory, async ({ connectionUrl }) => {
       expect(await queryOnce(connectionUrl, 'SELECT count(*)::int AS rows FROM kept')).toEqual([{ rows: 1 }]);
@@ -70,7 +70,7 @@ describe('when the node is killed', () => {
   });
 
   itUnless(withoutProc, 'takes over from a postgres whose watchdog was killed before the node', async () => {
-    const dataDirectory = fresh();
+    const dataDirectory = freshDataDirectory();
     const node = new HostProcess(host.program, [dataDirectory]);
     const { postgres } = await node.until('started');
     const watchdogs = processesOf(postgres).filter((processId) => processId !== postgres && isShell(processId));
@@ -78,15 +78,15 @@ describe('when the node is killed', () => {
     for (const watchdog of watchdogs) process.kill(watchdog, 'SIGKILL');
     node.kill('SIGKILL');
     await node.ended;
-    expect(alive(postgres)).toBe(true);
+    expect(isAlive(postgres)).toBe(true);
     await withDatabase(dataDirectory, async ({ connectionUrl }) => {
       expect(await queryOnce(connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
-      expect(alive(postgres)).toBe(false);
+      expect(isAlive(postgres)).toBe(false);
     });
   });
 
   itUnless(withoutProc, 'starts while the dead postmaster is still a zombie', async () => {
-    const dataDirectory = fresh();
+    const dataDirectory = freshDataDirectory();
     await simulateCrash(dataDirectory);
     const { processId, parent } = await createZombie(serverUser(dataDirectory));
     try {
@@ -104,7 +104,7 @@ describe('when the node is killed', () => {
     withoutProc,
     "starts when another program has reused the dead postmaster's PID, and leaves that program alone",
     async () => {
-      const dataDirectory = fresh();
+      const dataDirectory = freshDataDirectory();
       await simulateCrash(dataDirectory);
       const bystander = spawn('sleep', ['100'], serverUser(dataDirectory));
       await once(bystander, 'spawn');
@@ -113,7 +113,7 @@ describe('when the node is killed', () => {
         await withDatabase(dataDirectory, async ({ connectionUrl }) => {
           expect(await queryOnce(connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
         });
-        expect(alive(bystander.pid ?? 0)).toBe(true);
+        expect(isAlive(bystander.pid ?? 0)).toBe(true);
       } finally {
         bystander.kill('SIGKILL');
       }
@@ -153,14 +153,14 @@ describe('when the node receives a stop signal', () => {
   it.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)(
     'keeps serving until stop() when %s is sent to the whole process group',
     async (signal) => {
-      const node = new HostProcess(host.program, [fresh()]);
+      const node = new HostProcess(host.program, [freshDataDirectory()]);
       const { postgres } = await node.until('started');
       node.killGroup(signal);
       expect((await node.until('worked-after-signal')).rows).toBe(1);
       await node.until('stopped');
       expect(await node.ended).toBe(0);
       expect(node.reports.filter(({ event }) => event === 'failed')).toEqual([]);
-      expect(alive(postgres)).toBe(false);
+      expect(isAlive(postgres)).toBe(false);
     },
   );
 
@@ -168,11 +168,11 @@ describe('when the node receives a stop signal', () => {
     const events = ['exit', 'beforeExit', 'SIGINT', 'SIGTERM', 'SIGHUP', 'uncaughtException'];
     const listeners = (): number[] => events.map((event) => process.listenerCount(event));
     const before = listeners();
-    await withDatabase(fresh(), async () => expect(listeners()).toEqual(before));
+    await withDatabase(freshDataDirectory(), async () => expect(listeners()).toEqual(before));
   });
 });
 
-function alive(processId: number): boolean {
+function isAlive(processId: number): boolean {
   return runningProcess(processId)?.zombie === false;
 }
 

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 const root = join(__dirname, '..', '..');
 const program = ['--no-warnings', 'test/properties/planted-agreements.cjs'];
 
-interface Line {
+interface MutantResult {
   /** The name of the mutant, or null for the unmodified code. */
   readonly name: string | null;
   readonly fault?: string;
@@ -17,7 +17,7 @@ describe('project protection', () => {
     const lines = stdout
       .trim()
       .split('\n')
-      .map((line) => JSON.parse(line) as Line);
+      .map((line) => JSON.parse(line) as MutantResult);
     expect(lines.filter(({ fault }) => fault === undefined).map(({ name }) => name)).toEqual([null]);
     expect(lines).toHaveLength(14);
   }, 1_800_000);

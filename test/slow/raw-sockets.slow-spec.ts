@@ -7,9 +7,9 @@ import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { sendRaw } from '../support/raw-http';
 
-const open = new Set<Socket>();
+const openSockets = new Set<Socket>();
 afterAll(() => {
-  for (const socket of open) socket.destroy();
+  for (const socket of openSockets) socket.destroy();
 });
 
 function openSocket(url: string, localAddress = '127.0.0.1'): Socket {
@@ -17,8 +17,8 @@ function openSocket(url: string, localAddress = '127.0.0.1'): Socket {
   const socket = connect({ port: Number(port), host: hostname, localAddress });
   // The server may close a connection with a reset.
   socket.on('error', () => undefined);
-  open.add(socket);
-  return socket.once('close', () => open.delete(socket));
+  openSockets.add(socket);
+  return socket.once('close', () => openSockets.delete(socket));
 }
 
 /** Resolves with everything the client receives until the server closes the connection. */
@@ -111,7 +111,7 @@ describe('a node', () => {
       };
       const before = await problemCount();
       expect((await sendRaw(node.url, post(`X-A: ${'a'.repeat(17_000)}`))).status).toBe(431);
-      await eventually('it is counted', async () => (await problemCount()) === before + 1);
+      await eventually('the problem is counted', async () => (await problemCount()) === before + 1);
     });
 
     it('keeps idle connections open longer than the usual one-minute load balancer timeout', async () => {
@@ -160,7 +160,7 @@ describe('a node with low connection limits', () => {
     await node.start();
   };
   afterEach(() => {
-    for (const socket of open) socket.destroy();
+    for (const socket of openSockets) socket.destroy();
   });
   afterAll(() => node.kill());
   afterAll(() => directory.remove());
@@ -178,11 +178,11 @@ describe('a node with low connection limits', () => {
 
   it('enforces the per-address limit, and reuses freed slots', async () => {
     await start(0);
-    const mine = await holdAll(...fillLimit('127.0.0.2'));
-    expect(mine).not.toContain(undefined);
+    const firstAddressSockets = await holdAll(...fillLimit('127.0.0.2'));
+    expect(firstAddressSockets).not.toContain(undefined);
     expect(await holdConnection('127.0.0.2')).toBeUndefined();
     expect(await holdConnection('127.0.0.3')).toBeDefined();
-    mine[0]?.destroy();
+    firstAddressSockets[0]?.destroy();
     expect(await eventually('the slot is free', () => holdConnection('127.0.0.2'))).toBeDefined();
   });
 
@@ -209,17 +209,17 @@ describe('a node with low connection limits', () => {
   it('divides the limits among its read workers', async () => {
     await node.kill();
     await start(2);
-    const granted = async (...addresses: readonly string[]): Promise<number> =>
+    const countAccepted = async (...addresses: readonly string[]): Promise<number> =>
       (await holdAll(...addresses)).filter((socket) => socket !== undefined).length;
-    const mine = Array<string>(12).fill('127.0.0.2');
+    const sameAddress = Array<string>(12).fill('127.0.0.2');
     let accepted = 0;
     // A busy worker is skipped, so retry until both have taken their share.
     await eventually('each of the two workers has accepted half of the limit, rounded up', async () => {
-      accepted += await granted(...mine);
+      accepted += await countAccepted(...sameAddress);
       return accepted >= 4;
     });
-    expect([accepted, await granted(...mine)]).toEqual([4, 0]);
+    expect([accepted, await countAccepted(...sameAddress)]).toEqual([4, 0]);
     const others = ['127.0.0.3', '127.0.0.4', '127.0.0.5', '127.0.0.6'].flatMap(fillLimit);
-    expect(await granted(...others)).toBeLessThanOrEqual(maxConnections - 4);
+    expect(await countAccepted(...others)).toBeLessThanOrEqual(maxConnections - 4);
   });
 });

@@ -44,9 +44,9 @@ class Readers {
 
   async #read(url: string, agent: Agent): Promise<void> {
     while (!this.#isStopped) {
-      const end = await readOnce(url, agent);
-      this[end] += 1;
-      if (end === 'broken') await wait(5);
+      const outcome = await readOnce(url, agent);
+      this[outcome] += 1;
+      if (outcome === 'broken') await wait(5);
     }
     agent.destroy();
   }
@@ -112,14 +112,14 @@ describe('connections handed to a hung worker', () => {
     process.kill(victim, 'SIGSTOP');
     let ended = 0;
     const all = Array.from({ length: 12 }, async () => {
-      const end = await readOnNewConnection();
+      const outcome = await readOnNewConnection();
       ended += 1;
-      return end;
+      return outcome;
     });
     await eventually('all but one have been served', () => ended >= 11);
     // The worker is killed for not responding.
-    const ends = await Promise.all(all);
-    expect(ends.filter((end) => end === 'complete').length).toBeGreaterThanOrEqual(11);
+    const outcomes = await Promise.all(all);
+    expect(outcomes.filter((end) => end === 'complete').length).toBeGreaterThanOrEqual(11);
     await eventually('the worker has been replaced', () => {
       const now = findWorkerPids(fixture.node);
       return now.length === fixture.count && !now.includes(victim);
@@ -140,7 +140,7 @@ describe('connections handed to a hung worker', () => {
       await wait(300);
       const [victim = 0] = findWorkerPids(fixture.node);
       process.kill(victim, 'SIGKILL');
-      await eventually('it is replaced', () => {
+      await eventually('the worker is replaced', () => {
         const now = findWorkerPids(fixture.node);
         return now.length === fixture.count && !now.includes(victim);
       });

@@ -64,11 +64,11 @@ describe('a read served by a worker', () => {
 
   it('returns every value exactly as it was written', async () => {
     const { key, canonical: expectedText } = await fixture.world().aConfigWithEveryNotation(fixture.project());
-    const all = fixture.url.replace(/\/app$/, '');
+    const allConfigsUrl = fixture.url.replace(/\/app$/, '');
     const from = await fixture.servedCount();
     await eventually('a worker has served a read', async () => {
-      expect((await send(`${all}/${key}?raw=true`)).body).toBe(expectedText);
-      expect((await send(all)).body).toContain(`"content":${expectedText}`);
+      expect((await send(`${allConfigsUrl}/${key}?raw=true`)).body).toBe(expectedText);
+      expect((await send(allConfigsUrl)).body).toContain(`"content":${expectedText}`);
       return (await fixture.servedCount()) > from;
     });
   });
@@ -116,10 +116,12 @@ describe('forwarding by a worker', () => {
   });
 
   it('supports conditional reads of all configs', async () => {
-    const all = `${fixture.node.url}/v1/read/${fixture.project().apiKey}`;
+    const allConfigsUrl = `${fixture.node.url}/v1/read/${fixture.project().apiKey}`;
     await fixture.aConfig('another', 1);
     const index = Number((await fetch(fixture.url)).headers.get('x-config-index'));
-    const notModified = await send(all, { headers: { 'if-none-match': `"${index}"`, 'accept-encoding': 'gzip' } });
+    const notModified = await send(allConfigsUrl, {
+      headers: { 'if-none-match': `"${index}"`, 'accept-encoding': 'gzip' },
+    });
     expect(notModified).toEqual({ status: 304, body: '' });
   });
 

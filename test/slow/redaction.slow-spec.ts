@@ -25,7 +25,7 @@ import type { WrongRequest } from '../e2e/redaction/wrong-requests';
 import { wrongRequests } from '../e2e/redaction/wrong-requests';
 
 /** Operations whose response never ends. */
-const endless = /^watch/;
+const streamingOperations = /^watch/;
 
 const directory = mkdtempSync(join(tmpdir(), 'config-guardian-redaction-'));
 const operations = allOperations();
@@ -33,16 +33,16 @@ let database: TestDatabase;
 let receiver: OtlpReceiver;
 let node: NodeProcess;
 let world: RemoteWorld;
-let cast: MatrixFixture;
-let usual: Readonly<Record<string, string | number>>;
+let fixture: MatrixFixture;
+let validParameters: Readonly<Record<string, string | number>>;
 /** Credentials that the service issued during the test. */
-const minted = new Map<string, string>();
+const issuedCredentials = new Map<string, string>();
 const responses: { readonly to: string; readonly status: number; readonly text: string; readonly mayShow: boolean }[] =
   [];
 
 const withPassword = (url: string): string =>
   url.replace(/^(postgres(?:ql)?:\/\/)([^:@/]+)(?::[^@/]*)?@/, `$1$2:${canaries.databasePassword}@`);
-const secrets = (): Secrets => new Map([...Object.entries(canaries), ...minted]);
+const secrets = (): Secrets => new Map([...Object.entries(canaries), ...issuedCredentials]);
 
 const send = (sent: PlainRequest, timeoutMs = 5_000): Promise<PlainResponse> => sendTo(node.url, sent, timeoutMs);
 
@@ -50,23 +50,23 @@ function recordCredentials(name: string, text: string): void {
   for (const [n, { groups }] of [
     ...text.matchAll(/"(?<kind>apiKey|accessToken|refreshToken|secret|token)":"(?<secret>[^"]+)"/g),
   ].entries())
-    minted.set(`${groups?.['kind']} of ${name} ${minted.size + n}`, groups?.['secret'] ?? '');
+    issuedCredentials.set(`${groups?.['kind']} of ${name} ${issuedCredentials.size + n}`, groups?.['secret'] ?? '');
 }
 
 async function call(operation: Operation, rowName: string, actor: Actor): Promise<void> {
   const row = rows[rowName];
   if (!row) throw new Error(`there is no row ${rowName}`);
-  const { parameters, query = '', body } = await row.call(cast, actor);
+  const { parameters, query = '', body } = await row.call(fixture, actor);
   const { method, operationId } = operation;
-  const path = fillPath(operation.path, { ...usual, ...parameters }) + query;
-  const token = cast.tokens[actor];
+  const path = fillPath(operation.path, { ...validParameters, ...parameters }) + query;
+  const token = fixture.tokens[actor];
   const headers = {
     ...(token !== null && { Authorization: `Bearer ${token}` }),
     ...(body !== undefined && { 'Content-Type': 'application/json' }),
   };
   const response = await send(
     { method, path, headers, body: body && JSON.stringify(body) },
-    endless.test(operationId) ? 300 : undefined,
+    streamingOperations.test(operationId) ? 300 : undefined,
   );
   if (operationsReturningSecrets.has(operationId)) recordCredentials(operationId, response.body);
   const mayShow = operationsReturningSecrets.has(operationId) && response.status < 300;
@@ -74,7 +74,7 @@ async function call(operation: Operation, rowName: string, actor: Actor): Promis
 }
 
 async function sendWrongRequest(name: string, { method, path, headers, body, what }: WrongRequest): Promise<void> {
-  const timeoutMs = endless.test(name) ? 100 : undefined;
+  const timeoutMs = streamingOperations.test(name) ? 100 : undefined;
   const { status, text } = await send({ method, path, headers, body }, timeoutMs);
   responses.push({ to: `${name}, ${what}`, status, text, mayShow: status < 300 });
 }
@@ -82,7 +82,7 @@ async function sendWrongRequest(name: string, { method, path, headers, body, wha
 /** Takes a user through refresh, login, password change and logout, which the permission matrix does not cover. */
 async function runUserLifecycle(): Promise<Session> {
   const user = await world.aUser();
-  minted.set('password of a user', user.password);
+  issuedCredentials.set('password of a user', user.password);
   const first = await send(post('/v1/auth/refresh', { refreshToken: user.refreshToken }));
   recordCredentials('a refreshed session', first.body);
   await send(post('/v1/auth/refresh', { refreshToken: user.refreshToken }));
@@ -134,28 +134,28 @@ beforeAll(async () => {
   });
   await node.start();
   world = new RemoteWorld(node.url, await logIn(node.url, adminEmail, canaries.adminPassword));
-  cast = await createMatrixFixture(world);
-  for (const [who, token] of Object.entries(cast.tokens))
-    if (token !== null) minted.set(`access token of ${who}`, token);
-  for (const [who, session] of Object.entries({ admin: world.admin, viewer: cast.viewer, guest: cast.guest }))
-    minted.set(`refresh token of ${who}`, session.refreshToken);
-  minted.set('API key', cast.project.apiKey);
+  fixture = await createMatrixFixture(world);
+  for (const [who, token] of Object.entries(fixture.tokens))
+    if (token !== null) issuedCredentials.set(`access token of ${who}`, token);
+  for (const [who, session] of Object.entries({ admin: world.admin, viewer: fixture.viewer, guest: fixture.guest }))
+    issuedCredentials.set(`refresh token of ${who}`, session.refreshToken);
+  issuedCredentials.set('API key', fixture.project.apiKey);
   const schema = await world.aSchema({});
-  const { key } = await world.aConfig(cast.project, schema, 'app', { password: canaries.content });
-  const { webhookId, deliveryId, secret } = await aDelivery(cast);
-  minted.set('secret of a webhook', secret);
-  usual = {
+  const { key } = await world.aConfig(fixture.project, schema, 'app', { password: canaries.content });
+  const { webhookId, deliveryId, secret } = await aDelivery(fixture);
+  issuedCredentials.set('secret of a webhook', secret);
+  validParameters = {
     webhookId,
     deliveryId,
-    projectId: cast.project.id,
-    schemaId: cast.schema.id,
-    userId: cast.viewer.userId,
+    projectId: fixture.project.id,
+    schemaId: fixture.schema.id,
+    userId: fixture.viewer.userId,
     key,
     version: 1,
     code: 'forbidden',
     nodeId: 'node-1',
-    apiKey: cast.project.apiKey,
-    apiKeyOrKey: cast.project.apiKey,
+    apiKey: fixture.project.apiKey,
+    apiKeyOrKey: fixture.project.apiKey,
   };
 });
 
@@ -181,12 +181,16 @@ describe('every operation of the API', () => {
 
   it.each([
     ['a password', () => canaries.wrongPassword, undefined],
-    ['an API key', () => cast.project.apiKey, 0],
+    ['an API key', () => fixture.project.apiKey, 0],
     ['an access token', () => world.admin.accessToken, 1],
-    ['a refresh token', () => cast.guest.refreshToken, 2],
+    ['a refresh token', () => fixture.guest.refreshToken, 2],
   ])('is called with %s in every wrong place', async (_what, secretOf, shard) => {
     const secret = secretOf();
-    const from = { usual: { ...usual, userId: cast.guest.userId }, accessToken: cast.tokens.stranger ?? '', secret };
+    const from = {
+      usual: { ...validParameters, userId: fixture.guest.userId },
+      accessToken: fixture.tokens.stranger ?? '',
+      secret,
+    };
     const all = operations.flatMap((operation) =>
       wrongRequests(operation, { ...from, isOfKnownForm: shard !== undefined }).map(
         (wrongRequest) => [operation.operationId, wrongRequest] as const,
@@ -198,7 +202,7 @@ describe('every operation of the API', () => {
   });
 
   it('is called with secrets in malformed HTTP', async () => {
-    const { apiKey } = cast.project;
+    const { apiKey } = fixture.project;
     for (const text of [
       `${apiKey}\r\n\r\n`,
       `GET /v1/read/${apiKey} HTTP/9.9\r\n\r\n`,
@@ -225,8 +229,12 @@ describe('no secret appears', () => {
     const all = secrets();
     const leaks = responses
       .filter(({ mayShow }) => !mayShow)
-      .map(({ to, status, text }) => ({ to, status, shown: findLeaks(text, all).filter((name) => name !== 'content') }))
-      .filter(({ shown: names }) => names.length > 0);
+      .map(({ to, status, text }) => ({
+        to,
+        status,
+        leaked: findLeaks(text, all).filter((name) => name !== 'content'),
+      }))
+      .filter(({ leaked: names }) => names.length > 0);
     expect(leaks).toEqual([]);
   });
 

@@ -170,24 +170,26 @@ describe('restoreState', () => {
     const requested = ['node-1', 'node-2'].map((nodeId) => restore(undefined, { ...identity, nodeId }));
     const results = await Promise.allSettled(requested);
     expect(results.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
-    const rejected = results.find((end) => end.status === 'rejected');
+    const rejected = results.find((result) => result.status === 'rejected');
     expect(String(rejected?.reason)).toMatch(/at the same time|belongs to node/);
   });
 
   it('waits for an in-flight commit of the previous process', async () => {
     await createStoppedNode();
-    const before = dataSource.createQueryRunner();
-    await before.startTransaction();
-    await before.query('UPDATE raft_meta SET applied_index = 4');
+    const previousProcess = dataSource.createQueryRunner();
+    await previousProcess.startTransaction();
+    await previousProcess.query('UPDATE raft_meta SET applied_index = 4');
     const restoring = restore();
     restoring.catch(() => undefined);
     const isWaitedFor = async (): Promise<boolean> => {
-      const [found] = await before.query('SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted) AS is_waited_for');
+      const [found] = await previousProcess.query(
+        'SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted) AS is_waited_for',
+      );
       return found.is_waited_for;
     };
     await eventually(isWaitedFor);
-    await before.commitTransaction();
-    await before.release();
+    await previousProcess.commitTransaction();
+    await previousProcess.release();
     expect((await restoring).position.index).toBe(4);
   });
 

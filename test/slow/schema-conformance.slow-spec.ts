@@ -108,7 +108,7 @@ describeUnless(requiredInCi(withoutSuite), 'the official JSON Schema test suite'
       for (const test of group.tests) {
         testCount++;
         const name = `${draft} ${file} | ${group.description} | ${test.description}`;
-        if ((await isRight(validator, bundle, test)) === true) continue;
+        if ((await matchesExpectation(validator, bundle, test)) === true) continue;
         const known = deviations.find((deviation) => deviation.test.test(name));
         if (known) deviating.set(known.reason, (deviating.get(known.reason) ?? 0) + 1);
         else wrong.push(name);
@@ -154,7 +154,7 @@ function linkOrSkip(schema: JsonValue, sources: readonly SchemaSource[]) {
   }
 }
 
-async function isRight(
+async function matchesExpectation(
   validator: SchemaValidator,
   bundle: unknown,
   test: TestGroup['tests'][number],

@@ -11,7 +11,7 @@ function bundle(schema: JsonValue): SchemaBundle {
 }
 
 const hostilePattern = { type: 'string', pattern: '^(a+)+$' };
-const victim = `${'a'.repeat(50)}!`;
+const hostileInput = `${'a'.repeat(50)}!`;
 
 async function codeOf(promise: Promise<unknown>): Promise<string> {
   return promise.then(
@@ -21,7 +21,7 @@ async function codeOf(promise: Promise<unknown>): Promise<string> {
 }
 
 /** Counts event loop iterations while the promise is pending. A blocked loop has none. */
-async function turnsWhile(promise: Promise<unknown>): Promise<number> {
+async function countTurnsWhile(promise: Promise<unknown>): Promise<number> {
   let turns = 0;
   let isPending = true;
   const settled = promise.finally(() => (isPending = false)).catch(() => undefined);
@@ -34,7 +34,7 @@ async function turnsWhile(promise: Promise<unknown>): Promise<number> {
 }
 
 /** Doubles the work at each level, so a few lines of schema need 2^40 evaluations. */
-function doubling(levels: number): JsonValue {
+function doublingSchema(levels: number): JsonValue {
   const $defs: Record<string, JsonValue> = { d0: { type: 'integer' } };
   for (let level = 1; level <= levels; level++) {
     const $ref = `#/$defs/d${level - 1}`;
@@ -60,31 +60,31 @@ describe('containment of hostile schemas', () => {
   afterAll(() => validator.close());
 
   it.each<[string, JsonValue, JsonValue]>([
-    ['an exponential-time pattern', hostilePattern, victim],
+    ['an exponential-time pattern', hostilePattern, hostileInput],
     [
       'an exponential-time pattern for field names',
       { patternProperties: { '^(a+)+$': { type: 'integer' } } },
-      { [victim]: 1 },
+      { [hostileInput]: 1 },
     ],
-    ['an exponential-time pattern under Hyperjump', { ...hostilePattern, unevaluatedItems: false }, victim],
-    ['references that double at each level', doubling(40), 1],
+    ['an exponential-time pattern under Hyperjump', { ...hostilePattern, unevaluatedItems: false }, hostileInput],
+    ['references that double at each level', doublingSchema(40), 1],
     ['a number with a huge exponent', { multipleOf: 7 }, new RawNumber(`1e${'9'.repeat(400_000)}`)],
   ])('aborts %s without blocking the event loop', async (_name, schema, content) => {
     const checking = validator.validate(bundle(schema), content);
-    expect(await turnsWhile(checking)).toBeGreaterThan(50);
+    expect(await countTurnsWhile(checking)).toBeGreaterThan(50);
     expect(await codeOf(checking)).toBe('validation-cut-off');
   });
 
   it('still validates harmless content against a schema that was aborted before', async () => {
     const schema = bundle(hostilePattern);
-    expect(await codeOf(validator.validate(schema, victim))).toBe('validation-cut-off');
+    expect(await codeOf(validator.validate(schema, hostileInput))).toBe('validation-cut-off');
     expect(await validator.validate(schema, 'aaa')).toEqual({ valid: true, errors: [] });
     expect((await validator.validate(schema, 'b')).valid).toBe(false);
   });
 
   it('completes the jobs queued behind an aborted one', async () => {
     const single = new SchemaValidator({ checkLimitMs: 200, wallLimitMs: 60_000, workers: 1 });
-    const hostile = codeOf(single.validate(bundle(hostilePattern), victim));
+    const hostile = codeOf(single.validate(bundle(hostilePattern), hostileInput));
     const others = Array.from({ length: 20 }, (_, index) =>
       single.validate(bundle({ pattern: `^x${index}$` }), `x${index}`),
     );
@@ -95,10 +95,10 @@ describe('containment of hostile schemas', () => {
 
   it('keeps a worker free for other schemas while many jobs of one schema are aborted', async () => {
     const schema = bundle(hostilePattern);
-    expect(await codeOf(validator.validate(schema, victim))).toBe('validation-cut-off');
+    expect(await codeOf(validator.validate(schema, hostileInput))).toBe('validation-cut-off');
     const order: string[] = [];
     const hostile = Array.from({ length: 4 }, () =>
-      codeOf(validator.validate(schema, victim)).then(() => order.push('hostile')),
+      codeOf(validator.validate(schema, hostileInput)).then(() => order.push('hostile')),
     );
     const other = validator.validate(bundle({ pattern: '^x$' }), 'x').then(() => order.push('other'));
     await Promise.all([...hostile, other]);
@@ -132,7 +132,7 @@ describe('containment of hostile schemas', () => {
   it('reports overload instead of blaming the content if only the wall-clock limit is exceeded', async () => {
     const wallLimited = new SchemaValidator({ checkLimitMs: 60_000, wallLimitMs: 1000, workers: 1 });
     // The CPU time limit is far from reached; only the wall-clock limit is exceeded.
-    const error = await wallLimited.validate(bundle(hostilePattern), victim).catch((reason: unknown) => reason);
+    const error = await wallLimited.validate(bundle(hostilePattern), hostileInput).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: 'overloaded', detail: { retryAfterSeconds: 1 } });
     let code = 'overloaded';
     // On a busy machine, even a harmless job can exceed the wall-clock limit.
@@ -154,7 +154,7 @@ describe('containment of hostile schemas', () => {
   it('aborts a batch because of one hostile content and validates it without that content', async () => {
     const schema = bundle(hostilePattern);
     const harmless = Array.from({ length: 20 }, (_, index) => JSON.stringify(index % 2 ? 'aaa' : 'b'));
-    const checking = validateAll(validator, schema, [...harmless, JSON.stringify(victim), '"a"']);
+    const checking = validateAll(validator, schema, [...harmless, JSON.stringify(hostileInput), '"a"']);
     expect(await codeOf(checking)).toBe('validation-cut-off');
     const verdicts = await validateAll(validator, schema, harmless);
     expect(verdicts.map(({ valid }) => valid)).toEqual(harmless.map((_, index) => index % 2 === 1));
@@ -196,7 +196,7 @@ describe('containment of hostile schemas', () => {
   it('rejects pending and new jobs after it is closed', async () => {
     const closing = new SchemaValidator({ workers: 1 });
     const pending = [
-      codeOf(closing.validate(bundle(hostilePattern), victim)),
+      codeOf(closing.validate(bundle(hostilePattern), hostileInput)),
       codeOf(closing.validate(bundle(hostilePattern), 'a')),
     ];
     await closing.close();

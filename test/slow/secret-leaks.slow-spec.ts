@@ -83,23 +83,23 @@ beforeAll(async () => {
   const approver = new RecordingClient(node.url, (await world.aUser({ isAdmin: true })).accessToken);
   live = await writeEverywhere({ admin, shop, approver, hidden: secretCanary, publicCanary });
 
-  const cast = await createMatrixFixture(world);
-  await admin.request('put', `/v1/projects/${cast.project.id}/secrets/db`, { value: secretCanary.value('cast') });
+  const fixture = await createMatrixFixture(world);
+  await admin.request('put', `/v1/projects/${fixture.project.id}/secrets/db`, { value: secretCanary.value('cast') });
   const content = { port: 1, host: { $secret: 'db' } };
-  const { key } = await world.aConfig(cast.project, cast.schema, 'app', content);
-  const usual = {
-    ...(await aDelivery(cast)),
-    projectId: cast.project.id,
-    schemaId: cast.schema.id,
+  const { key } = await world.aConfig(fixture.project, fixture.schema, 'app', content);
+  const validParameters = {
+    ...(await aDelivery(fixture)),
+    projectId: fixture.project.id,
+    schemaId: fixture.schema.id,
     key,
     version: 1,
-    userId: cast.viewer.userId,
+    userId: fixture.viewer.userId,
     code: 'forbidden',
     nodeId: 'node-1',
     name: 'db',
   };
-  await admin.callAllOperations(cast, usual);
-  await admin.sendMisplacedSecret(`${secretCanary.word}-confused`, usual);
+  await admin.callAllOperations(fixture, validParameters);
+  await admin.sendMisplacedSecret(`${secretCanary.word}-confused`, validParameters);
   otherOutputs.push(...approver.responses.map(({ text }) => text), ...(await runCliCommands(world)));
 
   await node.kill();

@@ -93,9 +93,9 @@ describe('replicas that share a database', () => {
 
   it('are listed while alive, run at the latest cluster version, and have the same state', async () => {
     // A replica that is too busy to send its heartbeat is omitted until it does.
-    const clusters = await eventually('each lists both', async () => {
-      const found = await Promise.all([one, two].map((client) => call<Cluster>(client, 'GET', '/v1/cluster')));
-      return found.every(({ members }) => members.length === 2) ? found : undefined;
+    const clusters = await eventually('each replica lists both', async () => {
+      const statuses = await Promise.all([one, two].map((client) => call<Cluster>(client, 'GET', '/v1/cluster')));
+      return statuses.every(({ members }) => members.length === 2) ? statuses : undefined;
     });
     for (const { members, clusterVersion } of clusters) {
       expect(members.map(({ id, apiAddress }) => [id, apiAddress])).toEqual(
@@ -141,7 +141,7 @@ describe('replicas that share a database', () => {
     const survivor = replicas.clients[1 - leader];
     await createConfig(survivor, 'after-the-loss');
     expect(await revisions(survivor, 'after-the-loss')).toEqual([1]);
-    await eventually('it is no longer listed', async () => {
+    await eventually('the killed replica is no longer listed', async () => {
       const { members } = await call<Cluster>(survivor, 'GET', '/v1/cluster');
       return members.length === 1;
     });

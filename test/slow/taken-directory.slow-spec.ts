@@ -67,7 +67,7 @@ describe('a node that was paused', () => {
     renameSync(`${lock()}.new`, lock());
     process.kill(pid, 'SIGCONT');
     expect(await outcomes).toEqual(Array(4).fill('not answered'));
-    await eventually('it has exited', () => !isRunning(pid));
+    await eventually('the node has exited', () => !isRunning(pid));
     expect(node.output).toContain('was taken by process 7');
   });
 });

@@ -25,7 +25,7 @@ describeUnless(withoutTools('script'), 'a node on a terminal', () => {
     let output = '';
     child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
     try {
-      await eventually('it is ready', async () => {
+      await eventually('the node is ready', async () => {
         const isReady = (await fetch(`http://127.0.0.1:${port}/ready`).catch(() => undefined))?.ok;
         return isReady === true && output.includes('node is ready to serve');
       });

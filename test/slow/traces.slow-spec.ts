@@ -19,8 +19,8 @@ const directory = mkdtempSync(join(tmpdir(), 'config-guardian-traces-'));
 const started: NodeProcess[] = [];
 
 async function startNode(name: string, variables: Readonly<Record<string, string>>): Promise<NodeProcess> {
-  const own = { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword, OTEL_BSP_SCHEDULE_DELAY: '200' };
-  const node = await NodeProcess.onTestServer(join(directory, name), { ...own, LOG_LEVEL: 'info', ...variables });
+  const defaults = { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword, OTEL_BSP_SCHEDULE_DELAY: '200' };
+  const node = await NodeProcess.onTestServer(join(directory, name), { ...defaults, LOG_LEVEL: 'info', ...variables });
   started.push(node);
   await node.start();
   return node;
@@ -142,9 +142,10 @@ describe("a single node's traces", () => {
     const before = receiver.spans.length;
     const bad = ['00-00000000000000000000000000000000-0000000000000000-01', 'nonsense'];
     for (const traceparent of bad) await world.http('get', '/v1/users').set({ traceparent }).expect(401);
-    const own = () => receiver.spans.slice(before).filter(({ name, parent }) => name === 'GET /v1/users' && !parent);
-    await eventually('both spans arrive', () => own().length >= 2);
-    expect(own()).toHaveLength(2);
+    const rootSpans = () =>
+      receiver.spans.slice(before).filter(({ name, parent }) => name === 'GET /v1/users' && !parent);
+    await eventually('both spans arrive', () => rootSpans().length >= 2);
+    expect(rootSpans()).toHaveLength(2);
   });
 
   it('carry the service and node names, and are sent with the configured headers', () => {

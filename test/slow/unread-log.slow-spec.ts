@@ -13,7 +13,7 @@ import { isRoot, temporaryDirectory } from '../support/postgres-directory';
 import { adminPassword } from '../support/remote-world';
 
 /** Enough log lines to fill a pipe. */
-const requests = 400;
+const requestCount = 400;
 const canMount =
   isRoot && spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { stdio: 'ignore' }).status === 0;
 
@@ -51,7 +51,7 @@ describe("a node's log output", () => {
     child.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   }
   const waitUntilReady = () =>
-    eventually('it is ready', async () => (await fetch(`${url}/ready`).catch(() => undefined))?.ok === true);
+    eventually('the node is ready', async () => (await fetch(`${url}/ready`).catch(() => undefined))?.ok === true);
   afterEach(() => child.kill('SIGKILL'));
   afterAll(async () => {
     await database.drop();
@@ -59,7 +59,7 @@ describe("a node's log output", () => {
   });
 
   async function sendRequests(): Promise<void> {
-    for (let n = 0; n < requests; n += 1) {
+    for (let n = 0; n < requestCount; n += 1) {
       const { status } = await fetch(`${url}/v1/nowhere/${'a-path-that-fills-the-pipe'.repeat(8)}/${n}`);
       expect(status).toBe(404);
     }
@@ -118,11 +118,11 @@ describe("a node's log output", () => {
       execFileSync('mount', ['-o', 'remount,size=16m', disk]);
       const written = await eventually('the buffered lines are written', () => {
         const numbers = numbersIn(readFileSync(file, 'utf8'));
-        return numbers.length >= 2 * requests ? numbers : undefined;
+        return numbers.length >= 2 * requestCount ? numbers : undefined;
       });
       // No line is truncated, duplicated or lost around the point where the disk filled up.
-      const once = Array.from({ length: requests }, (_, n) => n);
-      expect(written).toEqual([...once, ...once]);
+      const oneRound = Array.from({ length: requestCount }, (_, n) => n);
+      expect(written).toEqual([...oneRound, ...oneRound]);
       expect(await stopNode()).toEqual([0, null]);
     } finally {
       child.kill('SIGKILL');

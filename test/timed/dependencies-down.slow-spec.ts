@@ -108,7 +108,7 @@ describe.each(kinds)('a node whose external services are all %s', (kind) => {
     const { id } = await client.call<{ id: string }>('POST', '/v1/users', user);
     // This triggers a security notice, which cannot be delivered.
     await client.call('PATCH', `/v1/users/${id}`, { email: 'ada@example.org' });
-    const ready = await eventually('it is ready', async () => {
+    const ready = await eventually('the node is ready', async () => {
       const { status, body } = await client.send('GET', '/ready');
       return status === 200 ? body : undefined;
     });
@@ -142,7 +142,10 @@ describe.each(kinds)('a node whose external services are all %s', (kind) => {
   it('waits for an unavailable database at startup, logs that, and stops in time', async () => {
     const node = await createNode('waits', deadDatabaseUrl());
     node.launch();
-    await eventually('it answers', async () => (await fetch(`${node.url}/health`).catch(() => undefined))?.ok === true);
+    await eventually(
+      'the node responds',
+      async () => (await fetch(`${node.url}/health`).catch(() => undefined))?.ok === true,
+    );
     expect((await fetch(`${node.url}/ready`)).status).toBe(503);
     expect((await fetch(`${node.url}/metrics`)).status).toBe(200);
     const read = await fetch(`${node.url}/v1/read/app`, { headers: { 'x-api-key': `cfg_${'a'.repeat(43)}` } });

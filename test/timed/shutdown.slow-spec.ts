@@ -156,17 +156,17 @@ describe('a node that receives SIGTERM', () => {
       /^postgres.cluster.postmaster.pid$/,
       /^log.lock$/,
     ]) {
-      const found = () => namesIn(fresh).find((name) => stageMarker.test(name));
+      const findMarker = () => namesIn(fresh).find((name) => stageMarker.test(name));
       // On a busy machine, the previous stop may have come so late that this file already exists.
-      if (found() !== undefined) rmSync(fresh, { recursive: true });
+      if (findMarker() !== undefined) rmSync(fresh, { recursive: true });
       const before = starting.output.length;
       starting.launch();
-      await eventually(`${stageMarker} exists`, found);
+      await eventually(`${stageMarker} exists`, findMarker);
       const { code, ms } = await starting.stop();
       const output = starting.output.slice(before);
       console.log(`stopped at ${stageMarker}: exited with ${code} after ${Math.round(ms)} ms`);
-      expect({ sign: stageMarker, code, output, late: ms >= maxShutdownMs }).toEqual({
-        sign: stageMarker,
+      expect({ stageMarker, code, output, late: ms >= maxShutdownMs }).toEqual({
+        stageMarker,
         code: 0,
         output,
         late: false,

@@ -15,16 +15,16 @@ import type { Verdict } from '../permission-matrix/rules';
 const operations = allOperations();
 
 let world: World;
-let cast: MatrixFixture;
+let fixture: MatrixFixture;
 let key: string;
 beforeAll(async () => {
   world = await sharedWorld();
-  cast = await createMatrixFixture(world);
-  ({ key } = await world.aConfig(cast.project, cast.schema));
+  fixture = await createMatrixFixture(world);
+  ({ key } = await world.aConfig(fixture.project, fixture.schema));
 });
 
-async function call(actor: Actor, { method, path }: Operation, row: Row): Promise<() => Promise<Response>> {
-  const { project, schema, viewer, tokens } = cast;
+async function prepareRequest(actor: Actor, { method, path }: Operation, row: Row): Promise<() => Promise<Response>> {
+  const { project, schema, viewer, tokens } = fixture;
   const { apiKey } = project;
   const defaults = {
     projectId: project.id,
@@ -35,7 +35,7 @@ async function call(actor: Actor, { method, path }: Operation, row: Row): Promis
     code: 'forbidden',
     nodeId: 'node-1',
   };
-  const { parameters, query = '', body } = await row.call(cast, actor);
+  const { parameters, query = '', body } = await row.call(fixture, actor);
   const url = fillPath(path, { ...defaults, apiKey, apiKeyOrKey: apiKey, ...parameters }) + query;
   const accessToken = tokens[actor];
   return async () => {
@@ -74,8 +74,8 @@ function expectVerdict(response: Response, verdict: Verdict, success: number): v
 }
 
 it('has a row for every operation', () => {
-  const named = new Set(Object.keys(rows).map((name) => name.split(' ')[0]));
-  expect([...named].sort()).toEqual(operations.map(({ operationId }) => operationId).sort());
+  const operationIds = new Set(Object.keys(rows).map((name) => name.split(' ')[0]));
+  expect([...operationIds].sort()).toEqual(operations.map(({ operationId }) => operationId).sort());
 });
 
 describe.each(Object.keys(rows))('%s', (name) => {
@@ -83,7 +83,7 @@ describe.each(Object.keys(rows))('%s', (name) => {
     const row = rows[name];
     const operation = operations.find(({ operationId }) => operationId === name.split(' ')[0]);
     if (!row || !operation) throw new Error(`openapi.yaml has no operation ${name}`);
-    const send = await call(actor, operation, row);
+    const send = await prepareRequest(actor, operation, row);
     const { auditHead } = world.app.get(ConsensusService);
     const response = await (name === 'getReadiness' ? whenReady(send) : send());
     expectVerdict(response, row.rule[actor], row.success ?? operation.success);

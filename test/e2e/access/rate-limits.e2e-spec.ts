@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => world.close());
 
-const times = <T>(count: number, action: () => PromiseLike<T>): Promise<T[]> =>
+const runConcurrently = <T>(count: number, action: () => PromiseLike<T>): Promise<T[]> =>
   Promise.all(Array.from({ length: count }, () => action()));
 const statuses = (responses: readonly { status: number }[]): number[] => responses.map(({ status }) => status).sort();
 
@@ -19,7 +19,7 @@ describe('rate limits', () => {
   it('apply per API key', async () => {
     const [project, other] = [await world.aProject(), await world.aProject()];
     const read = (apiKey: string) => world.http('get', '/v1/read').set('X-API-Key', apiKey);
-    const responses = await times(keyLimit + 1, () => read(project.apiKey));
+    const responses = await runConcurrently(keyLimit + 1, () => read(project.apiKey));
     expect(statuses(responses)).toEqual([...Array<number>(keyLimit).fill(200), 429]);
     expectProblem(await world.http('get', `/v1/read/${project.apiKey}/app`), 429, 'rate-limited');
     await read(other.apiKey).expect(200);
@@ -27,7 +27,7 @@ describe('rate limits', () => {
 
   it('apply per user', async () => {
     const [ada, bob] = [await world.aUser(), await world.aUser()];
-    const responses = await times(userLimit + 2, () => world.as(ada, 'get', '/v1/auth/me'));
+    const responses = await runConcurrently(userLimit + 2, () => world.as(ada, 'get', '/v1/auth/me'));
     expect(statuses(responses)).toEqual([...Array<number>(userLimit).fill(200), 429, 429]);
     const { headers } = await world.as(ada, 'get', '/v1/projects').expect(429);
     expect(Number(headers['retry-after'])).toBeLessThanOrEqual(60);
@@ -48,7 +48,7 @@ describe('the rate limit per IP address', () => {
   });
   afterAll(() => limited.close());
 
-  const from = (address: string, path: string) => limited.http('get', path).set('X-Forwarded-For', address);
+  const getFrom = (address: string, path: string) => limited.http('get', path).set('X-Forwarded-For', address);
 
   it.each([
     ['without credentials', '192.0.2.1', '/problems'],
@@ -57,9 +57,9 @@ describe('the rate limit per IP address', () => {
     ['from a whole IPv6 network together', '2001:db8::1', '/problems'],
   ])('counts requests %s', async (_label, address, template) => {
     const path = template.replace('{apiKey}', apiKey);
-    const responses = await times(requests + 2, () => from(address, path));
+    const responses = await runConcurrently(requests + 2, () => getFrom(address, path));
     expect(responses.filter(({ status }) => status === 429)).toHaveLength(2);
-    const rejected = await from(address === '2001:db8::1' ? '2001:db8::2' : address, '/problems');
+    const rejected = await getFrom(address === '2001:db8::1' ? '2001:db8::2' : address, '/problems');
     expectProblem(rejected, 429, 'rate-limited');
     expect(rejected.headers).toMatchObject({
       'access-control-allow-origin': '*',
@@ -67,15 +67,15 @@ describe('the rate limit per IP address', () => {
       'ratelimit-remaining': '0',
       'retry-after': rejected.headers['ratelimit-reset'],
     });
-    await from(address, '/health').expect(200);
-    await from('192.0.2.99', path).expect(template === '/v1/nowhere' ? 404 : 200);
+    await getFrom(address, '/health').expect(200);
+    await getFrom('192.0.2.99', path).expect(template === '/v1/nowhere' ? 404 : 200);
   });
 });
 
 describe('guessing API keys', () => {
   it('is rate limited per address, while valid keys keep working', async () => {
     const { apiKey } = await world.aProject();
-    const guesses = await times(110, () => world.http('get', '/v1/read/app').set('X-API-Key', 'cfg_guess'));
+    const guesses = await runConcurrently(110, () => world.http('get', '/v1/read/app').set('X-API-Key', 'cfg_guess'));
     expect(new Set(statuses(guesses))).toEqual(new Set([401, 429]));
     const rejected = guesses.filter(({ status }) => status === 429);
     for (const response of rejected) expectProblem(response, 429, 'rate-limited');

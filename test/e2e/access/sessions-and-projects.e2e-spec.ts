@@ -79,7 +79,7 @@ describe('a two-second session', () => {
     expect(expired.body.code).toBe('token-expired');
     expect(expired.headers['www-authenticate']).toBe('Bearer');
     await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
-    await eventually('it is purged', async () => {
+    await eventually('the session is purged', async () => {
       const purges = "SELECT 1 FROM audit_records WHERE command = 'session.purge-expired@1'";
       return (await queryOnce(world.databaseUrl, purges)).length > 0;
     });

@@ -9,9 +9,9 @@ beforeAll(async () => {
 afterAll(() => world.close());
 
 const me = (session: Pick<Session, 'accessToken'>) => world.as(session, 'get', '/v1/auth/me');
-const sessions = async (session: Session): Promise<readonly { id: string; isCurrent: boolean }[]> =>
+const listSessions = async (session: Session): Promise<readonly { id: string; isCurrent: boolean }[]> =>
   (await world.as(session, 'get', '/v1/auth/sessions').expect(200)).body.items;
-const end = (session: Session, body: object) => world.as(session, 'post', '/v1/auth/sessions/end').send(body);
+const endSessions = (session: Session, body: object) => world.as(session, 'post', '/v1/auth/sessions/end').send(body);
 
 describe('a password', () => {
   const create = (password: string) =>
@@ -120,22 +120,26 @@ describe("a user's sessions", () => {
       await world.logIn(user.email, user.password),
       await world.logIn(user.email, user.password),
     ];
-    const secondId = (await sessions(second)).find(({ isCurrent }) => isCurrent)?.id;
+    const secondId = (await listSessions(second)).find(({ isCurrent }) => isCurrent)?.id;
     const currentPassword = user.password;
-    expectProblem(await end(user, { sessionId: secondId }), 400, 'validation-failed');
-    expectProblem(await end(user, { sessionId: secondId, currentPassword: 'wrong' }), 401, 'invalid-credentials');
+    expectProblem(await endSessions(user, { sessionId: secondId }), 400, 'validation-failed');
+    expectProblem(
+      await endSessions(user, { sessionId: secondId, currentPassword: 'wrong' }),
+      401,
+      'invalid-credentials',
+    );
     await me(second).expect(200);
-    await end(user, { sessionId: secondId, currentPassword }).expect(204);
+    await endSessions(user, { sessionId: secondId, currentPassword }).expect(204);
     expectProblem(await me(second), 401, 'unauthenticated');
-    expect(await sessions(user)).toHaveLength(2);
-    await end(user, { currentPassword }).expect(204);
+    expect(await listSessions(user)).toHaveLength(2);
+    await endSessions(user, { currentPassword }).expect(204);
     for (const session of [user, third]) expectProblem(await me(session), 401, 'unauthenticated');
   });
 
   it('cannot be ended by another user', async () => {
     const [user, other] = [await world.aUser(), await world.aUser()];
-    const [own] = await sessions(user);
-    await end(other, { sessionId: own?.id, currentPassword: other.password }).expect(204);
+    const [userSession] = await listSessions(user);
+    await endSessions(other, { sessionId: userSession?.id, currentPassword: other.password }).expect(204);
     await me(user).expect(200);
   });
 });

@@ -44,7 +44,7 @@ class Gate {
 const sendMany = (count: number, send: () => PromiseLike<Response>) => {
   const responses: Response[] = [];
   const all = Array.from({ length: count }, async () => responses.push(await send()));
-  return { answers: responses, all: Promise.all(all) };
+  return { responses, all: Promise.all(all) };
 };
 
 /** Asserts that service and user reads succeed. Expensive requests must never delay them. */
@@ -113,11 +113,11 @@ const kinds: Readonly<Record<string, ExpensiveRequest>> = {
   },
 };
 
-describe.each(Object.entries(kinds))('%s', (_name, { send, hold, running, waiting, success }) => {
+describe.each(Object.entries(kinds))('%s', (_name, { send, hold: block, running, waiting, success }) => {
   it('are queued up to a limit and then rejected with 503, while reads are still served', async () => {
     const [gate, excess] = [new Gate(), 7];
-    hold(gate);
-    const { answers: responses, all } = sendMany(running + waiting + excess, send);
+    block(gate);
+    const { responses, all } = sendMany(running + waiting + excess, send);
     try {
       await eventually('the running requests are blocked', () =>
         Promise.resolve(gate.arrived === running || undefined),
@@ -138,13 +138,13 @@ describe.each(Object.entries(kinds))('%s', (_name, { send, hold, running, waitin
 
 describe('backups', () => {
   it('run one at a time, and a stalled download does not block reads', async () => {
-    const { key } = await world.aConfig(project, await world.aSchema({}), unique('large'), { text: noise() });
+    const { key } = await world.aConfig(project, await world.aSchema({}), unique('large'), { text: randomText() });
     const path = `/v1/projects/${project.id}/configs/${key}`;
     // Produce more data than the socket buffers can hold.
     for (let version = 1; version < 12; version++)
       await world
         .asAdmin('put', path)
-        .send({ content: { text: noise() }, expectedVersion: version })
+        .send({ content: { text: randomText() }, expectedVersion: version })
         .expect(200);
     const unread = await new Promise<IncomingMessage>((resolve, reject) => {
       const headers = { Authorization: `Bearer ${world.admin.accessToken}` };
@@ -178,14 +178,14 @@ describe('a mix of real expensive requests', () => {
     const done = Promise.all(heavy.map(({ all }) => all));
     await expectReadsToSucceed();
     await done;
-    for (const response of heavy.flatMap(({ answers: responses }) => responses))
+    for (const response of heavy.flatMap(({ responses }) => responses))
       if (response.status >= 400) expectProblem(response, 503, 'overloaded');
   });
   afterAll(() => delete process.env['TEST_PASSWORDS']);
 });
 
 /** Returns incompressible text. */
-function noise(): string {
+function randomText(): string {
   return Array.from({ length: 30_000 }, () => Math.random().toString(36).slice(2))
     .join('')
     .slice(0, 300_000);

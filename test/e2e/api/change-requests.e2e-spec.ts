@@ -107,16 +107,16 @@ describe('a protected project', () => {
       .send({ title: 'Both', items: [update(shop, key, 3), update(shop, otherKey, 3)] })
       .expect(200);
     await put(world.admin, key, 9, 1, { emergency: 'Checkout is down.' }).expect(200);
-    const behind = await requests.get(id, other);
-    expect(behind.body).toMatchObject({ isBehind: true, problem: expect.stringContaining('changed since') });
+    const outdated = await requests.get(id, other);
+    expect(outdated.body).toMatchObject({ isBehind: true, problem: expect.stringContaining('changed since') });
     expectProblem(await requests.decide(id, 'update', editor), 409, 'version-conflict');
     const emergencies = await world.as(other, 'get', `/v1/requests?waitingFor=me&projectId=${shop.id}`).expect(200);
     expect(emergencies.body.items).toMatchObject([{ emergency: 'Checkout is down.', actions: ['seen'] }]);
     await world.as(other, 'post', `/v1/requests/${emergencies.body.items[0].id}/seen`).send({}).expect(200);
-    const withdraw = (observe?: string) =>
-      world.as(editor, 'post', `/v1/requests/${id}/withdraw`).send({ hash: observe });
+    const withdraw = (expectedHash?: string) =>
+      world.as(editor, 'post', `/v1/requests/${id}/withdraw`).send({ hash: expectedHash });
     expectProblem(await withdraw(read.body.hash), 409, 'request-changed');
-    await withdraw(behind.body.hash).expect(200);
+    await withdraw(outdated.body.hash).expect(200);
     expect((await world.as(other, 'get', '/v1/requests?waitingFor=me')).body.items).toEqual([]);
   });
 
@@ -128,8 +128,8 @@ describe('a protected project', () => {
     const { id } = (await requests.open(editor, [update(shop, key, 2)]).expect(201)).body;
     expectChangeRequest(await requests.decide(id, 'approve', other));
     await removeRole(other);
-    const missing = { state: 'open', approvals: [], problem: 'One more approval is needed.' };
-    expect((await requests.get(id, editor)).body).toMatchObject(missing);
+    const unapproved = { state: 'open', approvals: [], problem: 'One more approval is needed.' };
+    expect((await requests.get(id, editor)).body).toMatchObject(unapproved);
     expectChangeRequest(await requests.decide(id, 'approve', world.admin));
     await removeRole(editor);
     const [problem, approvals] = [

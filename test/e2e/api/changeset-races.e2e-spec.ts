@@ -47,9 +47,11 @@ describe('two clients whose changesets overlap on eight configs', () => {
     }
 
     await Promise.all([client(keys.slice(0, 12)), client(keys.slice(4).reverse())]);
-    const found = await Promise.all(keys.map(async (key) => (await changesets.configOf(project, key)).body as Counter));
+    const finalCounters = await Promise.all(
+      keys.map(async (key) => (await changesets.configOf(project, key)).body as Counter),
+    );
     const increments = (key: number): number => (key >= 4 && key < 12 ? 2 * rounds : rounds);
-    expect(found.map(({ version, content }) => [version, content.port])).toEqual(
+    expect(finalCounters.map(({ version, content }) => [version, content.port])).toEqual(
       keys.map((_, key) => [1 + increments(key), 1 + increments(key)]),
     );
     expect(conflicts).toBeGreaterThan(0);

@@ -48,36 +48,39 @@ describe("a user with access to only one of a changeset's projects", () => {
   });
 
   it('cannot apply a changeset that includes the other project', async () => {
-    const [own, foreign] = [await world.aProject(), await world.aProject()];
-    const admin = await world.aMember(own, 'admin');
-    const [key, other] = [await changesets.aConfig(own), await changesets.aConfig(foreign)];
+    const [singleProjectId, foreign] = [await world.aProject(), await world.aProject()];
+    const admin = await world.aMember(singleProjectId, 'admin');
+    const [key, other] = [await changesets.aConfig(singleProjectId), await changesets.aConfig(foreign)];
     const rejected = expectProblem(
-      await changesets.post([update(own, key, 1), update(foreign, other, 1)], {}, admin),
+      await changesets.post([update(singleProjectId, key, 1), update(foreign, other, 1)], {}, admin),
       404,
       'project-not-found',
     );
     expect(rejected.errors).toMatchObject([{ pointer: '/items/1' }]);
-    expect((await changesets.configOf(own, key)).body.version).toBe(1);
+    expect((await changesets.configOf(singleProjectId, key)).body.version).toBe(1);
   });
 });
 
 describe('a changeset rejected with a version conflict', () => {
   it("appears in its projects' audit logs only for users who can see all of them", async () => {
     const [one, other] = [await world.aProject(), await world.aProject()];
-    const [both, half] = [await world.aMember(one, 'admin'), await world.aMember(one, 'admin')];
-    const role = { userId: both.userId, role: 'viewer' };
+    const [bothProjectsUser, oneProjectUser] = [await world.aMember(one, 'admin'), await world.aMember(one, 'admin')];
+    const role = { userId: bothProjectsUser.userId, role: 'viewer' };
     await world.asAdmin('post', `/v1/projects/${other.id}/roles`).send(role).expect(201);
-    const [shared, own] = [await changesets.proposeConflicting(one, other), await changesets.proposeConflicting(one)];
+    const [crossProjectId, singleProjectId] = [
+      await changesets.proposeConflicting(one, other),
+      await changesets.proposeConflicting(one),
+    ];
     const rejectionsSeenBy = async (session: Pick<Session, 'accessToken'>, { id }: TestProject) => {
       const path = `/v1/audit?projectId=${id}&command=changeset.apply`;
       const { body } = await world.as(session, 'get', path).expect(200);
       return body.items.map(({ outcome, subject }: AuditItem) => [outcome, subject.id]);
     };
-    const [sharedRecord, ownRecord] = [shared, own].map((id) => ['rejected', id]);
-    expect(await rejectionsSeenBy(world.admin, one)).toEqual([ownRecord, sharedRecord]);
-    expect(await rejectionsSeenBy(world.admin, other)).toEqual([sharedRecord]);
-    expect(await rejectionsSeenBy(both, one)).toEqual([ownRecord, sharedRecord]);
-    expect(await rejectionsSeenBy(half, one)).toEqual([ownRecord]);
+    const [crossProjectRecord, singleProjectRecord] = [crossProjectId, singleProjectId].map((id) => ['rejected', id]);
+    expect(await rejectionsSeenBy(world.admin, one)).toEqual([singleProjectRecord, crossProjectRecord]);
+    expect(await rejectionsSeenBy(world.admin, other)).toEqual([crossProjectRecord]);
+    expect(await rejectionsSeenBy(bothProjectsUser, one)).toEqual([singleProjectRecord, crossProjectRecord]);
+    expect(await rejectionsSeenBy(oneProjectUser, one)).toEqual([singleProjectRecord]);
   });
 });
 
@@ -88,13 +91,13 @@ describe('listing changesets', () => {
     const created: string[] = [];
     for (const _ of [1, 2, 3])
       created.unshift((await changesets.post([changesets.create(project, unique('new'))]).expect(201)).body.id);
-    const found: string[] = [];
+    const listedIds: string[] = [];
     for (let path = '?limit=2', pages = 0; path !== ''; pages++) {
       const { body } = await world.as(viewer, 'get', `/v1/changesets${path}`).expect(200);
-      found.push(...body.items.map(({ id }: { id: string }) => id));
+      listedIds.push(...body.items.map(({ id }: { id: string }) => id));
       path = body.nextCursor === null ? '' : `?limit=2&cursor=${body.nextCursor}`;
       expect(pages).toBeLessThan(2);
     }
-    expect(found).toEqual(created);
+    expect(listedIds).toEqual(created);
   });
 });

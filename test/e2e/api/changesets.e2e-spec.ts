@@ -16,9 +16,9 @@ beforeAll(async () => {
 
 describe('a changeset', () => {
   it('changes configs in several projects at one index, and is available at its Location and in each project', async () => {
-    const [changed, deletedKey] = [await changesets.aConfig(shop), await changesets.aConfig(stock)];
-    const fresh = unique('fresh');
-    const items = [update(shop, changed, 2), remove(stock, deletedKey), changesets.create(stock, fresh)];
+    const [updatedKey, deletedKey] = [await changesets.aConfig(shop), await changesets.aConfig(stock)];
+    const newKey = unique('fresh');
+    const items = [update(shop, updatedKey, 2), remove(stock, deletedKey), changesets.create(stock, newKey)];
     const created = await changesets.post(items, { note: 'The old port is in use.' }).expect(201);
     expect(created.body).toEqual({
       id: expect.any(String),
@@ -26,9 +26,9 @@ describe('a changeset', () => {
       note: 'The old port is in use.',
       index: expect.any(Number),
       items: [
-        { projectId: shop.id, key: changed, operation: 'update', version: 2, previousVersion: 1 },
+        { projectId: shop.id, key: updatedKey, operation: 'update', version: 2, previousVersion: 1 },
         { projectId: stock.id, key: deletedKey, operation: 'delete', version: 2, previousVersion: 1 },
-        { projectId: stock.id, key: fresh, operation: 'create', version: 1, previousVersion: null },
+        { projectId: stock.id, key: newKey, operation: 'create', version: 1, previousVersion: null },
       ],
       revertedBy: null,
       createdAt: expect.any(String),
@@ -36,8 +36,8 @@ describe('a changeset', () => {
       createdByName: world.admin.email,
     });
     for (const [project, key] of [
-      [shop, changed],
-      [stock, fresh],
+      [shop, updatedKey],
+      [stock, newKey],
     ] as const)
       expect((await changesets.configOf(project, key)).body.modIndex).toBe(created.body.index);
     expect((await changesets.configOf(stock, deletedKey)).status).toBe(404);
@@ -52,7 +52,7 @@ describe('a changeset', () => {
     });
     const listed = await world.asAdmin('get', `/v1/changesets?projectId=${stock.id}&limit=1`).expect(200);
     expect(listed.body.items).toEqual([created.body]);
-    const revision = `/v1/projects/${shop.id}/configs/${changed}/revisions/2`;
+    const revision = `/v1/projects/${shop.id}/configs/${updatedKey}/revisions/2`;
     expect((await world.asAdmin('get', revision).expect(200)).body.note).toBe('The old port is in use.');
   });
 
@@ -222,19 +222,19 @@ describe('a dry run', () => {
 
 describe('reverting a changeset', () => {
   it('restores all configs, works only once, and can itself be reverted', async () => {
-    const [changed, deletedKey, fresh] = [
+    const [updatedKey, deletedKey, newKey] = [
       await changesets.aConfig(shop),
       await changesets.aConfig(shop),
       unique('fresh'),
     ];
-    const items = [update(shop, changed, 2), remove(shop, deletedKey), changesets.create(shop, fresh)];
+    const items = [update(shop, updatedKey, 2), remove(shop, deletedKey), changesets.create(shop, newKey)];
     const { body: created } = await changesets.post(items).expect(201);
     expect((await changesets.revert(created.id, { dryRun: true }).expect(200)).body).toMatchObject({ valid: true });
     const { body: undone } = await changesets.revert(created.id, { note: 'Too early.' }).expect(201);
     expect(undone).toMatchObject({ title: 'Revert: Move the port', note: 'Too early.', revertedBy: null });
-    for (const key of [changed, deletedKey])
+    for (const key of [updatedKey, deletedKey])
       expect((await changesets.configOf(shop, key)).body).toMatchObject({ version: 3, content: { port: 8080 } });
-    expect((await changesets.configOf(shop, fresh)).status).toBe(404);
+    expect((await changesets.configOf(shop, newKey)).status).toBe(404);
     expect((await world.asAdmin('get', `/v1/changesets/${created.id}`)).body.revertedBy).toBe(undone.id);
 
     const { errors, detail } = expectProblem(await changesets.revert(created.id), 409, 'version-conflict');
@@ -248,9 +248,9 @@ describe('reverting a changeset', () => {
     });
     await changesets.revert(undone.id).expect(201);
     const changedSince = expectProblem(await changesets.revert(created.id), 409, 'version-conflict');
-    expect(changedSince.detail).toBe(`/items/0: Expected version 2 of ${changed}, but the current version is 4.`);
-    expect((await changesets.configOf(shop, changed)).body.content).toEqual({ port: 2 });
-    expect((await changesets.configOf(shop, fresh)).body).toMatchObject({ version: 3, content: { port: 1 } });
+    expect(changedSince.detail).toBe(`/items/0: Expected version 2 of ${updatedKey}, but the current version is 4.`);
+    expect((await changesets.configOf(shop, updatedKey)).body.content).toEqual({ port: 2 });
+    expect((await changesets.configOf(shop, newKey)).body).toMatchObject({ version: 3, content: { port: 1 } });
   });
 
   it('requires only the editor role if all items are updates', async () => {

@@ -22,12 +22,12 @@ describe('64 clients with the same expectedVersion', () => {
   it('let one update succeed and return 409 with the current version to the other 63', async () => {
     const { key } = await world.aConfig(project, await world.aSchema({}), unique('config'), 'before');
     const responses = await Promise.all(clients(64).map((client) => put(key, client, 1).then((response) => response)));
-    const won = responses.filter(({ status }) => status === 200);
-    expect(won).toHaveLength(1);
-    for (const response of responses.filter((other) => other !== won[0]))
+    const winners = responses.filter(({ status }) => status === 200);
+    expect(winners).toHaveLength(1);
+    for (const response of responses.filter((other) => other !== winners[0]))
       expect(expectProblem(response, 409, 'version-conflict').currentVersion).toBe(2);
     const { body } = await world.asAdmin('get', configUrl(key)).expect(200);
-    expect([body.version, body.content]).toEqual([2, won[0]?.body.content]);
+    expect([body.version, body.content]).toEqual([2, winners[0]?.body.content]);
     expect((await world.asAdmin('get', `${configUrl(key)}/revisions`).expect(200)).body.items).toHaveLength(2);
   });
 
@@ -36,9 +36,9 @@ describe('64 clients with the same expectedVersion', () => {
     const create = (content: number) =>
       world.asAdmin('post', `/v1/projects/${project.id}/configs`).send({ key, schemaId: schema.id, content });
     const responses = await Promise.all(clients(64).map((client) => create(client).then((response) => response)));
-    const lost = responses.filter(({ status }) => status !== 201);
-    expect(lost).toHaveLength(63);
-    for (const response of lost) expectProblem(response, 409, 'key-taken');
+    const losers = responses.filter(({ status }) => status !== 201);
+    expect(losers).toHaveLength(63);
+    for (const response of losers) expectProblem(response, 409, 'key-taken');
   });
 });
 

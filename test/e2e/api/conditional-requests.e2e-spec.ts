@@ -21,7 +21,7 @@ const etagOf = ({ headers }: Response): string => String(headers['etag']);
 const read = (path: string, headers: Record<string, string> = {}) => world.asAdmin('get', path).set(headers);
 
 /** Returns write requests on fresh resources, each with the URL of the resource that it changes. */
-async function changes(): Promise<readonly (readonly [Method, string, object, resource: string])[]> {
+async function createWriteCases(): Promise<readonly (readonly [Method, string, object, resource: string])[]> {
   const fresh = await world.aProject();
   const freshUrl = `/v1/projects/${fresh.id}`;
   const { key } = await world.aConfig(fresh, schema);
@@ -42,7 +42,7 @@ async function changes(): Promise<readonly (readonly [Method, string, object, re
 
 describe('If-Match with a current ETag that a proxy has made weak', () => {
   it('is rejected with an explanation and an alternative', async () => {
-    for (const [method, path, body, resource] of await changes()) {
+    for (const [method, path, body, resource] of await createWriteCases()) {
       const etag = etagOf(await read(resource).expect(200));
       const { expectedVersion: _omitted, ...change } = body as { expectedVersion?: number };
       const send = (ifMatch: string) => world.asAdmin(method, path).set('If-Match', ifMatch).send(change);
@@ -56,7 +56,7 @@ describe('If-Match with a current ETag that a proxy has made weak', () => {
 
 describe('If-None-Match', () => {
   it.each(['*', 'the current ETag'])('returns 412 for a write with %s and changes nothing', async (header) => {
-    for (const [method, path, body, resource] of await changes()) {
+    for (const [method, path, body, resource] of await createWriteCases()) {
       const before = await read(resource).expect(200);
       const ifNoneMatch = header === '*' ? header : etagOf(before);
       const rejected = await world.asAdmin(method, path).set('If-None-Match', ifNoneMatch).send(body);

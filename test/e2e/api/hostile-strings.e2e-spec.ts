@@ -24,7 +24,7 @@ const strings = {
 };
 
 /** Every request field that stores a string. `*` is replaced by the quoted string and `~` by its unquoted content. */
-const fields: Readonly<Record<string, () => readonly [Method, string, string]>> = {
+const stringFields: Readonly<Record<string, () => readonly [Method, string, string]>> = {
   'the email of a user': () => ['post', '/v1/users', '{"email":*,"password":"12345678"}'],
   'the name of a user': () => [
     'post',
@@ -75,10 +75,10 @@ async function expectHealthy(): Promise<void> {
 }
 
 describe.each(Object.entries(strings))('%s', (_name, json) => {
-  it.each(Object.entries(fields))(
+  it.each(Object.entries(stringFields))(
     'is rejected cleanly as %s, and the database keeps accepting writes',
-    async (_field, make) => {
-      const [method, path, body] = make();
+    async (_field, buildRequest) => {
+      const [method, path, body] = buildRequest();
       const response = await world
         .asAdmin(method, path)
         .type('application/json')

@@ -160,18 +160,18 @@ describe('an Idempotency-Key', () => {
 
   it('is scoped to one user and one request, so it is rejected on another path but free for other users', async () => {
     const [ada, key] = [await world.aMember(project, 'admin'), unique('once')];
-    const [mine, hers] = [await aConfigPath(), await aConfigPath()];
+    const [adminPath, adaPath] = [await aConfigPath(), await aConfigPath()];
     const change = { content: 7, expectedVersion: 1 };
-    await world.asAdmin('put', mine).set('Idempotency-Key', key).send(change).expect(200);
-    for (const path of [hers, `${mine}/`, mine.replace('/v1/projects', '/v1/Projects')])
+    await world.asAdmin('put', adminPath).set('Idempotency-Key', key).send(change).expect(200);
+    for (const path of [adaPath, `${adminPath}/`, adminPath.replace('/v1/projects', '/v1/Projects')])
       expectProblem(
         await world.asAdmin('put', path).set('Idempotency-Key', key).send(change),
         422,
         'idempotency-mismatch',
       );
-    await world.asAdmin('get', hers).set('Idempotency-Key', 'not a key').expect(200);
+    await world.asAdmin('get', adaPath).set('Idempotency-Key', 'not a key').expect(200);
     const asAda = world
-      .as(ada, 'put', mine)
+      .as(ada, 'put', adminPath)
       .set('Idempotency-Key', key)
       .send({ ...change, expectedVersion: 2 });
     expect((await asAda.expect(200)).body).toMatchObject({ version: 3, updatedBy: ada.userId });

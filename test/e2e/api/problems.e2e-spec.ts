@@ -22,10 +22,10 @@ beforeAll(async () => {
 });
 afterAll(() => world.close());
 
-const table = [...badRequests, ...accessProblems, ...conflicts, ...unacceptable];
+const problemCases = [...badRequests, ...accessProblems, ...conflicts, ...unacceptable];
 
 describe('a problem document', () => {
-  it.each(table.map((row) => [row.status, row.code, row.what, row] as const))(
+  it.each(problemCases.map((row) => [row.status, row.code, row.what, row] as const))(
     '%i %s: %s',
     async (status, code, _name, { send, at }) => {
       const { errors = [] } = expectProblem(await send(shop), status, code);
@@ -91,7 +91,7 @@ describe('a problem document', () => {
     }
     const coveredBelow = ['malformed-request', 'headers-too-large'];
     const covered = new Set([
-      ...table.map(({ code }) => code),
+      ...problemCases.map(({ code }) => code),
       ...Object.values(coveredElsewhere).flat(),
       ...coveredBelow,
     ]);

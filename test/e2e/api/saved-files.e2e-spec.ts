@@ -18,7 +18,7 @@ const withCrLf = (text: string): string => text.replaceAll('\n', '\r\n');
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 /** Inserts a Windows-1252 é into the first field name. */
 const cp1252 = (text: string): Buffer => Buffer.from(text.replace('"', '"\u00e9'), 'latin1');
-const cell = (text: string): string => (/[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
+const toCsvCell = (text: string): string => (/[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
 
 type Save = (text: string) => string | Buffer;
 const accepted: readonly (readonly [how: string, save: Save])[] = [
@@ -27,16 +27,20 @@ const accepted: readonly (readonly [how: string, save: Save])[] = [
   ['Notepad, with both', (text) => bom + withCrLf(text)],
   ['classic Mac OS, with CR', (text) => text.replaceAll('\n', '\r')],
   ['an editor that indents with tabs', (text) => text.replaceAll('  ', '\t')],
-  ['a program that escapes non-ASCII characters', (text) => text.replace(/[^ -~\s]/g, escaped)],
+  ['a program that escapes non-ASCII characters', (text) => text.replace(/[^ -~\s]/g, escapeUnicode)],
 ];
-const rejected: readonly (readonly [how: string, save: Save, told: string])[] = [
+const rejected: readonly (readonly [how: string, save: Save, expectedDetail: string])[] = [
   ['PowerShell, in UTF-16', (text) => utf16(bom + text), 'The body is UTF-16, at least from line 1 on. Save the file'],
   ['PowerShell, in big-endian UTF-16', (text) => utf16(bom + text).swap16(), 'The body is UTF-16'],
   ['a program that writes UTF-16 without a byte order mark', utf16, 'UTF-16'],
   ['an old editor, in Windows-1252', cp1252, 'The body is not UTF-8: found 0xE9 at line'],
-  ['a spreadsheet, in one cell', cell, 'Quotes are doubled here, as in a spreadsheet export'],
-  ['a spreadsheet, one cell per line', (text) => text.split('\n').map(cell).join('\r\n'), 'Quotes are doubled here'],
-  ['a spreadsheet, below a header', (text) => `config\r\n${cell(text)}`, 'This looks like CSV from a spreadsheet'],
+  ['a spreadsheet, in one cell', toCsvCell, 'Quotes are doubled here, as in a spreadsheet export'],
+  [
+    'a spreadsheet, one cell per line',
+    (text) => text.split('\n').map(toCsvCell).join('\r\n'),
+    'Quotes are doubled here',
+  ],
+  ['a spreadsheet, below a header', (text) => `config\r\n${toCsvCell(text)}`, 'This looks like CSV from a spreadsheet'],
   [
     'a word processor, with typographic quotes',
     (text) => text.replace(/"([^"]*)"/g, '“$1”'),
@@ -48,7 +52,7 @@ const rejected: readonly (readonly [how: string, save: Save, told: string])[] = 
   ['VS Code, with a trailing comma', (text) => text.replace(/\s*([}\]])\s*$/, ',\n$1'), 'Trailing comma before '],
 ];
 
-function escaped(char: string): string {
+function escapeUnicode(char: string): string {
   return `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 

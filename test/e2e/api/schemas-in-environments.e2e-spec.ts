@@ -25,12 +25,12 @@ async function aShop(content: unknown): Promise<TestProject> {
   return live;
 }
 
-const named = (schema: TestSchema | undefined) => ({ id: schema?.id, name: schema?.name, version: 1 });
+const schemaRefOf = (schema: TestSchema | undefined) => ({ id: schema?.id, name: schema?.name, version: 1 });
 
 describe('a promotion', () => {
   it('reports a schema switch in its dry run', async () => {
     const { body } = await promote(await aShop({ n: 2 }), { dryRun: true });
-    const schemas = { previousSchema: named(loose), schema: named(strict) };
+    const schemas = { previousSchema: schemaRefOf(loose), schema: schemaRefOf(strict) };
     expect(body.changesets[0].items).toMatchObject([{ key: 'app', operation: 'update', errors: [], ...schemas }]);
   });
 });

@@ -14,13 +14,13 @@ const validate = async (schemaId: string, content: unknown) =>
   (await world.asAdmin('post', `/v1/schemas/${schemaId}/validate`).send({ content }).expect(200)).body;
 const update = (schemaId: string, content: unknown, expectedVersion = 1) =>
   world.asAdmin('put', `/v1/schemas/${schemaId}`).send({ content, expectedVersion });
-const base = () => `https://schemas.example.com/${unique('case')}`;
+const uniqueBaseUri = () => `https://schemas.example.com/${unique('case')}`;
 
 describe('the draft of a schema', () => {
-  const old = { properties: { price: { minimum: 0, exclusiveMinimum: true } } };
+  const draft4Schema = { properties: { price: { minimum: 0, exclusiveMinimum: true } } };
   const tuple = { items: [{ type: 'string' }], additionalItems: false };
   it.each([
-    ['draft-04', 'http://json-schema.org/draft-04/schema#', old, { price: 1 }, { price: 0 }],
+    ['draft-04', 'http://json-schema.org/draft-04/schema#', draft4Schema, { price: 1 }, { price: 0 }],
     ['draft-06', 'http://json-schema.org/draft-06/schema#', { contains: { const: 1 } }, [0, 1], [0]],
     [
       'draft-07',
@@ -97,7 +97,7 @@ describe('fields named like Object.prototype properties', () => {
 describe('a $ref to a stored schema', () => {
   /** Creates the chain a -> b (relative $ref) -> c (absolute $ref), and a config that uses a. */
   async function aChain() {
-    const uri = base();
+    const uri = uniqueBaseUri();
     const c = await world.aSchema({ $id: `${uri}/c`, $defs: { port: { type: 'integer', maximum: 100 } } });
     const b = await world.aSchema({ $id: `${uri}/b`, properties: { port: { $ref: `${uri}/c#/$defs/port` } } });
     const a = await world.aSchema({ $id: `${uri}/a`, $ref: 'b', required: ['port'] });
@@ -144,7 +144,7 @@ describe('a $ref to a stored schema', () => {
   });
 
   it('may point to another draft and may form a cycle', async () => {
-    const uri = base();
+    const uri = uniqueBaseUri();
     await world.aSchema({
       $schema: 'http://json-schema.org/draft-07/schema#',
       $id: `${uri}/list`,
@@ -202,7 +202,7 @@ describe('an unknown keyword', () => {
 
 describe('a hostile schema', () => {
   /** Builds a small schema that takes 2^`levels` checks to evaluate. */
-  function choices(levels: number): object {
+  function nestedAlternatives(levels: number): object {
     const either = (name: string) => ({ anyOf: [{ $ref: `#/$defs/${name}` }, { $ref: `#/$defs/${name}` }] });
     const $defs = Object.fromEntries(Array.from({ length: levels }, (_, n) => [`d${n + 1}`, either(`d${n}`)]));
     return { $defs: { ...$defs, d0: { type: 'integer' } }, $ref: `#/$defs/d${levels}` };
@@ -215,7 +215,7 @@ describe('a hostile schema', () => {
       { patternProperties: { '^(a|a)*$': true }, additionalProperties: false },
       { [`${'a'.repeat(60)}!`]: 1 },
     ],
-    ['nested alternatives', choices(30), 'no integer'],
+    ['nested alternatives', nestedAlternatives(30), 'no integer'],
   ])('is aborted or evaluated without blocking other requests: %s', async (_name, hostile, content) => {
     const { id } = await world.aSchema(hostile);
     let running = 2;
@@ -240,7 +240,7 @@ describe('a hostile schema', () => {
   });
 
   it('is rejected on creation if it recurses infinitely', async () => {
-    const content = { $id: `${base()}/loop`, allOf: [{ $ref: '#' }] };
+    const content = { $id: `${uniqueBaseUri()}/loop`, allOf: [{ $ref: '#' }] };
     const created = await world.asAdmin('post', '/v1/schemas').send({ name: unique('s'), content });
     const { errors } = expectProblem(created, 422, 'schema-invalid');
     expect(errors).toMatchObject([

@@ -64,11 +64,11 @@ it("supports a project's lifecycle, from granting roles to deletion", async () =
   expect((await world.as(worker, 'get', '/v1/projects').expect(200)).body.items).toMatchObject([
     { id, myRole: 'viewer' },
   ]);
-  const abilities = async (session: Session) =>
+  const permissionsOf = async (session: Session) =>
     (await world.as(session, 'get', `${path}/permissions`).expect(200)).body.permissions;
-  expect(await abilities(worker)).not.toContain('config.update');
+  expect(await permissionsOf(worker)).not.toContain('config.update');
   await world.as(lead, 'patch', `${roles}/${worker.userId}`).send({ role: 'editor' }).expect(200);
-  expect(await abilities(worker)).toContain('config.update');
+  expect(await permissionsOf(worker)).toContain('config.update');
   expect((await world.as(worker, 'get', roles).expect(200)).body.items).toHaveLength(2);
   const renamed = await world
     .as(lead, 'patch', path)
@@ -90,8 +90,8 @@ it("supports a project's lifecycle, from granting roles to deletion", async () =
   expectProblem(await world.asAdmin('get', path), 404, 'project-not-found');
   expectProblem(await world.http('get', '/v1/read/app').set('X-API-Key', apiKey), 401, 'invalid-api-key');
   expect((await world.as(worker, 'get', '/v1/auth/me').expect(200)).body.roles).toEqual([]);
-  const kept = (await world.asAdmin('get', '/v1/audit?command=project.delete').expect(200)).body.items;
-  expect(kept[0].subject).toMatchObject({ type: 'project', id });
+  const deletionRecords = (await world.asAdmin('get', '/v1/audit?command=project.delete').expect(200)).body.items;
+  expect(deletionRecords[0].subject).toMatchObject({ type: 'project', id });
 });
 
 it("supports a config's lifecycle and keeps every version readable", async () => {
@@ -224,15 +224,15 @@ it('serves single configs, snapshots and conditional reads, and honors API key r
   for (const query of ['consistency=linearizable', 'consistency=local&maxStaleness=10s', `minIndex=${index}`])
     await world.http('get', `${byPath}?${query}`).expect(200);
 
-  const replace = (gracePeriodSeconds: number) =>
+  const regenerateKey = (gracePeriodSeconds: number) =>
     world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).send({ gracePeriodSeconds }).expect(200);
   const read = (apiKey: string) => world.http('get', '/v1/read/app').set('X-API-Key', apiKey);
-  const { apiKey: second } = (await replace(3600)).body;
+  const { apiKey: second } = (await regenerateKey(3600)).body;
   await read(project.apiKey).expect(200);
   await read(second).expect(200);
-  const { apiKey: third } = (await replace(1)).body;
+  const { apiKey: third } = (await regenerateKey(1)).body;
   await eventually('the old key expires', async () => (await read(second)).status === 401);
-  const { apiKey: last, previousKeyExpiresAt: none } = (await replace(0)).body;
+  const { apiKey: last, previousKeyExpiresAt: none } = (await regenerateKey(0)).body;
   expect(none).toBeNull();
   expectProblem(await read(third), 401, 'invalid-api-key');
   await read(last).expect(200);

@@ -25,7 +25,7 @@ beforeEach(async () => {
 afterEach(() => shell.remove());
 
 /** Returns the port of each config on the server. */
-async function ports(): Promise<Readonly<Record<string, number>>> {
+async function readPorts(): Promise<Readonly<Record<string, number>>> {
   const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs?include=content`).expect(200);
   const items = body.items as readonly { key: string; content: { port: number } }[];
   return Object.fromEntries(items.map(({ key, content }) => [key, content.port]));
@@ -48,7 +48,7 @@ async function commit(): Promise<string> {
 }
 
 /** Runs a CI job, which checks out a commit and has no record of earlier pulls. */
-async function job(head: string, base: string): Promise<CommandOutput> {
+async function runJob(head: string, base: string): Promise<CommandOutput> {
   await shell.git('checkout', '--quiet', head);
   rmSync(join(shell.folder, 'configs', '.cg'), { recursive: true, force: true });
   return shell.cg('apply', 'configs', '--prune', '--base', base);
@@ -63,21 +63,25 @@ describe('cg apply in CI', () => {
     shell.write('configs/new.json', '{"port": 5}');
     shell.write('configs/.schemas.yaml', `${shell.read('configs/.schemas.yaml')}new: ${await schemaOf('web')}\n`);
     const third = await commit();
-    expect(await job(second, first)).toMatchObject({ code: 0 });
-    expect(await job(third, second)).toMatchObject({ code: 0 });
+    expect(await runJob(second, first)).toMatchObject({ code: 0 });
+    expect(await runJob(third, second)).toMatchObject({ code: 0 });
     const expected = { web: 3, mail: 1, old: 1, new: 5 };
-    expect(await ports()).toEqual(expected);
-    const older = {
+    expect(await readPorts()).toEqual(expected);
+    const olderCommitError = {
       code: 2,
       out: '',
       err: like(/^Nothing was changed. The checked-out commit .* older than the base/),
     };
-    expect(await job(second, third)).toMatchObject(older);
+    expect(await runJob(second, third)).toMatchObject(olderCommitError);
     // Bob restores the base's value, so only the history shows that a newer commit was already applied.
     await bobSets('web', { port: 1 });
-    const newer = { code: 1, out: '', err: like(/^Nothing was changed. web was already applied from commit/) };
-    expect(await job(second, first)).toMatchObject(newer);
-    expect(await ports()).toEqual({ ...expected, web: 1 });
+    const alreadyAppliedError = {
+      code: 1,
+      out: '',
+      err: like(/^Nothing was changed. web was already applied from commit/),
+    };
+    expect(await runJob(second, first)).toMatchObject(alreadyAppliedError);
+    expect(await readPorts()).toEqual({ ...expected, web: 1 });
   });
 
   it('keeps server-side undos and deletions when the last job is rerun', async () => {
@@ -88,22 +92,22 @@ describe('cg apply in CI', () => {
     const schema = await schemaOf('web');
     shell.write('configs/.schemas.yaml', `${shell.read('configs/.schemas.yaml')}new: ${schema}\n`);
     const second = await commit();
-    expect(await job(second, first)).toMatchObject({ code: 0, err: like(/^Changed 3 configs/) });
+    expect(await runJob(second, first)).toMatchObject({ code: 0, err: like(/^Changed 3 configs/) });
     // Bob reverts all three changes on the server.
     await bobSets('web', { port: 1 });
     await world.as(bob, 'delete', `/v1/projects/${project.id}/configs/new?expectedVersion=1`).expect(204);
     const { body } = await world.asAdmin('get', `/v1/schemas?q=${schema}`).expect(200);
     const old = { key: 'old', schemaId: body.items[0].id, content: { port: 1, host: 'a' } };
     await world.as(bob, 'post', `/v1/projects/${project.id}/configs`).send(old).expect(201);
-    const kept = like(
+    const skipWarnings = like(
       /Skipped new: it was only deleted on the server.*\nSkipped web: it was only changed on the server/,
     );
-    expect(await job(second, first)).toMatchObject({ code: 0, out: '', err: kept });
-    expect(await ports()).toEqual({ web: 1, mail: 1, old: 1 });
+    expect(await runJob(second, first)).toMatchObject({ code: 0, out: '', err: skipWarnings });
+    expect(await readPorts()).toEqual({ web: 1, mail: 1, old: 1 });
     // The next merge applies only its own change.
     write('mail', 4);
-    expect(await job(await commit(), first)).toMatchObject({ code: 0, err: like(/Changed 1 config/) });
-    expect(await ports()).toEqual({ web: 1, mail: 4, old: 1 });
+    expect(await runJob(await commit(), first)).toMatchObject({ code: 0, err: like(/Changed 1 config/) });
+    expect(await readPorts()).toEqual({ web: 1, mail: 4, old: 1 });
   });
 
   it('rejects a base that is not an ancestor, as after a squash or force-push', async () => {
@@ -111,17 +115,17 @@ describe('cg apply in CI', () => {
     await shell.git('checkout', '--quiet', '-b', 'feature');
     write('web', 2);
     const feature = await commit();
-    expect(await job(feature, first)).toMatchObject({ code: 0 });
+    expect(await runJob(feature, first)).toMatchObject({ code: 0 });
     await bobSets('mail', { port: 7 });
     await shell.git('checkout', '--quiet', '-b', 'squashed', first);
     write('web', 3);
     const squashed = await commit();
-    const refused = { code: 2, out: '', err: like(/not an ancestor.*--base "\$\(git merge-base /) };
-    expect(await job(squashed, feature)).toMatchObject(refused);
+    const notAncestorError = { code: 2, out: '', err: like(/not an ancestor.*--base "\$\(git merge-base /) };
+    expect(await runJob(squashed, feature)).toMatchObject(notAncestorError);
     // Both sides changed the port of web.
     const err = like(/web#\/port is 3 in the file, but 2 on the server/);
-    expect(await job(squashed, first)).toMatchObject({ code: 1, out: '', err });
-    expect(await ports()).toEqual({ web: 2, mail: 7, old: 1 });
+    expect(await runJob(squashed, first)).toMatchObject({ code: 1, out: '', err });
+    expect(await readPorts()).toEqual({ web: 2, mail: 7, old: 1 });
   });
 
   it('rejects a shallow clone that lacks the history, and accepts one that includes the base', async () => {
@@ -141,7 +145,7 @@ describe('cg apply in CI', () => {
     expect(await shell.cg('apply', 'clone-1/configs', '--prune', '--base', first)).toMatchObject(shallowError);
     const applied = await shell.cg('apply', await clone(2), '--prune', '--base', 'HEAD^1');
     expect(applied).toMatchObject({ code: 0, out: like(/^~ mail/) });
-    expect(await ports()).toEqual({ web: 1, mail: 2, old: 1 });
+    expect(await readPorts()).toEqual({ web: 1, mail: 2, old: 1 });
   });
 
   it('applies each change once or reports a conflict, with two concurrent jobs and a direct change', async () => {
@@ -157,7 +161,7 @@ describe('cg apply in CI', () => {
     expect(codes).toContain(0);
     expect(codes.every((code) => code < 2)).toBe(true);
     expect(await run()).toMatchObject({ code: 0, out: '' });
-    expect(await ports()).toEqual({ web: 2, mail: 3, old: 9 });
+    expect(await readPorts()).toEqual({ web: 2, mail: 3, old: 9 });
   });
 
   it('follows a renamed directory, and prunes nothing from an emptied one', async () => {
@@ -174,7 +178,7 @@ describe('cg apply in CI', () => {
     await commit();
     const emptied = await shell.cg('apply', 'configs', '--prune', '--base', first);
     expect(emptied).toMatchObject({ code: 1, out: '', err: like(/configs contains no config files/) });
-    expect(await ports()).toEqual({ web: 2, mail: 7, old: 1 });
+    expect(await readPorts()).toEqual({ web: 2, mail: 7, old: 1 });
   });
 });
 
@@ -201,7 +205,7 @@ describe('--prune deletes nothing if a file may be missing by accident', () => {
     await commit();
     await bobSets('web', { port: 1, host: 'a' });
     expect(await prune('--base', first)).toMatchObject(rejected);
-    expect(await ports()).toEqual({ web: 1, mail: 1, old: 1 });
+    expect(await readPorts()).toEqual({ web: 1, mail: 1, old: 1 });
   });
 
   it('because git now ignores it', async () => {
@@ -216,7 +220,7 @@ describe('--prune deletes nothing if a file may be missing by accident', () => {
       out: '',
       err: like(/web\.json is excluded by git and may exist elsewhere/),
     });
-    expect(await ports()).toEqual({ web: 1, mail: 1, old: 1 });
+    expect(await readPorts()).toEqual({ web: 1, mail: 1, old: 1 });
   });
 });
 
@@ -237,11 +241,11 @@ describe('concurrent changes to one config', () => {
   it('to the same field conflict, and the suggested commands resolve it', async () => {
     write('web', 2);
     await bobSets('web', { port: 3, host: 'b' });
-    const refused = await shell.cg('apply', 'configs');
-    const keep = "cg set 'web#/port' 2";
-    expect(refused).toMatchObject({ code: 1, out: '' });
-    expect(refused.err).toContain(`web#/port is 2 in the file, but 3 on the server. To keep yours: ${keep}\n`);
-    expect(await shell.bash(keep, {})).toMatchObject({ code: 0 });
+    const conflict = await shell.cg('apply', 'configs');
+    const keepCommand = "cg set 'web#/port' 2";
+    expect(conflict).toMatchObject({ code: 1, out: '' });
+    expect(conflict.err).toContain(`web#/port is 2 in the file, but 3 on the server. To keep yours: ${keepCommand}\n`);
+    expect(await shell.bash(keepCommand, {})).toMatchObject({ code: 0 });
     expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
     expect(JSON.parse(shell.read('configs/web.json'))).toEqual({ port: 2, host: 'b' });
   });
@@ -261,7 +265,7 @@ describe('concurrent changes to one config', () => {
       code: 1,
       err: like(/conflicts with version 5, which also changed web#\/port\.\n/),
     });
-    expect(await ports()).toMatchObject({ web: 3 });
+    expect(await readPorts()).toMatchObject({ web: 3 });
   });
 
   it("do not conflict if the colleague's change arrived through git", async () => {

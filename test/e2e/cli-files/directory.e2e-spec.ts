@@ -253,13 +253,13 @@ describe('apply', () => {
     await pull('--format', 'yaml');
     shell.write('configs/mail.yaml', 'port: 2\n');
     shell.write('configs/web.yaml', '# ours\nhost: a\nport: 70000\n');
-    const refused = {
+    const schemaError = {
       code: 1,
       out: '',
       err: 'configs/web.yaml:3: /port must be at most 65535, is 70000\nNothing was changed.\n',
     };
-    expect(await shell.cg('apply', 'configs')).toEqual(refused);
-    expect(await shell.cg('apply', 'configs', '--dry-run')).toMatchObject({ code: 1, err: refused.err });
+    expect(await shell.cg('apply', 'configs')).toEqual(schemaError);
+    expect(await shell.cg('apply', 'configs', '--dry-run')).toMatchObject({ code: 1, err: schemaError.err });
     shell.write('configs/web.yaml', 'port: 1_000\n');
     shell.write('configs/mail.yaml', Buffer.from('port: 1\nhost: grün\n', 'latin1'));
     const unparsable = await shell.cg('apply', 'configs');

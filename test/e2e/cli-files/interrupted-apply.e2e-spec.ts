@@ -19,7 +19,7 @@ beforeEach(async () => {
 afterEach(() => shell.remove());
 
 const writeLocal = (value: object): void => shell.write('configs/web.json', JSON.stringify(value));
-const stored = async (): Promise<unknown> => JSON.parse((await shell.cg('get', 'web')).out);
+const readServerValue = async (): Promise<unknown> => JSON.parse((await shell.cg('get', 'web')).out);
 
 /** Interrupts `cg apply` after the server has applied the change, but before the response arrives. */
 async function applyAndInterrupt(): Promise<void> {
@@ -44,7 +44,7 @@ describe('after cg apply is interrupted while its change is in flight', () => {
   it('the next run can change or revert the same value', async () => {
     writeLocal({ port: 2, host: 'a' });
     await applyAndInterrupt();
-    expect(await stored()).toEqual({ port: 2, host: 'a' });
+    expect(await readServerValue()).toEqual({ port: 2, host: 'a' });
     writeLocal({ port: 3, host: 'a' });
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, out: '~ web\n    /port 2 → 3\n' });
     writeLocal({ port: 4, host: 'a' });
@@ -57,10 +57,10 @@ describe('after cg apply is interrupted while its change is in flight', () => {
     await shell.cg('set', 'web#/host', 'b');
     writeLocal({ port: 2, host: 'a' });
     await applyAndInterrupt();
-    expect(await stored()).toEqual({ port: 2, host: 'b' });
+    expect(await readServerValue()).toEqual({ port: 2, host: 'b' });
     writeLocal({ port: 3, host: 'a' });
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, out: '~ web\n    /port 2 → 3\n' });
-    expect([await stored(), JSON.parse(shell.read('configs/web.json'))]).toEqual([
+    expect([await readServerValue(), JSON.parse(shell.read('configs/web.json'))]).toEqual([
       { port: 3, host: 'b' },
       { port: 3, host: 'b' },
     ]);

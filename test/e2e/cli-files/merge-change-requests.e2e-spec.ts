@@ -44,23 +44,23 @@ async function commit(email = 'ada@example.com'): Promise<string> {
 }
 
 /** Runs the CI job of a merge. Its base is the commit of the last successful job. */
-async function job(head: string, base: string, ...args: readonly string[]): Promise<CommandOutput> {
+async function runJob(head: string, base: string, ...args: readonly string[]): Promise<CommandOutput> {
   await pipeline.git('checkout', '--quiet', '-B', 'main', head);
   rmSync(join(pipeline.folder, 'configs', '.cg'), { recursive: true, force: true });
   return pipeline.cg('apply', 'configs', '--prune', '--base', base, '--request', ...args);
 }
 
-interface Listed {
+interface ListedChangeRequest {
   readonly id: string;
   readonly state: string;
   readonly authors: readonly { readonly name: string }[];
 }
 
-const requests = async (): Promise<readonly Listed[]> =>
-  JSON.parse((await reviewer.cg('requests', '-o', 'json')).out) as Listed[];
+const listChangeRequests = async (): Promise<readonly ListedChangeRequest[]> =>
+  JSON.parse((await reviewer.cg('requests', '-o', 'json')).out) as ListedChangeRequest[];
 
 async function publish(): Promise<void> {
-  const [{ id } = { id: '' }] = await requests();
+  const [{ id } = { id: '' }] = await listChangeRequests();
   for (const command of [
     ['approve', id, '--yes'],
     ['publish', id],
@@ -68,57 +68,57 @@ async function publish(): Promise<void> {
     expect(await reviewer.cg(...command)).toMatchObject({ code: 0 });
 }
 
-async function ports(): Promise<Readonly<Record<string, number>>> {
+async function readPorts(): Promise<Readonly<Record<string, number>>> {
   const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs?include=content`).expect(200);
   const items = body.items as readonly { key: string; content: { port: number } }[];
   return Object.fromEntries(items.map(({ key, content }) => [key, content.port]));
 }
 
-const web = '~ web\n    /port 1 → 2\n';
-const mail = '~ mail\n    /port 1 → 3\n';
+const webDiff = '~ web\n    /port 1 → 2\n';
+const mailDiff = '~ mail\n    /port 1 → 3\n';
 
 describe('a merge that opens a change request', () => {
   it('is replaced by the next merge, which includes both changes, until one is published', async () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
-    expect(await job(second, first)).toMatchObject({ code: 0, out: web, err: like(/^Opened change request /) });
-    expect(await ports()).toMatchObject({ web: 1 });
+    expect(await runJob(second, first)).toMatchObject({ code: 0, out: webDiff, err: like(/^Opened change request /) });
+    expect(await readPorts()).toMatchObject({ web: 1 });
     // Rerunning the job keeps the change request, and therefore its approvals.
-    const [opened] = await requests();
-    expect(await job(second, first)).toMatchObject({
+    const [opened] = await listChangeRequests();
+    expect(await runJob(second, first)).toMatchObject({
       code: 0,
-      out: web,
+      out: webDiff,
       err: like(/ already contains these changes\.\n$/),
     });
-    expect(await requests()).toMatchObject([{ id: opened?.id }]);
+    expect(await listChangeRequests()).toMatchObject([{ id: opened?.id }]);
 
     write('mail', 3);
     rmSync(join(pipeline.folder, 'configs', 'old.json'));
     const third = await commit();
-    const all = `${mail}- old\n    - {"port":1,"host":"a"}\n${web}`;
-    expect(await job(third, second)).toMatchObject({ code: 0, out: all });
-    expect(await requests()).toMatchObject([{ state: 'open' }]);
-    const older = await job(second, first);
+    const all = `${mailDiff}- old\n    - {"port":1,"host":"a"}\n${webDiff}`;
+    expect(await runJob(third, second)).toMatchObject({ code: 0, out: all });
+    expect(await listChangeRequests()).toMatchObject([{ state: 'open' }]);
+    const older = await runJob(second, first);
     expect(older).toMatchObject({
       code: 1,
       out: '',
       err: like(/^Nothing was changed\. Change request .* is newer than/),
     });
     // A rejected or withdrawn change request is included in the next one too.
-    const [{ id } = { id: '' }] = await requests();
+    const [{ id } = { id: '' }] = await listChangeRequests();
     expect(await reviewer.cg('withdraw', id)).toMatchObject({ code: 0 });
     await pipeline.git('checkout', '--quiet', '-B', 'main', third);
     const fourth = await commit();
-    expect(await job(fourth, third)).toMatchObject({ code: 0, out: all });
+    expect(await runJob(fourth, third)).toMatchObject({ code: 0, out: all });
     await publish();
-    expect(await ports()).toEqual({ web: 2, mail: 3 });
+    expect(await readPorts()).toEqual({ web: 2, mail: 3 });
 
     // Once published, only later commits count, even if part of the change was undone.
     await reviewer.cg('set', 'web#/port', '1', '--emergency', 'It does not start.');
     write('mail', 4);
     const fifth = await commit();
-    expect(await job(fifth, fourth)).toMatchObject({
+    expect(await runJob(fifth, fourth)).toMatchObject({
       code: 0,
       out: '~ mail\n    /port 3 → 4\n',
       err: like(/^Skipped web: it was only changed on the server/),
@@ -129,32 +129,32 @@ describe('a merge that opens a change request', () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
-    expect(await job(second, first)).toMatchObject({ code: 0, out: web });
+    expect(await runJob(second, first)).toMatchObject({ code: 0, out: webDiff });
     await reviewer.cg('set', 'web#/host', 'b', '--emergency', 'The host is gone.');
     write('mail', 3);
     const third = await commit();
-    expect(await job(third, second)).toMatchObject({ code: 0, out: mail + web });
+    expect(await runJob(third, second)).toMatchObject({ code: 0, out: mailDiff + webDiff });
     await publish();
     expect((await reviewer.cg('get', 'web', '--raw')).out).toBe('{"port":2,"host":"b"}\n');
 
     write('web', 5);
     const fourth = await commit();
-    expect(await job(fourth, third)).toMatchObject({ code: 0, out: '~ web\n    /port 2 → 5\n' });
+    expect(await runJob(fourth, third)).toMatchObject({ code: 0, out: '~ web\n    /port 2 → 5\n' });
     await reviewer.cg('set', 'web#/port', '6', '--emergency', 'Too slow.');
     write('mail', 4);
     const err = like(/web#\/port is 5 in the file, but 6 on the server/);
-    expect(await job(await commit(), fourth)).toMatchObject({ code: 1, out: '', err });
+    expect(await runJob(await commit(), fourth)).toMatchObject({ code: 1, out: '', err });
   });
 
   it('is withdrawn when a later merge reverts everything', async () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
-    expect(await job(second, first)).toMatchObject({ code: 0, out: web });
+    expect(await runJob(second, first)).toMatchObject({ code: 0, out: webDiff });
     write('web', 1);
     const reverted = { code: 0, out: '', err: like(/^Nothing to change in .*\nWithdrew change request \w{8}, which/) };
-    expect(await job(await commit(), second)).toMatchObject(reverted);
-    expect(await requests()).toEqual([]);
+    expect(await runJob(await commit(), second)).toMatchObject(reverted);
+    expect(await listChangeRequests()).toEqual([]);
   });
 
   it('cannot be approved by one of its commit authors', async () => {
@@ -164,8 +164,8 @@ describe('a merge that opens a change request', () => {
     await commit('root@laptop');
     write('mail', 3);
     const third = await commit(bob.email);
-    expect(await job(third, first)).toMatchObject({ code: 0, out: mail + web });
-    const [opened] = await requests();
+    expect(await runJob(third, first)).toMatchObject({ code: 0, out: mailDiff + webDiff });
+    const [opened] = await listChangeRequests();
     expect(opened?.authors.map(({ name }) => name)).toContain(bob.email);
     expect(await reviewer.cg('approve', opened?.id ?? '', '--yes')).toMatchObject({
       code: 2,
@@ -179,16 +179,16 @@ describe('a merge that opens a change request', () => {
     const second = await commit();
     const dryRun = {
       code: 0,
-      out: web,
+      out: webDiff,
       err: like(/^Dry run: the changes are valid for .*\. Approval is required: use --request/),
     };
-    expect(await job(second, first, '--dry-run')).toMatchObject(dryRun);
-    expect(await requests()).toEqual([]);
+    expect(await runJob(second, first, '--dry-run')).toMatchObject(dryRun);
+    expect(await listChangeRequests()).toEqual([]);
     write('web', 0);
     const third = await commit();
-    const refused = { code: 1, out: '', err: like(/^configs\/web\.json:1: \/port must be/) };
-    expect(await job(third, first, '--dry-run')).toMatchObject(refused);
-    expect(await job(third, first)).toMatchObject(refused);
+    const schemaError = { code: 1, out: '', err: like(/^configs\/web\.json:1: \/port must be/) };
+    expect(await runJob(third, first, '--dry-run')).toMatchObject(schemaError);
+    expect(await runJob(third, first)).toMatchObject(schemaError);
     expect(readFileSync(join(pipeline.folder, 'configs', 'web.json'), 'utf8')).toContain('0');
   });
 });

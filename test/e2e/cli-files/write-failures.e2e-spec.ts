@@ -71,8 +71,8 @@ describe('a full disk', () => {
 it('login suggests CG_TOKEN if the session cannot be saved', async () => {
   const { email, password } = world.admin;
   const args = ['login', world.url, '--email', email, '--password-stdin'];
-  const refused = await shell.with({ XDG_CONFIG_HOME: join(shell.folder, 'file') }, password, ...args);
-  expect(refused).toMatchObject({
+  const result = await shell.with({ XDG_CONFIG_HOME: join(shell.folder, 'file') }, password, ...args);
+  expect(result).toMatchObject({
     code: 2,
     err: like(/^Could not save your session\. Cannot create the directory .*CG_TOKEN and CG_URL/),
   });

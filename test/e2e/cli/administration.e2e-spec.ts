@@ -47,25 +47,25 @@ it('sets up a project for a team: schema, config, user, role and token', async (
   expect(await shell.cg('role', 'give', ada, 'editor', '-p', shop)).toMatchObject({ err: like(/\(was viewer\)/) });
   expect(await cg('role', 'list', '-p', shop)).toMatch(new RegExp(`^${ada} +editor$`, 'm'));
   const session = await world.logIn(ada, password);
-  const flags = { CG_TOKEN: session.accessToken };
-  const made = await shell.with(flags, '', 'token', 'create', 'from CI', '--days', '3');
-  expect(made).toMatchObject({ code: 0, out: like(/^cgt_/), err: like(new RegExp(`for ${shop}`)) });
-  const token = { CG_TOKEN: made.out.trim() };
-  expect(await shell.with(token, '', 'set', 'web#/port', '2')).toMatchObject({ code: 0 });
-  expect((await shell.with(flags, '', 'token', 'list')).out).toMatch(/^from CI /m);
-  expect(await shell.with(flags, '', 'token', 'revoke', 'from CI')).toMatchObject({
+  const adaEnv = { CG_TOKEN: session.accessToken };
+  const tokenResult = await shell.with(adaEnv, '', 'token', 'create', 'from CI', '--days', '3');
+  expect(tokenResult).toMatchObject({ code: 0, out: like(/^cgt_/), err: like(new RegExp(`for ${shop}`)) });
+  const tokenEnv = { CG_TOKEN: tokenResult.out.trim() };
+  expect(await shell.with(tokenEnv, '', 'set', 'web#/port', '2')).toMatchObject({ code: 0 });
+  expect((await shell.with(adaEnv, '', 'token', 'list')).out).toMatch(/^from CI /m);
+  expect(await shell.with(adaEnv, '', 'token', 'revoke', 'from CI')).toMatchObject({
     code: 2,
     err: like(/would revoke API token from CI\.\n.*used.*cannot be undone.*Add --yes/s),
   });
-  expect(await shell.with(token, '', 'list')).toMatchObject({ code: 0 });
-  expect(await shell.with(flags, '', 'token', 'revoke', 'from CI', '--yes')).toMatchObject({ code: 0 });
-  expect(await shell.with(token, '', 'list')).toMatchObject({ code: 4 });
+  expect(await shell.with(tokenEnv, '', 'list')).toMatchObject({ code: 0 });
+  expect(await shell.with(adaEnv, '', 'token', 'revoke', 'from CI', '--yes')).toMatchObject({ code: 0 });
+  expect(await shell.with(tokenEnv, '', 'list')).toMatchObject({ code: 4 });
   await cg('role', 'take', ada, '-p', shop);
-  expect(await shell.with(flags, '', 'list')).toMatchObject({
+  expect(await shell.with(adaEnv, '', 'list')).toMatchObject({
     code: 2,
     err: like(/You are not a member of any project/),
   });
-  expect(await shell.with(flags, '', 'token', 'create', 'nightly', '--everywhere')).toMatchObject({ code: 0 });
+  expect(await shell.with(adaEnv, '', 'token', 'create', 'nightly', '--everywhere')).toMatchObject({ code: 0 });
   expect(await shell.cg('user', 'delete', ada)).toMatchObject({
     code: 2,
     err: like(/would delete user .* revoke their API tokens: nightly\.\n.*Add --yes/s),
@@ -86,12 +86,12 @@ it('sets up a project for a team: schema, config, user, role and token', async (
 
 it('lets a project administrator create schemas for the project', async () => {
   const [project, name] = [await world.aProject(), unique('menu')];
-  const flags = { CG_TOKEN: (await world.aMember(project, 'admin')).accessToken };
-  expect(await shell.with(flags, '', 'schema', 'create', name, 'true')).toMatchObject({ code: 0 });
+  const adminEnv = { CG_TOKEN: (await world.aMember(project, 'admin')).accessToken };
+  expect(await shell.with(adminEnv, '', 'schema', 'create', name, 'true')).toMatchObject({ code: 0 });
   expect(await cg('schema', 'list', '-p', project.name)).toMatch(new RegExp(`^${name} .* ${project.name}$`, 'm'));
   const viewer = { CG_TOKEN: (await world.aMember(project, 'viewer')).accessToken };
-  const refused = await shell.with(viewer, '', 'schema', 'create', unique('menu'), 'true');
-  expect(refused).toMatchObject({ code: 2, err: like(/needs the role admin in the project/) });
+  const viewerResult = await shell.with(viewer, '', 'schema', 'create', unique('menu'), 'true');
+  expect(viewerResult).toMatchObject({ code: 2, err: like(/needs the role admin in the project/) });
 });
 
 it('rollback restores a deleted config', async () => {
@@ -192,8 +192,8 @@ it('project rename changes the name by which the project is found', async () => 
   });
   expect(await shell.cg('list', '-p', name)).toMatchObject({ code: 0 });
   expect(await shell.cg('list', '-p', old)).toMatchObject({ code: 2, err: like(/Project ".*" was not found/) });
-  const taken = await world.aProject();
-  expect(await shell.cg('project', 'rename', name, taken.name)).toMatchObject({ code: 2, out: '' });
+  const otherProject = await world.aProject();
+  expect(await shell.cg('project', 'rename', name, otherProject.name)).toMatchObject({ code: 2, out: '' });
 });
 
 it('user password revokes the old password and its sessions', async () => {
@@ -229,8 +229,8 @@ it('webhook delivers the selected events, signed with the latest secret', async 
       type: 'config.changed',
     });
     const chat = ['--events', 'project.api-key-regenerated', '--format', 'slack', '--environments', '-o', 'json'];
-    const made = JSON.parse(await cg('webhook', 'create', `${receiver.url}/chat`, ...chat, ...flags));
-    expect(made).toMatchObject({ format: 'slack', includeEnvironments: true });
+    const chatWebhook = JSON.parse(await cg('webhook', 'create', `${receiver.url}/chat`, ...chat, ...flags));
+    expect(chatWebhook).toMatchObject({ format: 'slack', includeEnvironments: true });
     const other = await shell.cg('webhook', 'new-secret', 'http://127.0.0.1/other', ...flags);
     expect(other).toMatchObject({ code: 2, err: like(/has no webhook http.*cg webhook list/) });
   } finally {

@@ -77,11 +77,13 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
   });
 
   describe('values that cannot be passed to a program', () => {
-    const many = Object.fromEntries(Array.from({ length: 8 }, (_, n) => [`TEXT_${n}`, 'hunter2'.repeat(15_000)]));
+    const oversizedFields = Object.fromEntries(
+      Array.from({ length: 8 }, (_, n) => [`TEXT_${n}`, 'hunter2'.repeat(15_000)]),
+    );
 
     it.each([
       ['a NUL character', { PASSWORD: 'hunter2\0' }, 'app#/PASSWORD'],
-      ['too many bytes in total', many, 'The environment variables are too large'],
+      ['too many bytes in total', oversizedFields, 'The environment variables are too large'],
     ])('keep the service running, and the next valid change is applied (%s)', async (_, fields, reason) => {
       // Linux allows a quarter of the stack size for arguments and variables.
       const cg = Supervisor.start(shell, ['agent', '--restart', ...service], ['prlimit', '--stack=2097152']);
@@ -123,7 +125,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     const cg = start('agent', '--restart', '--listen', 'unix:agent.sock', ...service);
     await cg.waitForOutput('started 1');
     await waitUntilApplied(await fixture.update('app', { VALUE: 1, limits: { burst: 5 } }));
-    await eventually('it has restarted', () => cg.out === 'started 1\nstarted 1\n');
+    await eventually('the service has restarted', () => cg.out === 'started 1\nstarted 1\n');
   });
 
   it('an inotify watch on a file of --write-dir sees every change', async () => {

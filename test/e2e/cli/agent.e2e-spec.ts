@@ -40,7 +40,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   for (const { child } of agents) child.kill('SIGKILL');
-  await Promise.all(agents.splice(0).map(({ ended }) => ended));
+  await Promise.all(agents.splice(0).map(({ ended: exited }) => exited));
   fixture.close();
   shell.remove();
 });
@@ -154,7 +154,7 @@ describe('cg agent', () => {
     await fixture.create('app', { port: 80 });
     const listen = ['--listen', 'unix:agent.sock'];
     const agent = startAgent(...listen);
-    const check = await eventually('it has values', async () => {
+    const check = await eventually('the agent has values', async () => {
       const { code, out } = await shell.cg('agent', '--check', ...listen);
       return code === 0 && out;
     });
@@ -177,7 +177,7 @@ describe('cg agent', () => {
     const agent = startAgent('--restart', '--', 'sh', '-c', program);
     let out = '';
     agent.child.stdout?.on('data', (text: Buffer) => (out += text.toString()));
-    await eventually('it has started', () => out === 'started 80\n');
+    await eventually('the service has started', () => out === 'started 80\n');
     await fixture.update('app', { PORT: 81 });
     await eventually('the service has restarted', () => out === 'started 80\nended 80\nstarted 81\n');
     agent.child.kill('SIGTERM');

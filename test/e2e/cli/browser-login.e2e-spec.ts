@@ -177,7 +177,7 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
   });
 
   describe('falls back to a password prompt', () => {
-    const typed = () =>
+    const passwordAnswers = () =>
       [
         ['Email:', `${ada.email}\r`],
         ['Password:', `${ada.password}\r`],
@@ -185,14 +185,14 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
 
     it('if the cluster does not support browser login', async () => {
       const { shell, variables } = createDesktop();
-      const older = await startOlderNode();
+      const olderNode = await startOlderNode();
       try {
-        const url = `http://127.0.0.1:${(older.address() as AddressInfo).port}`;
-        expect(await shell.onTerminal(['login', url], typed(), variables)).toMatchObject(loggedIn());
+        const url = `http://127.0.0.1:${(olderNode.address() as AddressInfo).port}`;
+        expect(await shell.onTerminal(['login', url], passwordAnswers(), variables)).toMatchObject(loggedIn());
         expect(() => shell.read('opened')).toThrow('ENOENT');
       } finally {
-        older.close();
-        older.closeAllConnections();
+        olderNode.close();
+        olderNode.closeAllConnections();
       }
     });
 
@@ -201,7 +201,7 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
       const proxy = await ScriptedProxy.start();
       const url = `http://cg.test:${new URL(world.url).port}`;
       const extra = { ...variables, HTTP_PROXY: `http://ada:secret@${proxy.host}` };
-      expect(await shell.onTerminal(['login', url], typed(), extra)).toMatchObject(loggedIn());
+      expect(await shell.onTerminal(['login', url], passwordAnswers(), extra)).toMatchObject(loggedIn());
       expect(() => shell.read('opened')).toThrow('ENOENT');
       await proxy.close();
     });

@@ -68,28 +68,34 @@ it('replace previews the changes, and applies them with --yes', async () => {
   });
   expect(await shell.cg(...command, '--yes')).toEqual({ code: 0, out: diff, err: 'Changed 2 configs.\n' });
   expect((await shell.cg('get', 'web#/host')).out).toBe('"db.new.example.com"\n');
-  const refused = await shell.cg('replace', '1', '0', '--yes');
-  expect(refused).toMatchObject({ code: 1, out: like(/\/port must be/), err: like(/^2 configs could not be changed/) });
+  const invalid = await shell.cg('replace', '1', '0', '--yes');
+  expect(invalid).toMatchObject({ code: 1, out: like(/\/port must be/), err: like(/^2 configs could not be changed/) });
 });
 
 it('rollback --as-of rolls back one config or the whole project', async () => {
   await createConfig('app', { port: 1 });
   await createConfig('web', { port: 1 });
-  const then = new Date().toISOString();
-  await eventually('the clock has advanced', () => new Date().toISOString() > then);
+  const pointInTime = new Date().toISOString();
+  await eventually('the clock has advanced', () => new Date().toISOString() > pointInTime);
   for (const key of ['app', 'web']) await shell.cg('set', `${key}#/port`, '2');
   await createConfig('new', { port: 3 });
-  const single = await shell.cg('rollback', 'app', '--as-of', then);
+  const single = await shell.cg('rollback', 'app', '--as-of', pointInTime);
   expect(single).toEqual({ code: 0, out: '~ app\n    /port 2 → 1\n', err: 'Changed 1 config.\n' });
-  const command = await shell.cg('rollback', '--as-of', then);
-  expect(command).toMatchObject({
+  const preview = await shell.cg('rollback', '--as-of', pointInTime);
+  expect(preview).toMatchObject({
     code: 2,
     out: like(/^- new\n.*\n~ web\n.*2 → 1\n$/),
     err: like(/Nothing was changed\. Add --yes/),
   });
-  expect(await shell.cg('rollback', '--as-of', then, '--yes')).toMatchObject({ code: 0, err: 'Changed 2 configs.\n' });
-  expect(await shell.cg('compare', '--as-of', then)).toMatchObject({ code: 0 });
-  expect(await shell.cg('rollback', 'app', '1', '--as-of', then)).toMatchObject({ code: 2, err: like(/not both/) });
+  expect(await shell.cg('rollback', '--as-of', pointInTime, '--yes')).toMatchObject({
+    code: 0,
+    err: 'Changed 2 configs.\n',
+  });
+  expect(await shell.cg('compare', '--as-of', pointInTime)).toMatchObject({ code: 0 });
+  expect(await shell.cg('rollback', 'app', '1', '--as-of', pointInTime)).toMatchObject({
+    code: 2,
+    err: like(/not both/),
+  });
   expect(await shell.cg('rollback')).toMatchObject({ code: 2, err: like(/--as-of TIME/) });
 });
 

@@ -82,10 +82,10 @@ describe('reading', () => {
   it('compare shows differences from another project and from a point in time', async () => {
     await createConfig('app', { port: 1 });
     const other = await world.aProject();
-    const overrides = ['-p', other.name];
-    await shell.cg('set', 'app', '{"port": 2}', '--schema', schema, ...overrides);
-    await shell.cg('set', 'new', '{"port": 3}', '--schema', schema, ...overrides);
-    const differing = await shell.cg('compare', project.name, ...overrides);
+    const inOtherProject = ['-p', other.name];
+    await shell.cg('set', 'app', '{"port": 2}', '--schema', schema, ...inOtherProject);
+    await shell.cg('set', 'new', '{"port": 3}', '--schema', schema, ...inOtherProject);
+    const differing = await shell.cg('compare', project.name, ...inOtherProject);
     expect(differing).toEqual({ code: 1, out: '~ app\n    /port 1 → 2\n+ new\n    + {"port":3}\n', err: '' });
     expect(await shell.cg('compare', other.name)).toMatchObject({ code: 1, out: like(/^- new$/m) });
     const then = new Date().toISOString();
@@ -160,8 +160,8 @@ describe('changing', () => {
 
   it('set stores a commit hash as a string, even if it is a valid JSON number', async () => {
     await createConfig('app', { port: 1, host: 'a' });
-    const set = { ...success, out: 'Updated app to version 2.\n  /host "a" → "72044e0"\n' };
-    expect(await shell.cg('set', 'app#/host', '72044e0')).toEqual(set);
+    const updated = { ...success, out: 'Updated app to version 2.\n  /host "a" → "72044e0"\n' };
+    expect(await shell.cg('set', 'app#/host', '72044e0')).toEqual(updated);
   });
 
   it('set rejects a value that was pasted with a special space', async () => {
@@ -273,18 +273,20 @@ describe('usage errors', () => {
     await createConfig('app', { port: 1 });
     const proxy = await ScriptedProxy.start();
     const { port } = new URL(world.url);
-    const overrides = { CG_URL: `http://cg.test:${port}`, HTTP_PROXY: `http://ada:secret@${proxy.host}` };
-    expect(await shell.with(overrides, '', 'get', 'app#/port')).toMatchObject({ code: 0, out: '1\n' });
+    const proxyEnv = { CG_URL: `http://cg.test:${port}`, HTTP_PROXY: `http://ada:secret@${proxy.host}` };
+    expect(await shell.with(proxyEnv, '', 'get', 'app#/port')).toMatchObject({ code: 0, out: '1\n' });
     expect(proxy.requests).toContain(`GET http://cg.test:${port}/v1/projects/${project.id}/configs/app`);
-    const watching = shell.start(['watch', 'app'], overrides);
+    const watching = shell.start(['watch', 'app'], proxyEnv);
     const ended = waitForExit(watching);
-    await eventually('the watch has started', async () => proxy.requests.some((asked) => asked.includes('/watch')));
+    await eventually('the watch has started', async () =>
+      proxy.requests.some((requestLine) => requestLine.includes('/watch')),
+    );
     watching.kill();
     await ended;
     proxy.mode = 'refusing';
     const refused = { code: 2, out: '', err: like(/returned HTTP 403, which is not a Config Guardian response/) };
-    expect(await shell.with(overrides, '', 'get', 'app')).toMatchObject(refused);
-    const wrong = await shell.with({ ...overrides, HTTP_PROXY: 'socks5://proxy.test' }, '', 'get', 'app');
+    expect(await shell.with(proxyEnv, '', 'get', 'app')).toMatchObject(refused);
+    const wrong = await shell.with({ ...proxyEnv, HTTP_PROXY: 'socks5://proxy.test' }, '', 'get', 'app');
     expect(wrong).toMatchObject({ code: 2, err: like(/^HTTP_PROXY must be the URL of an HTTP proxy/) });
     await proxy.close();
   });

@@ -44,8 +44,8 @@ describe('environments', () => {
     expect(await shell.cg('promote', 'production')).toMatchObject({ code: 0 });
     expect(await shell.cg('set', 'app#/port', '9', ...inProduction)).toMatchObject(success);
     await shell.cg('set', 'app#/port', '2');
-    const kept = await shell.cg('promote', 'production', 'app');
-    expect(kept).toMatchObject({ code: 0, err: like(/keeps its override of app\/port: 9, not 2/) });
+    const promotion = await shell.cg('promote', 'production', 'app');
+    expect(promotion).toMatchObject({ code: 0, err: like(/keeps its override of app\/port: 9, not 2/) });
     expect((await shell.cg('get', 'app', '--raw', ...inProduction)).out).toBe('{"port":9}\n');
     const differing = { code: 1, out: '~ app\n    /port 9 → 2\n', err: '' };
     expect(await shell.cg('compare', 'production')).toEqual(differing);

@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 afterEach(() => shell.remove());
 
-const file = (): string => join(shell.folder, '.config', 'config-guardian', 'logins.json');
+const loginsFile = (): string => join(shell.folder, '.config', 'config-guardian', 'logins.json');
 const logIn = (...args: readonly string[]) =>
   shell.with({}, `${ada.password}\n`, 'login', world.url, '--email', ada.email, '--password-stdin', ...args);
 
@@ -27,10 +27,10 @@ describe('a session', () => {
   it('lasts until logout, in a file that only its owner can read', async () => {
     expect(await shell.cg('whoami')).toMatchObject({ code: 4, out: '', err: like(/^Log in first: cg login/) });
     expect(await logIn()).toEqual({ code: 0, out: '', err: `Logged in to ${world.url} as ${ada.email}.\n` });
-    expect(statSync(file()).mode & 0o777).toBe(0o600);
-    expect(readFileSync(file(), 'utf8')).not.toContain(ada.password);
+    expect(statSync(loginsFile()).mode & 0o777).toBe(0o600);
+    expect(readFileSync(loginsFile(), 'utf8')).not.toContain(ada.password);
     expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} on ${world.url}\n`, err: '' });
-    const { refreshToken } = JSON.parse(readFileSync(file(), 'utf8')).default;
+    const { refreshToken } = JSON.parse(readFileSync(loginsFile(), 'utf8')).default;
     expect(await shell.cg('logout')).toMatchObject({ code: 0, err: like(/^Logged out/) });
     expect((await shell.cg('whoami')).code).toBe(4);
     await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
@@ -38,7 +38,7 @@ describe('a session', () => {
 
   it('is revoked on the server even if its file cannot be written', async () => {
     await logIn();
-    const { refreshToken } = JSON.parse(readFileSync(file(), 'utf8')).default;
+    const { refreshToken } = JSON.parse(readFileSync(loginsFile(), 'utf8')).default;
     const err = like(/^Logged out of .* The tokens are revoked/);
     expect(await shell.bash('ulimit -f 0; cg logout', {})).toMatchObject({ code: 2, err });
     await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
@@ -46,21 +46,21 @@ describe('a session', () => {
 
   it('survives concurrent refreshes by several commands', async () => {
     await logIn();
-    const before = JSON.parse(readFileSync(file(), 'utf8'));
-    writeFileSync(file(), JSON.stringify({ default: { ...before.default, expiresAt: 0 } }));
+    const before = JSON.parse(readFileSync(loginsFile(), 'utf8'));
+    writeFileSync(loginsFile(), JSON.stringify({ default: { ...before.default, expiresAt: 0 } }));
     const results = await Promise.all(Array.from({ length: 5 }, () => shell.cg('whoami')));
     expect(results.map(({ code, err }) => [code, err])).toEqual(results.map(() => [0, '']));
-    const after = JSON.parse(readFileSync(file(), 'utf8'));
+    const after = JSON.parse(readFileSync(loginsFile(), 'utf8'));
     expect(after.default.refreshToken).not.toBe(before.default.refreshToken);
-    writeFileSync(file(), JSON.stringify({ default: { ...after.default, accessToken: 'x.y.z' } }));
+    writeFileSync(loginsFile(), JSON.stringify({ default: { ...after.default, accessToken: 'x.y.z' } }));
     expect(await shell.cg('whoami')).toMatchObject({ code: 0 });
   });
 
   it('asks for a new login with exit code 4 once it has expired', async () => {
     await logIn();
-    const session = JSON.parse(readFileSync(file(), 'utf8')).default;
+    const session = JSON.parse(readFileSync(loginsFile(), 'utf8')).default;
     await world.http('post', '/v1/auth/logout').send({ refreshToken: session.refreshToken }).expect(204);
-    writeFileSync(file(), JSON.stringify({ default: { ...session, expiresAt: 0 } }));
+    writeFileSync(loginsFile(), JSON.stringify({ default: { ...session, expiresAt: 0 } }));
     const err = `Your session has expired. Log in again: cg login ${world.url}\n`;
     expect(await shell.cg('whoami')).toEqual({ code: 4, out: '', err });
   });
@@ -77,8 +77,8 @@ describe('a session', () => {
     });
     await logIn();
     expect(await shell.cg('list')).toMatchObject({ code: 2, err: like(/^Specify a project.*Available projects: /) });
-    const chosen = await shell.with({ CG_PROJECT: other.id }, '', 'list');
-    expect(chosen).toMatchObject({ code: 0, err: `${other.name} has no configs.\n` });
+    const result = await shell.with({ CG_PROJECT: other.id }, '', 'list');
+    expect(result).toMatchObject({ code: 0, err: `${other.name} has no configs.\n` });
   });
 
   it('is rejected for a wrong password, and its token is never sent to another server', async () => {

@@ -75,8 +75,8 @@ describe('development commands', () => {
     await world.aSchema(true, name);
     shell.write('page.json', JSON.stringify({ port: 80, text: 'x'.repeat(140_000) }));
     expect(await shell.cg('set', 'page', '-f', 'page.json', '--schema', name)).toMatchObject({ code: 0 });
-    const refused = { code: 2, out: '', err: like(/page#\/text\. Use --mount FILE/) };
-    expect(await shell.cg('run', 'page', '--', 'env')).toMatchObject(refused);
+    const tooLongError = { code: 2, out: '', err: like(/page#\/text\. Use --mount FILE/) };
+    expect(await shell.cg('run', 'page', '--', 'env')).toMatchObject(tooLongError);
     const command = ['sh', '-c', 'echo "$port ${text:-none}"; wc -c < all.json'];
     const run = await shell.cg('run', '--mount', 'all.json', 'page', '--', ...command);
     expect(run).toMatchObject({
@@ -98,11 +98,11 @@ describe('development commands', () => {
       // Rotate the API key while the service keeps using the old one.
       await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).expect(200);
       await shell.cg('set', 'app#/port', '3');
-      const refused = await eventually('the old key is rejected', async () => {
+      const staleReport = await eventually('the old key is rejected', async () => {
         const { err } = await shell.cg('wait', 'app', '--timeout', '100ms');
         return err.includes('is lost') ? undefined : err;
       });
-      expect(refused).toMatch(/ {2}shop \S+ is stuck on an older version: its API key was rotated/);
+      expect(staleReport).toMatch(/ {2}shop \S+ is stuck on an older version: its API key was rotated/);
     } finally {
       await client.close();
     }

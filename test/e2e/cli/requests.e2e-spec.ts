@@ -43,7 +43,7 @@ async function openRequest(...args: readonly string[]): Promise<string> {
   return (JSON.parse(out) as { id: string }).id.slice(0, 8);
 }
 
-const refused = {
+const approvalRequired = {
   code: 2,
   out: '',
   err: like(/^Nothing was changed: this change requires approval\. Add --request/),
@@ -56,7 +56,7 @@ describe('a protected project', () => {
       ['delete', 'web', '--yes'],
       ['rollback', 'web', '1'],
     ])
-      expect(await ada.cg(...change)).toMatchObject(refused);
+      expect(await ada.cg(...change)).toMatchObject(approvalRequired);
     const opened = await ada.cg('set', 'web#/port', '2', '--request', '--note', 'More room.');
     expect(opened).toMatchObject({
       code: 0,
@@ -72,8 +72,8 @@ describe('a protected project', () => {
     });
     expect((await bob.cg('requests', '--waiting', '-o', 'json')).out).toContain(`"id": "${id}`);
     expect((await bob.cg('requests', '--mine')).out).toBe('');
-    const shown = await bob.cg('requests', 'show', id);
-    expect(shown.out).toMatch(
+    const details = await bob.cg('requests', 'show', id);
+    expect(details.out).toMatch(
       /\n {2}More room\.\n {2}open: One more approval is needed\.\n~ web\n {4}\/port 1 → 2\n$/s,
     );
 
@@ -83,7 +83,7 @@ describe('a protected project', () => {
     });
     expect(await bob.cg('approve', id)).toMatchObject({
       code: 2,
-      out: shown.out,
+      out: details.out,
       err: 'Add --yes to approve this change request.\n',
     });
     expect(await ada.cg('publish', id)).toMatchObject({
@@ -143,7 +143,7 @@ describe('a protected project', () => {
   it('accepts files in a change request, which the next one from the same directory replaces', async () => {
     expect(await ada.cg('pull', 'configs')).toMatchObject({ code: 0 });
     ada.write('configs/web.json', '{"port": 2}');
-    expect(await ada.cg('apply', 'configs')).toMatchObject(refused);
+    expect(await ada.cg('apply', 'configs')).toMatchObject(approvalRequired);
     const web = '~ web\n    /port 1 → 2\n';
     expect(await ada.cg('apply', 'configs', '--request')).toMatchObject({ code: 0, out: web });
     ada.write('configs/mail.json', '{"port": 3}');
@@ -155,7 +155,7 @@ describe('a protected project', () => {
   it('accepts a promotion in a change request, and mentions approval in a dry run', async () => {
     expect(await ada.cg('env', 'create', 'production')).toMatchObject({ code: 0 });
     expect(await ada.cg('protect', `${project.name}/production`)).toMatchObject({ code: 0 });
-    expect(await ada.cg('promote', 'production')).toMatchObject(refused);
+    expect(await ada.cg('promote', 'production')).toMatchObject(approvalRequired);
     expect(await ada.cg('promote', 'production', 'web', '--dry-run')).toMatchObject({
       code: 0,
       out: 'create web 1\n    + {"port":1}\n',
@@ -258,12 +258,12 @@ describe('scheduled and temporary changes', () => {
 
   it('show why publishing failed, and how to publish now', async () => {
     const id = await openRequest('set', 'web#/port', '2', '--at', '+3s');
-    let shown = '';
+    let output = '';
     await eventually(async (seen) => {
-      shown = seen((await ada.cg('requests', 'show', id)).out);
-      return shown.includes('  failed');
+      output = seen((await ada.cg('requests', 'show', id)).out);
+      return output.includes('  failed');
     });
-    expect(shown).toMatch(/\n {2}failed, .*Z: The change request has 0 of 1 required approvals\.\n/);
+    expect(output).toMatch(/\n {2}failed, .*Z: The change request has 0 of 1 required approvals\.\n/);
     expect(await bob.cg('approve', id, '--yes')).toMatchObject({ code: 0 });
     expect((await ada.cg('requests', 'show', id)).out).toContain(
       `\n  failed\n  To publish it now, run: cg publish ${id}\n`,

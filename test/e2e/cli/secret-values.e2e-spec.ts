@@ -55,13 +55,13 @@ describe('cg secret', () => {
   });
 
   it('rejects a value as an argument, and lists the alternatives', async () => {
-    const refused = await shell.cg('secret', 'set', 'db', 'typed-here');
-    expect(refused).toMatchObject({
+    const result = await shell.cg('secret', 'set', 'db', 'typed-here');
+    expect(result).toMatchObject({
       code: 2,
       out: '',
       err: like(/^Do not pass the value as an argument: .*standard input or --file\.\n$/),
     });
-    expect(refused.err).not.toContain('typed-here');
+    expect(result.err).not.toContain('typed-here');
     expect(await cg('secret', 'list')).toContain('has no secrets');
     await createLoginConfig('{"password":"none"}');
     const early = await shell.cg('set', 'app#/password', '--secret', 'db', '-p', project.name);
@@ -151,12 +151,12 @@ describe('a config with a secret reference', () => {
     shell.write('configs/app.json', '{"user":"shop",\n"password":{"$secret":"mail"}}');
     const hint = `To create it, run: cg secret set mail -p ${project.name}\n`;
     for (const flags of [['--dry-run'], []]) {
-      const refused = await shell.cg('apply', 'configs', '-p', project.name, ...flags);
-      expect(refused).toMatchObject({
+      const result = await shell.cg('apply', 'configs', '-p', project.name, ...flags);
+      expect(result).toMatchObject({
         code: 1,
         err: like(/app\.json:2: \/password references the secret "mail", which does not/),
       });
-      expect(refused.err).toContain(hint);
+      expect(result.err).toContain(hint);
     }
     const set = await shell.cg('set', 'app#/password', '--secret', 'mail', '-p', project.name);
     expect([set.code, set.err]).toEqual([1, like(/references the secret "mail"/)]);
@@ -176,12 +176,12 @@ describe('a config with a secret reference', () => {
       ['app#/password', 'typed'],
       ['app', '{"password":"typed"}'],
     ] as const) {
-      const refused = await shell.cg('set', target, value);
-      expect(refused).toMatchObject({
+      const result = await shell.cg('set', target, value);
+      expect(result).toMatchObject({
         code: 2,
         err: like(/^app#\/password references the secret db\. Nothing was changed\.\n/),
       });
-      expect(refused.err).not.toContain('typed');
+      expect(result.err).not.toContain('typed');
     }
     expect(await readAsService('app')).toEqual({ password: 'first' });
   });
@@ -207,9 +207,9 @@ describe('a config with a secret reference', () => {
     await cg('env', 'create', 'production');
     const target = `${project.name}/production`;
     for (const flags of [['--dry-run'], []]) {
-      const refused = await shell.cg('promote', 'production', ...flags);
-      expect([refused.code, refused.err]).toEqual([1, like(/references the secret "db", which does not exist/)]);
-      expect(refused.err).toContain(`To create it, run: cg secret set db -p ${target}\n`);
+      const result = await shell.cg('promote', 'production', ...flags);
+      expect([result.code, result.err]).toEqual([1, like(/references the secret "db", which does not exist/)]);
+      expect(result.err).toContain(`To create it, run: cg secret set db -p ${target}\n`);
     }
     expect(await cg('secret', 'list', '-p', target)).toContain(
       'production is missing these secrets of its base project: db.',

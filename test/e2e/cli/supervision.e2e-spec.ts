@@ -14,11 +14,11 @@ import { WatchFixture } from '../../support/watch-fixture';
 let fixture: WatchFixture;
 let shell: CommandLine;
 
-const agent = ['agent', '--restart'];
+const agentArgs = ['agent', '--restart'];
 const start = (...args: readonly string[]): Supervisor => Supervisor.start(shell, args);
 /** A start script that remains the parent of its server. */
 const script = (command: string): readonly string[] => ['--', 'sh', '-c', `${command}; exit $?`];
-const servers = (): readonly number[] =>
+const serverPids = (): readonly number[] =>
   processesIn(shell).flatMap(({ pid, command }) => (/^\S+ \S+supervised-server/.test(command) ? [pid] : []));
 
 /** Starts `cg` on its own terminal. The test types into `child.stdin`. */
@@ -29,13 +29,13 @@ function startOnTerminal(...args: readonly string[]): Supervisor {
 }
 
 /** Changes the config, and checks that every process of the old service was replaced. */
-async function expectRestart(cg: Supervisor, last: 'server' | 'worker'): Promise<void> {
-  await cg.waitForOutput(`${last} has 1`);
-  const old = servers();
-  expect(old).toHaveLength(last === 'worker' ? 2 : 1);
+async function expectRestart(cg: Supervisor, lastProcess: 'server' | 'worker'): Promise<void> {
+  await cg.waitForOutput(`${lastProcess} has 1`);
+  const old = serverPids();
+  expect(old).toHaveLength(lastProcess === 'worker' ? 2 : 1);
   await fixture.update('app', { VALUE: 2 });
-  await cg.waitForOutput(`${last} has 2`);
-  expect(servers().filter((pid) => old.includes(pid))).toEqual([]);
+  await cg.waitForOutput(`${lastProcess} has 2`);
+  expect(serverPids().filter((pid) => old.includes(pid))).toEqual([]);
 }
 
 describeUnless(withoutProc, 'cg as a process supervisor', () => {
@@ -69,7 +69,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       ['a script that clears the environment', script(`(env -i VALUE=$VALUE ${server} &); sleep 600`), 'server'],
       ['a script that starts a daemon', script(`(setsid ${server} fork &); sleep 600`), 'worker'],
     ] as const)('behind %s', async (_, command, last) => {
-      const cg = start(...agent, ...command);
+      const cg = start(...agentArgs, ...command);
       await expectRestart(cg, last);
       expect(await cg.stop()).toBe(0);
       expect(processesIn(shell)).toEqual([]);
@@ -79,7 +79,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       ['a forking server that ignores SIGTERM', `exec ${server} fork stubborn`],
       ['a start script whose server ignores SIGTERM', `${server} fork stubborn`],
     ])('behind %s', async (_, command) => {
-      const cg = start(...agent, '--stop-timeout', '200ms', ...script(command));
+      const cg = start(...agentArgs, '--stop-timeout', '200ms', ...script(command));
       await expectRestart(cg, 'worker');
       await cg.waitForOutput('did not exit within 0.2 s');
       expect(await cg.stop()).toBe(137);
@@ -87,7 +87,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
     });
 
     itUnless(withoutTools('script'), 'on a terminal, with Ctrl-C', async () => {
-      const cg = startOnTerminal(...agent, ...script(`(${server} fork &); sleep 600`));
+      const cg = startOnTerminal(...agentArgs, ...script(`(${server} fork &); sleep 600`));
       await expectRestart(cg, 'worker');
       cg.child.stdin?.write('\x03');
       expect(await cg.exited).toBe(130);
@@ -97,19 +97,19 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
 
   describe('the agent', () => {
     it('waits for the graceful shutdown of a server whose start script has exited, and signals it once', async () => {
-      const cg = start(...agent, ...script(`${server} slow`));
+      const cg = start(...agentArgs, ...script(`${server} slow`));
       await cg.waitForOutput('server has 1');
       cg.child.kill('SIGTERM');
       await cg.waitForOutput('server SIGTERM');
       await cg.waitForOutput('sh exited');
-      expect([cg.child.exitCode, servers().length]).toEqual([null, 1]);
+      expect([cg.child.exitCode, serverPids().length]).toEqual([null, 1]);
       shell.write('finish', '');
       expect(await cg.exited).toBe(0);
       expect(cg.out).toBe('server has 1\nserver SIGTERM\n');
     });
 
     it('stops the workers of a service that has crashed', async () => {
-      const cg = start(...agent, ...script(`${server} fork & read -r line; exit 3`));
+      const cg = start(...agentArgs, ...script(`${server} fork & read -r line; exit 3`));
       await cg.waitForOutput('worker has 1');
       cg.child.stdin?.write('\n');
       expect(await cg.exited).toBe(3);
@@ -117,11 +117,11 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
     });
 
     it('warns that it cannot supervise a command that daemonizes and exits', async () => {
-      const cg = start(...agent, ...script(`setsid ${server} & read -r line`));
+      const cg = start(...agentArgs, ...script(`setsid ${server} & read -r line`));
       await cg.waitForOutput('server has 1');
       cg.child.stdin?.write('\n');
       expect(await cg.exited).toBe(0);
-      await cg.waitForOutput(`sh left a daemon running (${servers().join()}), which the agent cannot supervise.`);
+      await cg.waitForOutput(`sh left a daemon running (${serverPids().join()}), which the agent cannot supervise.`);
     });
 
     it('ignores SIGUSR1 and SIGUSR2 when it has no service, and opens no debugger', async () => {
@@ -152,7 +152,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
   });
 
   describe.each(['agent', 'run'])('cg %s', (name) => {
-    const command = name === 'agent' ? agent : ['run'];
+    const command = name === 'agent' ? agentArgs : ['run'];
 
     it.each([
       ['a start script', script(`${server} fork`)],
@@ -183,7 +183,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       const cg = start('run', ...script(`${server} & true`));
       expect(await cg.exited).toBe(0);
       await cg.waitForOutput('server has 1');
-      expect(servers()).toHaveLength(1);
+      expect(serverPids()).toHaveLength(1);
     });
 
     itUnless(withoutTools('script'), 'lets the command read stdin and prompt on /dev/tty', async () => {
@@ -216,7 +216,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
     const withoutExecve = 'execve' in process || process.env['TEST_CG'] ? undefined : 'this Node has no process.execve';
 
     itUnless(withoutExecve, 'the agent reaps orphans, forwards signals, restarts, and stops cleanly', async () => {
-      const cg = Supervisor.start(shell, [...agent, ...script(`(true &); (true &); ${server} fork`)], asPid1);
+      const cg = Supervisor.start(shell, [...agentArgs, ...script(`(true &); (true &); ${server} fork`)], asPid1);
       await expectRestart(cg, 'worker');
       await eventually('PID 1 has no zombies', (seen) => {
         const live = processesIn(shell).map(({ pid }) => pid);

@@ -118,8 +118,8 @@ describeUnless(withoutTools('script'), 'on a terminal', () => {
     try {
       await shell.cg('set', 'app', '{"port": 1}', '--schema', schema);
       const wait = ['wait', 'app', '--timeout', '3s'];
-      const [piped, shown] = await Promise.all([shell.cg(...wait), shell.onTerminal(wait)]);
-      expect(shown).toMatchObject({
+      const [piped, onTerminal] = await Promise.all([shell.cg(...wait), shell.onTerminal(wait)]);
+      expect(onTerminal).toMatchObject({
         code: 1,
         written: like(/\r\x1b\[KWaiting for all instances to apply version 1 of app …/),
       });

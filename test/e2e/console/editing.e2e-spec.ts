@@ -15,7 +15,7 @@ const jsonSchema = {
   required: ['port'],
 };
 /** JavaScript would print both numbers differently. */
-const exact = '"id":9223372036854775807,"rate":1.0';
+const exactNumbers = '"id":9223372036854775807,"rate":1.0';
 
 describeConsole('the web console', () => {
   let world: World;
@@ -27,12 +27,12 @@ describeConsole('the web console', () => {
   let key: string;
   let schemaId: string;
 
-  const stored = async (): Promise<string> => {
+  const readStoredContent = async (): Promise<string> => {
     const { text } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(200);
     return /"content":(\{.*?\}),"modIndex"/.exec(text)?.[1] ?? text;
   };
 
-  setUpConsole((place) => ({ world, browser, user } = place));
+  setUpConsole((context) => ({ world, browser, user } = context));
   beforeEach(async () => {
     user.browserErrors.length = 0;
     project = await world.aProject();
@@ -41,7 +41,7 @@ describeConsole('the web console', () => {
     await world
       .asAdmin('post', `/v1/projects/${project.id}/configs`)
       .type('application/json')
-      .send(`{"key":"${key}","schemaId":"${schemaId}","content":{${exact},"port":8080,"host":"a"}}`)
+      .send(`{"key":"${key}","schemaId":"${schemaId}","content":{${exactNumbers},"port":8080,"host":"a"}}`)
       .expect(201);
     path = `/projects/${project.id}/configs/${key}`;
   });
@@ -63,12 +63,12 @@ describeConsole('the web console', () => {
     await page.getByText('must be at most 65535, is 99999').waitFor();
     await field(page, 'Port').fill('9090');
     await publish(page, 'The old one is taken.');
-    expect(await stored()).toBe(`{${exact},"port":9090,"host":"a"}`);
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":9090,"host":"a"}`);
     // The undo button stays for as long as it applies.
     await page.clock.fastForward('30:00');
     await page.getByRole('button', { name: 'Undo version 2' }).click();
     await page.getByText('rolled back to version 1').waitFor();
-    expect(await stored()).toBe(`{${exact},"port":8080,"host":"a"}`);
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":8080,"host":"a"}`);
     expect(visitor.browserErrors).toEqual([]);
   });
 
@@ -86,7 +86,7 @@ describeConsole('the web console', () => {
     await page.getByRole('tab', { name: 'Form' }).click();
     expect(await field(page, 'host').inputValue()).toBe('b');
     await publish(page);
-    expect(await stored()).toBe(`{${exact},"port":8080,"host":"b"}`);
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":8080,"host":"b"}`);
   });
 
   it('merges when two tabs edit the same config', async () => {
@@ -107,7 +107,7 @@ describeConsole('the web console', () => {
     await other.getByRole('radio', { name: 'Yours: 2222' }).check();
     await other.getByRole('dialog').getByRole('button', { name: 'Merge', exact: true }).click();
     await publish(other);
-    expect(await stored()).toBe(`{${exact},"port":2222,"host":"other"}`);
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":2222,"host":"other"}`);
     await other.close();
     expect(user.browserErrors).toEqual([]);
   });
@@ -120,17 +120,17 @@ describeConsole('the web console', () => {
     await field(page, 'host').fill('typed');
     await Promise.all([watchStarted(), page.reload()]);
     await field(page, 'host').focus();
-    const typed = () => page.evaluate(`document.activeElement?.value`);
+    const focusedValue = () => page.evaluate(`document.activeElement?.value`);
     const configPath = `/v1/projects/${project.id}/configs/${key}`;
     await world
       .asAdmin('put', configPath)
       .send({ content: { port: 1 }, expectedVersion: 1 })
       .expect(200);
     await page.getByText('Version 2 was published').waitFor();
-    expect(await typed()).toBe('typed');
+    expect(await focusedValue()).toBe('typed');
     await world.asAdmin('delete', `${configPath}?expectedVersion=2`).expect(204);
     await page.getByText('This config was deleted').waitFor();
-    expect(await typed()).toBe('typed');
+    expect(await focusedValue()).toBe('typed');
     await page.reload();
     await page.getByText('"host": "typed"').waitFor();
   });
@@ -160,7 +160,7 @@ describeConsole('the web console', () => {
     await page.reload();
     expect(await field(page, 'host').inputValue()).toBe('typed offline');
     await publish(page);
-    expect(await stored()).toBe(`{${exact},"port":1234,"host":"typed offline"}`);
+    expect(await readStoredContent()).toBe(`{${exactNumbers},"port":1234,"host":"typed offline"}`);
   });
 
   it('can be used without a mouse', async () => {
@@ -182,7 +182,7 @@ describeConsole('the web console', () => {
     await page.getByLabel('Reason', { exact: true }).waitFor();
     await page.keyboard.press('Control+Enter');
     await page.getByText('Version 2 published').waitFor();
-    expect(await stored()).toContain('"port":4321');
+    expect(await readStoredContent()).toContain('"port":4321');
   });
 
   it('shows viewers the config and its author, read-only', async () => {

@@ -30,7 +30,7 @@ async function verifyTampered(text: string): Promise<Awaited<ReturnType<typeof v
 }
 
 /** Picks a record of a user's action, so that it has an actor to change. */
-const someIndex = async (): Promise<number> => {
+const userActionIndex = async (): Promise<number> => {
   const [record] = await sql(
     'SELECT index FROM audit_records WHERE actor_id IS NOT NULL ORDER BY index OFFSET 2 LIMIT 1',
   );
@@ -49,13 +49,13 @@ describe('audit log verification', () => {
     ['its outcome', "outcome = 'rejected', code = 'forbidden'"],
     ['its time', "at = '2020-01-01T00:00:00Z'"],
   ])('detects a change to a record: %s', async (_what, change) => {
-    const index = await someIndex();
+    const index = await userActionIndex();
     const result = await verifyTampered(`UPDATE audit_records SET ${change} WHERE index = ${index}`);
     expect(result).toMatchObject({ valid: false, firstBroken: { index, reason: expect.stringContaining('modified') } });
   });
 
   it('detects a record deleted from the middle', async () => {
-    const index = await someIndex();
+    const index = await userActionIndex();
     const result = await verifyTampered(`DELETE FROM audit_records WHERE index = ${index}`);
     expect(result.valid).toBe(false);
     expect(result.firstBroken.index).toBeGreaterThan(index);
@@ -75,9 +75,9 @@ describe('audit log verification', () => {
     const items = ['a', 'b'].map((key) => changesets.create(project, key));
     const { index } = (await changesets.post(items).expect(201)).body;
     expect(await verify()).toMatchObject({ valid: true });
-    const other = await someIndex();
+    const other = await userActionIndex();
     await changesets.proposeConflicting(project);
-    const refused = lastIndex();
+    const rejectedIndex = lastIndex();
     const firstItem = `index = ${index} AND place = 0`;
     for (const [text, undo, broken] of [
       [
@@ -96,9 +96,9 @@ describe('audit log verification', () => {
         other,
       ],
       [
-        `DELETE FROM refused_changesets WHERE index = ${refused}`,
-        `INSERT INTO refused_changesets VALUES (${refused}, '${project.id}')`,
-        refused,
+        `DELETE FROM refused_changesets WHERE index = ${rejectedIndex}`,
+        `INSERT INTO refused_changesets VALUES (${rejectedIndex}, '${project.id}')`,
+        rejectedIndex,
       ],
       [
         `INSERT INTO refused_changesets VALUES (${index}, '${project.id}')`,

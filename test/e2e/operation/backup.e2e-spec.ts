@@ -30,7 +30,7 @@ describe('a backup', () => {
     worlds.push(world);
     return world;
   };
-  const spool = (world: World): readonly string[] => {
+  const listSpoolFiles = (world: World): readonly string[] => {
     try {
       return readdirSync(join(world.app.get<Settings>(SETTINGS).dataDir, 'spool'));
     } catch {
@@ -68,7 +68,7 @@ describe('a backup', () => {
   it('reports the index and hash of the state that it contains', async () => {
     const { body } = await source.asAdmin('get', '/v1/cluster').expect(200);
     expect(backup).toMatchObject({ index: body.appliedIndex, stateHash: body.stateHash });
-    expect(spool(source)).toEqual([]);
+    expect(listSpoolFiles(source)).toEqual([]);
   });
 
   it('restores into a new cluster with its full history and a much higher log index', async () => {
@@ -105,7 +105,7 @@ describe('a backup', () => {
     await world.http('get', `/v1/read/${shop.apiKey}/${key}`).expect(200);
     const audit = await world.as(admin, 'get', '/v1/audit/verify').expect(200);
     expect(audit.body).toMatchObject({ valid: true, firstBroken: null });
-    expect(spool(world)).toEqual([]);
+    expect(listSpoolFiles(world)).toEqual([]);
 
     const change = { content: { port: 99 }, expectedVersion: 4 };
     const { body: changed } = await world.as(admin, 'put', path).send(change).expect(200);
@@ -171,7 +171,7 @@ describe('a backup', () => {
       expect(problem.detail).toMatch(detail);
       const { body: after } = await world.asAdmin('get', '/v1/cluster').expect(200);
       expect(after).toMatchObject({ clusterId: before.clusterId, stateHash: before.stateHash });
-      expect(spool(world)).toEqual([]);
+      expect(listSpoolFiles(world)).toEqual([]);
     });
 
     it('is rejected if it has the wrong Content-Type', async () => {
@@ -192,7 +192,7 @@ describe('a backup', () => {
     });
     afterEach(() => lock.end());
 
-    const waitUntilStarted = () => eventually('a backup is made', () => spool(source).length > 0);
+    const waitUntilStarted = () => eventually('a backup is made', () => listSpoolFiles(source).length > 0);
 
     it('is limited to one at a time per node', async () => {
       const first = takeBackup(source);
@@ -211,7 +211,7 @@ describe('a backup', () => {
       aborted.abort();
       expect(await gone).toBe('gone');
       await lock.query('COMMIT');
-      await eventually('the spool is empty', () => spool(source).length === 0);
+      await eventually('the spool is empty', () => listSpoolFiles(source).length === 0);
       await eventually('another backup succeeds', async () => {
         const { status } = await source.asAdmin('get', '/v1/cluster/backup').buffer(true).parse(binaryParser);
         return status === 200;
@@ -225,12 +225,12 @@ describe('a backup', () => {
     const path = `/v1/projects/${shop.id}/configs/${key}`;
     const read = `/v1/read/${shop.apiKey}/${key}`;
     const etagOf = async (pending: Promise<Response>) => (await pending).headers['etag'] ?? '';
-    const known = [await etagOf(source.asAdmin('get', path).expect(200))];
+    const oldEtags = [await etagOf(source.asAdmin('get', path).expect(200))];
     for (const version of [4, 5]) {
       const change = { content: { port: 80 + version }, expectedVersion: version };
-      known.push(await etagOf(source.asAdmin('put', path).send(change).expect(200)));
+      oldEtags.push(await etagOf(source.asAdmin('put', path).send(change).expect(200)));
     }
-    const [atBackup = '', , newest = ''] = known;
+    const [atBackup = '', , newest = ''] = oldEtags;
     const projectEtag = await etagOf(source.http('get', `/v1/read/${shop.apiKey}`).expect(200));
     await restore(world, backup.bytes).expect(200);
     const admin = await world.logIn(source.admin.email, adminPassword);
@@ -250,7 +250,7 @@ describe('a backup', () => {
     // Data in the backup is identical in both clusters, so its ETag stays valid.
     await world.http('get', read).set('If-None-Match', atBackup).expect(304);
     const changed = await change(atBackup).expect(200);
-    expect(known).not.toContain(changed.headers['etag']);
+    expect(oldEtags).not.toContain(changed.headers['etag']);
   });
 
   // Also modifies the source.
@@ -259,20 +259,20 @@ describe('a backup', () => {
     const path = `/v1/projects/${shop.id}/configs/${key}`;
     const { body: current } = await source.asAdmin('get', path).expect(200);
     const lostChange = { content: { port: 1 }, expectedVersion: current.version };
-    const { modIndex: lost } = (await source.asAdmin('put', path).send(lostChange).expect(200)).body;
+    const { modIndex: lostIndex } = (await source.asAdmin('put', path).send(lostChange).expect(200)).body;
     const { body: old } = await source.asAdmin('get', '/v1/cluster').expect(200);
     const { body: restored } = await restore(world, backup.bytes).expect(200);
 
     const read = `/v1/read/${shop.apiKey}/${key}`;
     for (const consistency of ['linearizable', 'local']) {
-      const response = await world.http('get', `${read}?consistency=${consistency}&minIndex=${lost}`);
+      const response = await world.http('get', `${read}?consistency=${consistency}&minIndex=${lostIndex}`);
       const { detail } = expectProblem(response, 503, 'index-not-reached');
-      expect(detail).toContain(`${lost} was issued by the former cluster ${old.clusterId}`);
+      expect(detail).toContain(`${lostIndex} was issued by the former cluster ${old.clusterId}`);
       expect(detail).toContain(`only up to index ${backup.index} (restored)`);
     }
     await world.http('get', `${read}?minIndex=${backup.index}`).expect(200);
     const watched = `${world.url}/v1/watch/${shop.apiKey}?keys=${key}`;
-    const stream = await EventStream.open(watched, { lastEventId: `${lost}` });
+    const stream = await EventStream.open(watched, { lastEventId: `${lostIndex}` });
     const [first] = await stream.first(1);
     stream.close();
     expect(first).toMatchObject({ event: 'resync', data: { items: [{ key, version: 4, content: { port: 4 } }] } });

@@ -59,8 +59,8 @@ describe('a single-node cluster', () => {
       'node-not-joinable',
     );
     expect(detail).toMatch(/^No waiting node responded: .*ECONNREFUSED/);
-    const own = expectProblem(await post('/members', { ...node, raftAddress }), 409, 'node-not-joinable');
-    expect(own.detail).toBe(`The node at ${raftAddress} is solo, not node-2.`);
+    const selfJoin = expectProblem(await post('/members', { ...node, raftAddress }), 409, 'node-not-joinable');
+    expect(selfJoin.detail).toBe(`The node at ${raftAddress} is solo, not node-2.`);
     const { body } = await post('/members', { ...node, id: 'solo', raftAddress }).expect(200);
     expect(body.members).toHaveLength(1);
   });

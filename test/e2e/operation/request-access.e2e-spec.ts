@@ -21,7 +21,7 @@ let author: Session;
 let shopEditor: Session;
 let items: readonly [billing: Item, shop: Item];
 
-const tomorrow = (): object => ({ publishAt: new Date(Date.now() + 86_400_000).toISOString() });
+const scheduledForTomorrow = (): object => ({ publishAt: new Date(Date.now() + 86_400_000).toISOString() });
 const grant = ({ id }: TestProject, { userId }: Session, role: string) =>
   world.asAdmin('post', `/v1/projects/${id}/roles`).send({ userId, role }).expect(201);
 
@@ -47,10 +47,10 @@ beforeEach(async () => {
 
 describe('the author of a change request', () => {
   const open = async (overrides: object = {}): Promise<string> =>
-    (await requests.open(author, items, { ...tomorrow(), ...overrides }).expect(201)).body.id;
+    (await requests.open(author, items, { ...scheduledForTomorrow(), ...overrides }).expect(201)).body.id;
   const withdraw = (id: string, caller: Credential) => world.as(caller, 'post', `/v1/requests/${id}/withdraw`);
   const dropBilling = (id: string, caller: Credential) =>
-    world.as(caller, 'put', `/v1/requests/${id}`).send({ title: 'Less', items: [items[1]], ...tomorrow() });
+    world.as(caller, 'put', `/v1/requests/${id}`).send({ title: 'Less', items: [items[1]], ...scheduledForTomorrow() });
 
   it.each([
     ['the viewer role', () => ({ role: 'viewer' })],
@@ -66,7 +66,11 @@ describe('the author of a change request', () => {
 
   it('cannot replace it by source with a token limited to one of its projects', async () => {
     const [id, token] = [await open({ source: 'main' }), await tokenOf(author, { projectId: shop.id })];
-    expectProblem(await requests.open(token, [items[1]], { ...tomorrow(), source: 'main' }), 403, 'forbidden');
+    expectProblem(
+      await requests.open(token, [items[1]], { ...scheduledForTomorrow(), source: 'main' }),
+      403,
+      'forbidden',
+    );
     expect((await requests.get(id)).body.state).toBe('approved');
   });
 
@@ -78,7 +82,7 @@ describe('the author of a change request', () => {
   it('edits, replaces and withdraws it with a token that could make the change', async () => {
     const [id, token] = [await open({ source: 'main' }), await tokenOf(author, { role: 'editor' })];
     await dropBilling(id, token).expect(200);
-    const next = await requests.open(token, items, { ...tomorrow(), source: 'main' }).expect(201);
+    const next = await requests.open(token, items, { ...scheduledForTomorrow(), source: 'main' }).expect(201);
     expect((await requests.get(id)).body.state).toBe('withdrawn');
     await withdraw(next.body.id, token).expect(200);
   });
@@ -141,7 +145,10 @@ describe('a change request that spans two projects', () => {
 
   /** Opens a change request that is due in a second. Retries if a busy machine misses that time. */
   const openDue = (time: 'publishAt' | 'until'): Promise<string> =>
-    eventually('it is open', async () => (await requests.open(author, items, { [time]: soon() })).body.id);
+    eventually(
+      'the change request is open',
+      async () => (await requests.open(author, items, { [time]: soon() })).body.id,
+    );
 
   beforeEach(async () => {
     scheduler = jest.spyOn(world.app.get(ChangeRequestScheduler), 'perform').mockResolvedValue();
@@ -190,8 +197,8 @@ describe('a change request that spans two projects', () => {
   });
 
   it('stays hidden from a project that was removed from it, even after it is closed', async () => {
-    const { id } = (await requests.open(author, items, tomorrow()).expect(201)).body;
-    const edited = { title: 'Change ledger', items: [items[0]], ...tomorrow() };
+    const { id } = (await requests.open(author, items, scheduledForTomorrow()).expect(201)).body;
+    const edited = { title: 'Change ledger', items: [items[0]], ...scheduledForTomorrow() };
     await world.as(author, 'put', `/v1/requests/${id}`).send(edited).expect(200);
     const withdrawn = await world.as(author, 'post', `/v1/requests/${id}/withdraw`).expect(200);
     expectProblem(await requests.get(id, shopEditor), 404, 'request-not-found');
@@ -223,7 +230,8 @@ describe('a viewer who guesses a secret', () => {
   it('gets the same errors in a change request whether or not its content matches the secret', async () => {
     const open = async (guess: string): Promise<string> => {
       const item = { projectId: shop.id, key: 'pins', operation: 'update', expectedVersion: 1 };
-      return (await requests.open(author, [{ ...item, content: listWith(guess) }], tomorrow()).expect(201)).body.id;
+      return (await requests.open(author, [{ ...item, content: listWith(guess) }], scheduledForTomorrow()).expect(201))
+        .body.id;
     };
     const [matching, other] = [await open('next'), await open('wrong')];
     await putSecret(shop).send({ value: 'next' }).expect(200);

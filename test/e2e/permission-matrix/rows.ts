@@ -17,7 +17,7 @@ async function aConfig({ world, project, schema }: MatrixFixture): Promise<{ key
 }
 
 /** Grants or revokes the guest's role. */
-async function aRole({ world, project, guest }: MatrixFixture, hasRole: boolean): Promise<void> {
+async function setGuestRole({ world, project, guest }: MatrixFixture, hasRole: boolean): Promise<void> {
   const path = `/v1/projects/${project.id}/roles`;
   if (hasRole) await world.asAdmin('post', path).send({ userId: guest.userId, role: 'viewer' });
   else await world.asAdmin('delete', `${path}/${guest.userId}`);
@@ -87,7 +87,7 @@ const projects: Readonly<Record<string, Row>> = {
   }),
   listRoles: row(may.members),
   grantRole: row(may.projectAdmins, async (fixture) => {
-    await aRole(fixture, false);
+    await setGuestRole(fixture, false);
     return { body: { userId: fixture.guest.userId, role: 'viewer' } };
   }),
   changeRole: row(may.projectAdmins, ({ viewer }) => ({
@@ -95,7 +95,7 @@ const projects: Readonly<Record<string, Row>> = {
     body: { role: 'viewer' },
   })),
   revokeRole: row(may.projectAdmins, async (fixture) => {
-    await aRole(fixture, true);
+    await setGuestRole(fixture, true);
     return { parameters: { userId: fixture.guest.userId } };
   }),
 };
@@ -300,6 +300,9 @@ export const rows: Readonly<Record<string, Row>> = {
   ...cluster,
   ...others,
   ...Object.fromEntries(
-    Object.entries(apiTokenRows).map(([name, open]) => [name, { ...open, rule: may.allowApiTokens(open.rule) }]),
+    Object.entries(apiTokenRows).map(([name, baseRow]) => [
+      name,
+      { ...baseRow, rule: may.allowApiTokens(baseRow.rule) },
+    ]),
   ),
 };

@@ -14,12 +14,12 @@ export type Verdict =
   | 'token-expired';
 export type Rule = Readonly<Record<Actor, Verdict>>;
 
-const noTokens = {
+const unauthenticatedVerdicts = {
   nobody: 'unauthenticated',
   'expired token': 'token-expired',
   'deleted user': 'unauthenticated',
 } as const;
-/** API tokens are forbidden by default. `allowApiTokens` lifts that. */
+/** API tokens are forbidden by default. Wrap the rule in `allowApiTokens` to permit them. */
 const verdicts = (
   ...[admin, projectAdmin, editor, viewer, stranger]: readonly [Verdict, Verdict, Verdict, Verdict, Verdict]
 ): Rule => ({
@@ -29,7 +29,7 @@ const verdicts = (
   editor,
   viewer,
   stranger,
-  ...noTokens,
+  ...unauthenticatedVerdicts,
 });
 
 /** An API token has the same access as its owner. */
@@ -54,6 +54,6 @@ export const adminsOfRequest = verdicts('allowed', 'allowed', 'forbidden', 'forb
 export const authorOfRequest = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'hidden request');
 export const editors = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden');
 export const projectAdmins = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'hidden');
-/** The project is hidden from everyone else. */
+/** Like `systemAdminOfProject`, but for a deleted project, which is hidden from everyone else. */
 export const onlySystemAdmin = verdicts('allowed', 'hidden', 'hidden', 'hidden', 'hidden');
 export const systemAdminOfProject = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'hidden');

@@ -15,11 +15,11 @@ async function aGroup({ world, project }: MatrixFixture): Promise<string> {
 export const accounts: Readonly<Record<string, Row>> = {
   listGroupRoles: row(may.members),
   grantGroupRole: row(may.projectAdmins, () => ({ body: { group: unique('group'), role: 'viewer' } })),
-  changeGroupRole: row(may.projectAdmins, async (cast) => ({
-    query: `?group=${await aGroup(cast)}`,
+  changeGroupRole: row(may.projectAdmins, async (fixture) => ({
+    query: `?group=${await aGroup(fixture)}`,
     body: { role: 'editor' },
   })),
-  revokeGroupRole: row(may.projectAdmins, async (cast) => ({ query: `?group=${await aGroup(cast)}` }), 204),
+  revokeGroupRole: row(may.projectAdmins, async (fixture) => ({ query: `?group=${await aGroup(fixture)}` }), 204),
   getPeople: row(may.anyUser, ({ viewer }) => ({ query: `?ids=${viewer.userId}` })),
   // Forbidden for API tokens, because the resulting session would have more permissions than the token.
   grantLogin: row(may.anyUser, () => ({ body: { code: aCode(), machine: 'laptop' } })),

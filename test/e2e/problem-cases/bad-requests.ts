@@ -3,8 +3,8 @@ import { cases } from './case';
 
 const malformed = cases(400, 'malformed-json');
 const invalid = cases(400, 'validation-failed');
-const body = (what: string, pointer: string, send: Case['send']): Case => invalid(what, send, [{ pointer }]);
-const parameter = (path: string, name: string): Case =>
+const invalidBody = (what: string, pointer: string, send: Case['send']): Case => invalid(what, send, [{ pointer }]);
+const invalidParameter = (path: string, name: string): Case =>
   invalid(
     `the query parameter in ${path}`,
     (shop) => shop.admin('get', path.replace('{project}', shop.project.id).replace('{key}', shop.key)),
@@ -28,10 +28,12 @@ const unparsableBodies: readonly Case[] = [
 ];
 
 const bodies: readonly Case[] = [
-  body('a body that is not an object', '', (shop) => shop.text('post', '/v1/projects', '[]')),
-  body('no body', '', (shop) => shop.admin('post', '/v1/projects')),
-  body('an unknown field', '/colour', (shop) => shop.admin('post', '/v1/projects', { name: 'x', colour: 'red' })),
-  body('a field named __proto__', '/__proto__', (shop) =>
+  invalidBody('a body that is not an object', '', (shop) => shop.text('post', '/v1/projects', '[]')),
+  invalidBody('no body', '', (shop) => shop.admin('post', '/v1/projects')),
+  invalidBody('an unknown field', '/colour', (shop) =>
+    shop.admin('post', '/v1/projects', { name: 'x', colour: 'red' }),
+  ),
+  invalidBody('a field named __proto__', '/__proto__', (shop) =>
     shop.text('post', '/v1/projects', '{"name":"x","__proto__":{}}'),
   ),
   invalid('a missing field', (shop) => shop.admin('post', '/v1/projects', { description: 'x' }), [
@@ -54,14 +56,14 @@ const bodies: readonly Case[] = [
     ),
   ),
   ...(['/configs/{key}', '', '/roles/{viewer}'] as const).map((path) =>
-    body(`an unknown field when deleting ${path || 'a project'}`, '/nonsense', (shop) =>
+    invalidBody(`an unknown field when deleting ${path || 'a project'}`, '/nonsense', (shop) =>
       shop.admin('delete', shop.at(path.replace('{key}', shop.key).replace('{viewer}', shop.viewer.userId)), {
         nonsense: 1,
       }),
     ),
   ),
-  body('a delete with an array body', '', (shop) => shop.text('delete', shop.at(''), '[]')),
-  body('an invalid version in a delete', '/expectedVersion', (shop) =>
+  invalidBody('a delete with an array body', '', (shop) => shop.text('delete', shop.at(''), '[]')),
+  invalidBody('an invalid version in a delete', '/expectedVersion', (shop) =>
     shop.admin('delete', shop.config(), { expectedVersion: '1' }),
   ),
   invalid(
@@ -69,13 +71,13 @@ const bodies: readonly Case[] = [
     (shop) => shop.admin('delete', `${shop.config()}?expectedVersion=1`, { expectedVersion: 2 }),
     [{ parameter: 'expectedVersion' }],
   ),
-  body('missing content', '/content', (shop) => shop.admin('put', shop.config(), { expectedVersion: 1 })),
+  invalidBody('missing content', '/content', (shop) => shop.admin('put', shop.config(), { expectedVersion: 1 })),
   ...[0, 1.5, '1', -1].map((expectedVersion) =>
-    body(`the version ${JSON.stringify(expectedVersion)}`, '/expectedVersion', (shop) =>
+    invalidBody(`the version ${JSON.stringify(expectedVersion)}`, '/expectedVersion', (shop) =>
       shop.admin('put', shop.config(), { content: { port: 1 }, expectedVersion }),
     ),
   ),
-  body('an invalid key', '/key', (shop) =>
+  invalidBody('an invalid key', '/key', (shop) =>
     shop.admin('post', shop.at('/configs'), { key: '.x', schemaId: shop.schema.id, content: 1 }),
   ),
   invalid(
@@ -83,52 +85,52 @@ const bodies: readonly Case[] = [
     (shop) => shop.admin('post', shop.at('/configs'), { key: 'настройки', schemaId: shop.schema.id, content: 1 }),
     [{ pointer: '/key', keyword: 'matches', message: expect.stringContaining('ASCII letters') }],
   ),
-  body('an invalid role', '/role', (shop) =>
+  invalidBody('an invalid role', '/role', (shop) =>
     shop.admin('post', shop.at('/roles'), { userId: shop.viewer.userId, role: 'owner' }),
   ),
-  body('neither userId nor email', '', (shop) => shop.admin('post', shop.at('/roles'), { role: 'viewer' })),
+  invalidBody('neither userId nor email', '', (shop) => shop.admin('post', shop.at('/roles'), { role: 'viewer' })),
   ...['seven77', 'x'.repeat(129)].map((password) =>
-    body(`a password of ${password.length} characters`, '/password', (shop) =>
+    invalidBody(`a password of ${password.length} characters`, '/password', (shop) =>
       shop.admin('post', '/v1/users', { email: 'a@example.com', password }),
     ),
   ),
-  body('an invalid email address', '/email', (shop) =>
+  invalidBody('an invalid email address', '/email', (shop) =>
     shop.admin('post', '/v1/users', { email: 'a', password: 'x'.repeat(8) }),
   ),
-  body('changing one’s own password without the current one', '/currentPassword', (shop) =>
+  invalidBody('changing one’s own password without the current one', '/currentPassword', (shop) =>
     shop.asViewer('patch', `/v1/users/${shop.viewer.userId}`, { password: 'another password' }),
   ),
 ];
 
 const parameters: readonly Case[] = [
-  parameter('/v1/projects?limit=0', 'limit'),
-  parameter('/v1/projects?limit=201', 'limit'),
-  parameter('/v1/projects?limit=1e1', 'limit'),
-  parameter('/v1/projects?limit=1&limit=2', 'limit'),
-  parameter('/v1/projects?cursor=nonsense', 'cursor'),
-  parameter('/v1/schemas?cursor=W10', 'cursor'),
-  parameter('/v1/users?cursor=bnVsbA', 'cursor'),
-  parameter('/v1/audit?cursor=WyJ4Il0', 'cursor'),
-  parameter('/v1/projects/{project}/roles?cursor=e30', 'cursor'),
-  parameter('/v1/projects/{project}/configs?cursor=WyIuIl0', 'cursor'),
-  parameter('/v1/projects/{project}/configs/{key}/revisions?cursor=WyJ4Il0', 'cursor'),
-  parameter('/v1/projects/{project}/configs?include=all', 'include'),
-  parameter('/v1/projects?colour=red', 'colour'),
-  parameter('/v1/configs/last-changes?projectIds=a,,b', 'projectIds'),
-  parameter('/v1/schemas?sort=age', 'sort'),
-  parameter('/v1/projects/{project}?colour=red', 'colour'),
-  parameter('/v1/projects?q=%00', 'q'),
-  parameter('/v1/projects?consistency=eventual', 'consistency'),
-  parameter('/v1/projects?maxStaleness=1s', 'maxStaleness'),
-  parameter('/v1/projects?consistency=local&maxStaleness=soon', 'maxStaleness'),
-  parameter('/v1/projects?minIndex=-1', 'minIndex'),
-  parameter('/v1/audit?since=yesterday', 'since'),
-  parameter('/v1/audit?configKey={key}', 'configKey'),
-  parameter('/v1/audit?projectId={project}&configKey=never.was', 'configKey'),
-  parameter('/v1/audit/verify?fast=true', 'fast'),
-  parameter('/v1/projects/{project}/configs/{key}/diff?from=1', 'to'),
-  parameter('/v1/projects/{project}/configs/{key}/diff?from=1&to=x', 'to'),
-  parameter('/v1/projects/{project}/configs/{key}/revisions/0', 'version'),
+  invalidParameter('/v1/projects?limit=0', 'limit'),
+  invalidParameter('/v1/projects?limit=201', 'limit'),
+  invalidParameter('/v1/projects?limit=1e1', 'limit'),
+  invalidParameter('/v1/projects?limit=1&limit=2', 'limit'),
+  invalidParameter('/v1/projects?cursor=nonsense', 'cursor'),
+  invalidParameter('/v1/schemas?cursor=W10', 'cursor'),
+  invalidParameter('/v1/users?cursor=bnVsbA', 'cursor'),
+  invalidParameter('/v1/audit?cursor=WyJ4Il0', 'cursor'),
+  invalidParameter('/v1/projects/{project}/roles?cursor=e30', 'cursor'),
+  invalidParameter('/v1/projects/{project}/configs?cursor=WyIuIl0', 'cursor'),
+  invalidParameter('/v1/projects/{project}/configs/{key}/revisions?cursor=WyJ4Il0', 'cursor'),
+  invalidParameter('/v1/projects/{project}/configs?include=all', 'include'),
+  invalidParameter('/v1/projects?colour=red', 'colour'),
+  invalidParameter('/v1/configs/last-changes?projectIds=a,,b', 'projectIds'),
+  invalidParameter('/v1/schemas?sort=age', 'sort'),
+  invalidParameter('/v1/projects/{project}?colour=red', 'colour'),
+  invalidParameter('/v1/projects?q=%00', 'q'),
+  invalidParameter('/v1/projects?consistency=eventual', 'consistency'),
+  invalidParameter('/v1/projects?maxStaleness=1s', 'maxStaleness'),
+  invalidParameter('/v1/projects?consistency=local&maxStaleness=soon', 'maxStaleness'),
+  invalidParameter('/v1/projects?minIndex=-1', 'minIndex'),
+  invalidParameter('/v1/audit?since=yesterday', 'since'),
+  invalidParameter('/v1/audit?configKey={key}', 'configKey'),
+  invalidParameter('/v1/audit?projectId={project}&configKey=never.was', 'configKey'),
+  invalidParameter('/v1/audit/verify?fast=true', 'fast'),
+  invalidParameter('/v1/projects/{project}/configs/{key}/diff?from=1', 'to'),
+  invalidParameter('/v1/projects/{project}/configs/{key}/diff?from=1&to=x', 'to'),
+  invalidParameter('/v1/projects/{project}/configs/{key}/revisions/0', 'version'),
   invalid(
     'different versions in the query and the body',
     (shop) => shop.admin('put', `${shop.config()}?expectedVersion=2`, { content: { port: 1 }, expectedVersion: 1 }),

@@ -59,4 +59,10 @@ type Send = Case['send'];
 /** Returns a factory for cases with this status and code. */
 export const cases =
   (status: number, code: string) =>
-  (what: string, send: Send, at?: Case['at']): Case => ({ what, status, code, send, ...(at && { at }) });
+  (what: string, send: Send, errorLocations?: Case['at']): Case => ({
+    what,
+    status,
+    code,
+    send,
+    ...(errorLocations && { at: errorLocations }),
+  });

@@ -2,8 +2,8 @@ import { unique } from '../../support/remote-world';
 import type { Case } from './case';
 import { cases } from './case';
 
-const large = cases(413, 'payload-too-large');
-const media = cases(415, 'unsupported-media-type');
+const tooLarge = cases(413, 'payload-too-large');
+const unsupportedMedia = cases(415, 'unsupported-media-type');
 const unrepresentable = (what: string, json: string, pointer: string): Case =>
   cases(422, 'value-not-representable')(what, (shop) => shop.content(json), [{ pointer: `/content${pointer}` }]);
 const invalidSchema = (what: string, content: unknown): Case =>
@@ -13,25 +13,25 @@ export const nested = (levels: number): string => '['.repeat(levels) + ']'.repea
 
 /** These assume MAX_CONTENT_BYTES=2KiB, MAX_SCHEMA_BYTES=3KiB and MAX_REQUEST_BYTES=8KiB. */
 const sizes: readonly Case[] = [
-  large('a request', (shop) => shop.content(`"${'x'.repeat(9000)}"`)),
-  large('content to validate', (shop) => shop.content(`"${'x'.repeat(2100)}"`)),
-  large('content to write', (shop) =>
+  tooLarge('a request', (shop) => shop.content(`"${'x'.repeat(9000)}"`)),
+  tooLarge('content to validate', (shop) => shop.content(`"${'x'.repeat(2100)}"`)),
+  tooLarge('content to write', (shop) =>
     shop.admin('put', shop.config(), { content: 'x'.repeat(2100), expectedVersion: 1 }),
   ),
-  large('a schema', (shop) =>
+  tooLarge('a schema', (shop) =>
     shop.admin('post', '/v1/schemas', { name: 'large', content: { description: 'x'.repeat(3100) } }),
   ),
-  large('a schema in an impact preview', (shop) =>
+  tooLarge('a schema in an impact preview', (shop) =>
     shop.admin('post', `/v1/schemas/${shop.schema.id}/impact`, { content: { title: 'x'.repeat(3100) } }),
   ),
 ];
 
 const types: readonly Case[] = [
-  media('a form', ({ world }) => world.asAdmin('post', '/v1/projects').type('form').send({ name: 'x' })),
+  unsupportedMedia('a form', ({ world }) => world.asAdmin('post', '/v1/projects').type('form').send({ name: 'x' })),
   ...['text/plain', 'application/json; charset=latin1', 'application/jsonp'].map((type) =>
-    media(type, ({ world }) => world.asAdmin('post', '/v1/projects').type(type).send('{"name":"x"}')),
+    unsupportedMedia(type, ({ world }) => world.asAdmin('post', '/v1/projects').type(type).send('{"name":"x"}')),
   ),
-  media('an unknown encoding', (shop) =>
+  unsupportedMedia('an unknown encoding', (shop) =>
     shop.text('post', '/v1/projects', '{"name":"x"}').set('Content-Encoding', 'compress'),
   ),
 ];

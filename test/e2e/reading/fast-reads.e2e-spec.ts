@@ -88,11 +88,11 @@ describe('a read on the fast path', () => {
 
 describe('reading all configs of a project', () => {
   it.each(['get', 'head'] as const)('serves %s on the fast path once the response is cached', async (method) => {
-    const own = await world.aProject();
+    const ownProject = await world.aProject();
     const schema = await world.aSchema(true);
-    await world.aConfig(own, schema, 'one', { port: 1 });
-    const read = (query = '') => world.http(method, `/v1/read/${own.apiKey}${query}`);
-    const byHeader = () => world.http(method, '/v1/read').set('X-API-Key', own.apiKey);
+    await world.aConfig(ownProject, schema, 'one', { port: 1 });
+    const read = (query = '') => world.http(method, `/v1/read/${ownProject.apiKey}${query}`);
+    const byHeader = () => world.http(method, '/v1/read').set('X-API-Key', ownProject.apiKey);
     const first = await slow(() => read());
     const { body } = await fast(() => read());
     if (method === 'get') expect(body).toMatchObject({ items: [{ key: 'one' }] });
@@ -100,7 +100,7 @@ describe('reading all configs of a project', () => {
     expect(toComparable(await fast(() => byHeader()))).toEqual(toComparable(first));
     expect(toComparable(await fast(() => read('?consistency=local')))).toMatchObject({ hasAge: true });
     await fast(() => read().set('If-None-Match', String(first.headers['etag'])).expect(304));
-    await world.aConfig(own, schema, 'two', { port: 2 });
+    await world.aConfig(ownProject, schema, 'two', { port: 2 });
     const later = await slow(() => read());
     expect(later.headers['etag']).not.toBe(first.headers['etag']);
     expect(toComparable(await fast(() => read()))).toEqual(toComparable(later));
@@ -109,10 +109,10 @@ describe('reading all configs of a project', () => {
 
 describe('reading a project that is too large for a single buffer', () => {
   it('returns 304 on the fast path if the ETag matches', async () => {
-    const own = await world.aProject();
+    const ownProject = await world.aProject();
     const schema = await world.aSchema(true);
-    for (let n = 0; n < 5; n++) await world.aConfig(own, schema, `large-${n}`, 'x'.repeat(1.9 * 1024 ** 2));
-    const read = (method: 'get' | 'head', query = '') => world.http(method, `/v1/read/${own.apiKey}${query}`);
+    for (let n = 0; n < 5; n++) await world.aConfig(ownProject, schema, `large-${n}`, 'x'.repeat(1.9 * 1024 ** 2));
+    const read = (method: 'get' | 'head', query = '') => world.http(method, `/v1/read/${ownProject.apiKey}${query}`);
     const { headers } = await slow(() => read('head').expect(200));
     for (const method of ['get', 'head'] as const) {
       const notModified = (query?: string) =>
@@ -123,7 +123,7 @@ describe('reading a project that is too large for a single buffer', () => {
     }
     const { headers: later } = await world.asAdmin(
       'delete',
-      `/v1/projects/${own.id}/configs/large-0?expectedVersion=1`,
+      `/v1/projects/${ownProject.id}/configs/large-0?expectedVersion=1`,
     );
     await fast(() => read('get').set('If-None-Match', `"${later['x-config-index']}-gzip"`).expect(304));
   });
@@ -143,15 +143,15 @@ describe('a read with a minIndex that has not been reached', () => {
   });
 });
 
-async function aNodeWith(
+async function withNode(
   variables: Readonly<Record<string, string>>,
   check: (node: World, key: string) => Promise<void>,
 ) {
   const node = await aWorld(variables);
   try {
-    const own = await node.aProject();
-    await node.aConfig(own, await node.aSchema(true), 'app');
-    await check(node, own.apiKey);
+    const ownProject = await node.aProject();
+    await node.aConfig(ownProject, await node.aSchema(true), 'app');
+    await check(node, ownProject.apiKey);
   } finally {
     await node.close();
   }
@@ -160,7 +160,7 @@ const spyOnFastReads = (node: World) => jest.spyOn(node.app.get(SampledReads, { 
 
 describe('a node with a read rate limit', () => {
   it('counts fast and routed reads together, and rejects on the route', () =>
-    aNodeWith({ RATE_LIMIT_READ: '6' }, async (node, apiKey) => {
+    withNode({ RATE_LIMIT_READ: '6' }, async (node, apiKey) => {
       const fastReadSpy = spyOnFastReads(node);
       const read = (query = '') => node.http('get', `/v1/read/${apiKey}/app${query}`);
       const remaining: (string | undefined)[] = [];
@@ -185,7 +185,7 @@ describe('a cross-origin read', () => {
     ['*', '*', 'X-API-Key, Accept-Encoding'],
     [undefined, undefined, 'X-API-Key, Accept-Encoding'],
   ])("matches the route's response with CORS_ORIGINS=%s", async (origins, allowOrigin, vary) => {
-    await aNodeWith(origins === undefined ? {} : { CORS_ORIGINS: origins }, async (node, apiKey) => {
+    await withNode(origins === undefined ? {} : { CORS_ORIGINS: origins }, async (node, apiKey) => {
       const fastReadSpy = spyOnFastReads(node);
       for (const headers of [{ Origin: 'https://console.example.com' }, {}]) {
         const read = (query: string) => node.http('get', `/v1/read/${apiKey}/app${query}`).set(headers).expect(200);
@@ -205,7 +205,7 @@ describe('a node behind a proxy', () => {
   const hstsHeader = 'strict-transport-security';
 
   it('trusts X-Forwarded-Proto from a trusted proxy', () =>
-    aNodeWith({ TRUST_PROXY: 'loopback' }, async (node, apiKey) => {
+    withNode({ TRUST_PROXY: 'loopback' }, async (node, apiKey) => {
       const fastReadSpy = spyOnFastReads(node);
       for (const [proto, isSecure] of [
         ['https', true],
@@ -225,7 +225,7 @@ describe('a node behind a proxy', () => {
     }));
 
   it('ignores X-Forwarded-Proto from any other address', () =>
-    aNodeWith({ TRUST_PROXY: '192.0.2.1' }, async (node, apiKey) => {
+    withNode({ TRUST_PROXY: '192.0.2.1' }, async (node, apiKey) => {
       const { headers } = await node.http('get', `/v1/read/${apiKey}/app`).set('X-Forwarded-Proto', 'https');
       expect(hstsHeader in headers).toBe(false);
     }));

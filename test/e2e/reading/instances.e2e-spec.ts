@@ -13,7 +13,7 @@ beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => void (fixture = await WatchFixture.forWorld(world)));
 afterEach(() => fixture.close());
 
-const instances = async (): Promise<InstancesDto> =>
+const listInstances = async (): Promise<InstancesDto> =>
   (await world.asAdmin('get', fixture.path('instances')).expect(200)).body as InstancesDto;
 
 describe('GET /v1/projects/{id}/instances', () => {
@@ -23,7 +23,7 @@ describe('GET /v1/projects/{id}/instances', () => {
     const options = { urls: world.url, apiKey: fixture.project.apiKey, app: 'shop', keys: ['app'], waitMs: 60_000 };
     const clients = await Promise.all(['b', 'a'].map((instance) => connect({ ...options, instance })));
     const connected = await eventually('both are listed', async () => {
-      const { items } = await instances();
+      const { items } = await listInstances();
       return items.length === 2 ? items : undefined;
     });
     const sdk = expect.stringMatching(/^config-guardian-client\/\d+\.\d+\.\d+ node\//);
@@ -34,16 +34,16 @@ describe('GET /v1/projects/{id}/instances', () => {
     expect(Math.min(...connected.map(({ appliedIndex }) => appliedIndex))).toBeGreaterThanOrEqual(unwatched);
     const { modIndex } = await fixture.update('app', 2);
     await eventually('both have applied the change', async () =>
-      (await instances()).items.every(({ appliedIndex }) => appliedIndex >= modIndex),
+      (await listInstances()).items.every(({ appliedIndex }) => appliedIndex >= modIndex),
     );
     // A change to an unwatched config counts as applied without a report.
     const { modIndex: foreign } = await fixture.update('other', 2);
     await eventually('both are past that index', async () =>
-      (await instances()).items.every(({ appliedIndex }) => appliedIndex >= foreign),
+      (await listInstances()).items.every(({ appliedIndex }) => appliedIndex >= foreign),
     );
     await Promise.all(clients.map((client) => client.close()));
     const empty = { items: [], index: expect.any(Number), unreachableNodes: [], startingNodes: expect.any(Array) };
-    expect(await instances()).toEqual(empty);
+    expect(await listInstances()).toEqual(empty);
   });
 
   it('shows only reported progress, and marks an instance that disconnects abruptly as lost', async () => {
@@ -54,20 +54,26 @@ describe('GET /v1/projects/{id}/instances', () => {
       lastEventId: '0',
     });
     await stream.first(1);
-    const only = async () => (await instances()).items[0];
-    expect(await only()).toMatchObject({ app: 'café', instance: 'one', sdk: 'curl', appliedIndex: 0, lost: false });
+    const onlyInstance = async () => (await listInstances()).items[0];
+    expect(await onlyInstance()).toMatchObject({
+      app: 'café',
+      instance: 'one',
+      sdk: 'curl',
+      appliedIndex: 0,
+      lost: false,
+    });
     const report = { app: 'café', instance: 'one', index: fixture.appliedIndex };
     const send = (body: object, apiKey = fixture.project.apiKey) =>
       world.http('post', '/v1/watch/applied').set('X-API-Key', apiKey).send(body);
     await send(report).expect(204);
-    expect(await only()).toMatchObject({ appliedIndex: fixture.appliedIndex });
+    expect(await onlyInstance()).toMatchObject({ appliedIndex: fixture.appliedIndex });
     const { modIndex } = await fixture.update('app', 2);
     await stream.first(2);
-    expect((await only())?.appliedIndex).toBeLessThan(modIndex);
+    expect((await onlyInstance())?.appliedIndex).toBeLessThan(modIndex);
     stream.close();
-    await eventually('it is lost', async () => (await only())?.lost || undefined);
+    await eventually('the instance is marked as lost', async () => (await onlyInstance())?.lost || undefined);
     await send({ ...report, leaving: true }).expect(204);
-    expect(await only()).toBeUndefined();
+    expect(await onlyInstance()).toBeUndefined();
     await send(report, 'cfg_unknown').expect(401);
     await send({ ...report, app: '' }).expect(400);
   });

@@ -13,7 +13,8 @@ afterEach(() => fixture.close());
 
 describe('a long poll', () => {
   const path = (key: string, query: string): string => `/v1/read/${fixture.project.apiKey}/${key}?${query}`;
-  const pending = (): Promise<unknown> => eventually('the poll is waiting', () => fixture.watchers.counts.poll > 0);
+  const waitForPendingPoll = (): Promise<unknown> =>
+    eventually('the poll is waiting', () => fixture.watchers.counts.poll > 0);
 
   /** Sends the request immediately. supertest would otherwise wait until it is awaited. */
   const startPoll = (key: string, query: string) => world.http('get', path(key, query)).then((response) => response);
@@ -37,7 +38,7 @@ describe('a long poll', () => {
   it('returns when its config changes, and not on other changes', async () => {
     const { modIndex } = await fixture.create('app');
     const poll = startPoll('app', `waitIndex=${modIndex}&wait=20s&raw=true`);
-    await pending();
+    await waitForPendingPoll();
     await fixture.create('other');
     await wait(100);
     expect(fixture.watchers.counts.poll).toBe(1);
@@ -65,7 +66,7 @@ describe('a long poll', () => {
     const { body } = await world.http('get', path('missing', 'waitIndex=0&wait=300ms')).expect(404);
     expect(body.code).toBe('config-not-found');
     const poll = startPoll('missing', 'waitIndex=0&wait=20s');
-    await pending();
+    await waitForPendingPoll();
     await fixture.create('missing');
     expect((await poll).body).toMatchObject({ key: 'missing', version: 1 });
   });
@@ -73,7 +74,7 @@ describe('a long poll', () => {
   it('treats a deletion as a change', async () => {
     const { modIndex } = await fixture.create('app');
     const poll = startPoll('app', `waitIndex=${modIndex}&wait=20s`);
-    await pending();
+    await waitForPendingPoll();
     await fixture.remove('app');
     const response = await poll;
     expect([response.status, response.body.code]).toEqual([404, 'config-not-found']);
@@ -81,7 +82,7 @@ describe('a long poll', () => {
     expect(index).toBe(fixture.appliedIndex);
     await world.http('get', path('app', `waitIndex=${modIndex}&wait=20s`)).expect(404);
     const next = startPoll('app', `waitIndex=${index}&wait=20s`);
-    await pending();
+    await waitForPendingPoll();
     await fixture.create('app');
     expect((await next).body).toMatchObject({ version: 3 });
   });
@@ -89,7 +90,7 @@ describe('a long poll', () => {
   it('is rejected as soon as its API key is rotated', async () => {
     const { modIndex } = await fixture.create('app');
     const poll = startPoll('app', `waitIndex=${modIndex}&wait=20s`);
-    await pending();
+    await waitForPendingPoll();
     await fixture.regenerateKey();
     const response = await poll;
     expect([response.status, response.body.code]).toEqual([401, 'invalid-api-key']);

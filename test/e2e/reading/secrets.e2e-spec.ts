@@ -10,7 +10,7 @@ beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => void (shop = await world.aProject()));
 
 const reference = { $secret: 'db' };
-const login = { type: 'object', properties: { password: { type: 'string', minLength: 4 } } };
+const loginSchema = { type: 'object', properties: { password: { type: 'string', minLength: 4 } } };
 
 const put = (value: string, { name = 'db', project = shop, ...fields }: Record<string, unknown> = {}) =>
   world
@@ -18,7 +18,7 @@ const put = (value: string, { name = 'db', project = shop, ...fields }: Record<s
     .send({ value, ...fields });
 const read = (key: string, project = shop) => world.http('get', `/v1/read/${project.apiKey}/${key}`);
 
-async function aLogin(content: object = { password: reference }, schema: object = login): Promise<string> {
+async function aLoginConfig(content: object = { password: reference }, schema: object = loginSchema): Promise<string> {
   const { key } = await world.aConfig(shop, await world.aSchema(schema), unique('login'), content);
   return key;
 }
@@ -26,7 +26,7 @@ async function aLogin(content: object = { password: reference }, schema: object 
 describe('a secret', () => {
   it('is resolved in configs for services, and never shown to users', async () => {
     await put('s3cret').expect(200);
-    const key = await aLogin();
+    const key = await aLoginConfig();
     expect((await read(key).expect(200)).body).toEqual({ key, version: 1, content: { password: 's3cret' } });
     expect((await read(`${key}?raw=true`).expect(200)).text).toBe('{"password":"s3cret"}');
     expect((await world.http('get', `/v1/read/${shop.apiKey}`)).body.items).toEqual([
@@ -53,7 +53,7 @@ describe('a secret', () => {
 
   it('creates a new version of each referencing config when rotated, even in a protected project', async () => {
     await put('first').expect(200);
-    const [key, other] = [await aLogin(), await aLogin({ password: 'plain' })];
+    const [key, other] = [await aLoginConfig(), await aLoginConfig({ password: 'plain' })];
     await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 1 }).expect(200);
     const service = await EventStream.open(`${world.url}/v1/watch`, { headers: { 'X-API-Key': shop.apiKey } });
     const userStream = await EventStream.open(`${world.url}/v1/projects/${shop.id}/watch`, {
@@ -73,7 +73,7 @@ describe('a secret', () => {
 
   it('does not cause a version conflict for a concurrent edit when rotated', async () => {
     await put('first').expect(200);
-    const key = await aLogin({ password: reference, user: 'a' });
+    const key = await aLoginConfig({ password: reference, user: 'a' });
     await put('second').expect(200);
     const edit = { content: { password: reference, user: 'b' }, expectedVersion: 1 };
     await world.asAdmin('put', `/v1/projects/${shop.id}/configs/${key}`).send(edit).expect(200);
@@ -86,7 +86,7 @@ describe('a secret', () => {
 
   it('does not make change requests for its configs outdated when rotated', async () => {
     await put('first').expect(200);
-    const key = await aLogin();
+    const key = await aLoginConfig();
     await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 1 }).expect(200);
     const change = (user: string) => ({ content: { password: reference, user }, expectedVersion: 1 });
     const items = [{ projectId: shop.id, key, operation: 'update', ...change('a') }];
@@ -105,7 +105,7 @@ describe('a secret', () => {
 
   it('must match the schemas, and validation errors do not reveal it', async () => {
     await put('long enough').expect(200);
-    const key = await aLogin();
+    const key = await aLoginConfig();
     const rejected = await put('xyz');
     expectProblem(rejected, 422, 'content-invalid');
     expect(rejected.text).toContain(key);
@@ -125,7 +125,7 @@ describe('a secret', () => {
 
   it('matches any schema in a validation request, so that its value cannot be probed', async () => {
     await put('s3cret').expect(200);
-    const key = await aLogin();
+    const key = await aLoginConfig();
     const validate = async (content: object) => {
       const { body } = await world
         .asAdmin('post', `/v1/projects/${shop.id}/configs/${key}/validate`)
@@ -157,7 +157,7 @@ describe('a secret', () => {
 
   it('must exist in the project that references it, and is not copied by a promotion', async () => {
     await put('of base').expect(200);
-    const key = await aLogin();
+    const key = await aLoginConfig();
     const missing = await world
       .asAdmin('put', `/v1/projects/${shop.id}/configs/${key}`)
       .send({ content: { password: { $secret: 'mail' } }, expectedVersion: 1 });
@@ -177,7 +177,7 @@ describe('a secret', () => {
   it('cannot be deleted while referenced, and never reuses a version', async () => {
     await put('one').expect(200);
     expectProblem(await put('two', { expectedVersion: 0 }), 409, 'version-conflict');
-    const key = await aLogin({ password: reference }, {});
+    const key = await aLoginConfig({ password: reference }, {});
     const path = `/v1/projects/${shop.id}/secrets/db`;
     expect(expectProblem(await world.asAdmin('delete', path), 409, 'secret-in-use').detail).toContain(key);
     await world
@@ -190,14 +190,14 @@ describe('a secret', () => {
   });
 
   it('does not affect configs written before the project had secrets, where a reference is plain content', async () => {
-    const key = await aLogin({ password: reference }, {});
+    const key = await aLoginConfig({ password: reference }, {});
     expect((await read(key)).body.content).toEqual({ password: reference });
     expect((await put('later').expect(200)).body).toMatchObject({ usedBy: [], namedBy: [key] });
     expect((await read(key)).body.content).toEqual({ password: reference });
   });
 
   it('is resolved once such a config is published again, including in a changeset', async () => {
-    const key = await aLogin({ password: reference }, {});
+    const key = await aLoginConfig({ password: reference }, {});
     await put('later').expect(200);
     const items = [
       { projectId: shop.id, key, operation: 'update', expectedVersion: 1, content: { password: reference } },

@@ -14,7 +14,7 @@ beforeEach(async () => {
 afterEach(() => [staging, production].forEach((fixture) => fixture.close()));
 
 /** Returns the position that a client stores in order to resume a stream. */
-async function storedFrom(stream: EventStream): Promise<{ readonly id: string; readonly scope: string }> {
+async function readResumePosition(stream: EventStream): Promise<{ readonly id: string; readonly scope: string }> {
   const id = await stream.until('a position', () => stream.lastEventId);
   return { id, scope: String(stream.response.headers['x-config-scope']) };
 }
@@ -34,7 +34,7 @@ describe('a client that resumes with an ID and scope', () => {
     ['the same configs', '?keys=a', '?keys=a'],
     ['a subset of its configs', '', '?keys=a'],
   ])('gets only new changes for %s', async (_label, before, after) => {
-    const { id, scope } = await storedFrom(await staging.watch(before));
+    const { id, scope } = await readResumePosition(await staging.watch(before));
     expect(await receivedEvents(staging, after, `${id}-${scope}`)).toEqual(['change']);
   });
 
@@ -42,12 +42,12 @@ describe('a client that resumes with an ID and scope', () => {
     ['another project', '', '', () => production],
     ['more configs', '?keys=a', '?keys=a,b', () => staging],
   ])('gets a resync for %s', async (_label, before, after, fixture) => {
-    const { id, scope } = await storedFrom(await staging.watch(before));
+    const { id, scope } = await readResumePosition(await staging.watch(before));
     expect(await receivedEvents(fixture(), after, `${id}-${scope}`)).toEqual(['all 2', 'change']);
   });
 
   it('can also resume with an ID alone, without a scope check', async () => {
-    const { id } = await storedFrom(await staging.watch());
+    const { id } = await readResumePosition(await staging.watch());
     expect(await receivedEvents(staging, '', id)).toEqual(['change']);
   });
 });

@@ -78,26 +78,26 @@ describe('a watch', () => {
   it.each(['path', 'header'])(
     'opens on the fast path with the key in the %s, with the same headers as the route',
     async (keyLocation) => {
-      const express = jest.spyOn(ReadAdmission.prototype, 'admit');
+      const routeSpy = jest.spyOn(ReadAdmission.prototype, 'admit');
       try {
         const headers: Record<string, string> = {
           Origin: allowedOrigin,
           ...(keyLocation === 'header' && { 'X-API-Key': fixture.project.apiKey }),
         };
         const path = `/v1/watch${keyLocation === 'header' ? '' : `/${fixture.project.apiKey}`}?keys=app`;
-        const head = async (query: string) => {
+        const headersOf = async (query: string) => {
           const { response } = await EventStream.open(`${world.url}${path}${query}`, { headers });
           const { date: _date, 'x-request-id': id, ...rest } = response.headers;
           expect(id).toMatch(/^[\w-]{36}$/);
           return rest;
         };
-        const fast = await head('');
-        expect(express).not.toHaveBeenCalled();
+        const fast = await headersOf('');
+        expect(routeSpy).not.toHaveBeenCalled();
         expect(fast['access-control-allow-origin']).toBe(allowedOrigin);
-        expect(fast).toEqual(await head('&consistency=linearizable'));
-        expect(express).toHaveBeenCalledTimes(1);
+        expect(fast).toEqual(await headersOf('&consistency=linearizable'));
+        expect(routeSpy).toHaveBeenCalledTimes(1);
       } finally {
-        express.mockRestore();
+        routeSpy.mockRestore();
       }
       const { text } = await world.http('get', '/metrics');
       expect(text).not.toContain(fixture.project.apiKey);

@@ -35,9 +35,9 @@ export function wrongRequests(
   { method, path, query, members }: Operation,
   options: LeakOptions,
 ): readonly WrongRequest[] {
-  const { usual, accessToken, secret, isOfKnownForm } = options;
+  const { usual: validParameters, accessToken, secret, isOfKnownForm: hasKnownFormat } = options;
   const authorized = { Authorization: `Bearer ${accessToken}` };
-  const validPath = fillPath(path, usual);
+  const validPath = fillPath(path, validParameters);
   const parameters = [...query, 'password', 'apiKey', 'access_token', 'refreshToken'];
   const requests: WrongRequest[] = [
     ...parameters.map((name) => ({
@@ -60,7 +60,7 @@ export function wrongRequests(
     })),
     { what: 'another method', method: 'TRACE', path: validPath, headers: authorized },
   ];
-  if (isOfKnownForm) requests.push(...inPath({ method, path, usual, authorized, secret }));
+  if (hasKnownFormat) requests.push(...inPath({ method, path, usual: validParameters, authorized, secret }));
   return method === 'get'
     ? requests
     : [...requests, ...inBody({ method, path: validPath, authorized, secret, members })];
@@ -72,10 +72,10 @@ interface PathOptions extends Pick<LeakOptions, 'usual' | 'secret'> {
   readonly authorized: Readonly<Record<string, string>>;
 }
 
-function inPath({ method, path, usual, authorized, secret }: PathOptions): readonly WrongRequest[] {
+function inPath({ method, path, usual: validParameters, authorized, secret }: PathOptions): readonly WrongRequest[] {
   const parameterNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) => name);
-  const paths = parameterNames.map((name) => fillPath(path, { ...usual, [name]: secret }));
-  const variants = [...paths, `${fillPath(path, usual)}/${secret}`, `/elsewhere/${secret}`];
+  const paths = parameterNames.map((name) => fillPath(path, { ...validParameters, [name]: secret }));
+  const variants = [...paths, `${fillPath(path, validParameters)}/${secret}`, `/elsewhere/${secret}`];
   return variants.map((variant) => ({ what: 'path', method, path: variant, headers: authorized }));
 }
 

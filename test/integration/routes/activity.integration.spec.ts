@@ -16,15 +16,15 @@ beforeEach(async () => void (project = await world.aProject()));
 type Caller = Pick<Session, 'accessToken'>;
 const post = (path: string, body: object, session: Caller = world.admin): PromiseLike<Response> =>
   world.as(session, 'post', path).send(body);
-const ok = async (request: PromiseLike<Response>, status = 200) => {
+const expectBody = async (request: PromiseLike<Response>, status = 200) => {
   const { status: actual, body } = await request;
-  expect({ got: actual, body }).toMatchObject({ got: status });
+  expect({ status: actual, body }).toMatchObject({ status });
   return body;
 };
 const create = ({ id }: TestProject, key: string, content: unknown) =>
-  ok(post(`/v1/projects/${id}/configs`, { key, schemaId: anySchema.id, content }), 201);
+  expectBody(post(`/v1/projects/${id}/configs`, { key, schemaId: anySchema.id, content }), 201);
 const update = ({ id }: TestProject, key: string, body: object, session: Caller = world.admin) =>
-  ok(world.as(session, 'put', `/v1/projects/${id}/configs/${key}`).send(body));
+  expectBody(world.as(session, 'put', `/v1/projects/${id}/configs/${key}`).send(body));
 const contentOf = async ({ id }: TestProject, key: string): Promise<unknown> =>
   (await world.asAdmin('get', `/v1/projects/${id}/configs/${key}`).expect(200)).body.content;
 
@@ -36,17 +36,17 @@ interface Entry {
 }
 
 const list = async (query: string, session: Caller = world.admin): Promise<readonly Entry[]> =>
-  (await ok(world.as(session, 'get', `/v1/activity?${query}`))).items;
+  (await expectBody(world.as(session, 'get', `/v1/activity?${query}`))).items;
 const projectActivity = (rest = '', session?: Caller) => list(`projectId=${project.id}${rest}`, session);
 
 describe('the activity feed', () => {
   it('lists changes and changesets newest first, with values, notes and environments', async () => {
-    const live = await ok(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
+    const live = await expectBody(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
     await create(project, 'app', { timeoutMs: 30_000, host: 'a' });
     const ada = await world.aMember(project, 'editor');
     const slow = { content: { timeoutMs: 150, host: 'a' }, expectedVersion: 1, note: 'Too slow.' };
     await update(project, 'app', slow, ada);
-    await ok(post(`/v1/projects/${live.id}/promotions`, { note: 'Go.' }));
+    await expectBody(post(`/v1/projects/${live.id}/promotions`, { note: 'Go.' }));
     const [promotion, change, creation, ...others] = await projectActivity();
     expect(others).toEqual([]);
     expect(promotion).toMatchObject({
@@ -73,7 +73,7 @@ describe('the activity feed', () => {
     expect(await list(`projectId=${live.id}`)).toEqual([promotion]);
     expect(await projectActivity(`&actorId=${ada.userId}`)).toEqual([change]);
     const pages = [await projectActivity('&limit=1')];
-    const { nextCursor } = await ok(world.asAdmin('get', `/v1/activity?projectId=${project.id}&limit=1`));
+    const { nextCursor } = await expectBody(world.asAdmin('get', `/v1/activity?projectId=${project.id}&limit=1`));
     pages.push(await projectActivity(`&limit=2&cursor=${nextCursor}`));
     expect(pages.flat()).toEqual([promotion, change, creation]);
   });
@@ -104,7 +104,7 @@ describe('the activity feed', () => {
       schemaId: anySchema.id,
       content: 1,
     });
-    await ok(post('/v1/changesets', { title: 'Both', items: [creation(other.id), creation(project.id)] }), 201);
+    await expectBody(post('/v1/changesets', { title: 'Both', items: [creation(other.id), creation(project.id)] }), 201);
     await create(other, 'more', 1);
     const [visible, ...others] = await list('', member);
     expect(others).toEqual([]);
@@ -120,9 +120,9 @@ describe('the activity feed', () => {
 
 describe('undoing a change', () => {
   const undo = async ({ index }: Pick<Entry, 'index'>) => {
-    const { items, preview } = await ok(post(`/v1/activity/${index}/undo`, {}));
+    const { items, preview } = await expectBody(post(`/v1/activity/${index}/undo`, {}));
     expect(preview).toHaveLength(items.length);
-    if (items.length > 0) await ok(post('/v1/changesets', { title: 'Undo', items }), 201);
+    if (items.length > 0) await expectBody(post('/v1/changesets', { title: 'Undo', items }), 201);
     return items;
   };
 
@@ -146,7 +146,7 @@ describe('undoing a change', () => {
       item('a', { operation: 'update', content: 2, expectedVersion: 3 }),
       item('b', { operation: 'create', schemaId: anySchema.id, content: 2 }),
     ];
-    await ok(post('/v1/changesets', { title: 'Both', items }), 201);
+    await expectBody(post('/v1/changesets', { title: 'Both', items }), 201);
     const undone = await undo((await projectActivity())[0] as Entry);
     expect(undone).toMatchObject([
       { key: 'a', operation: 'update', content: 1 },
@@ -182,7 +182,7 @@ describe('undoing a change', () => {
       expectedVersion: 1,
     });
     for (const key of ['a', 'b']) await create(project, key, 1);
-    await ok(post('/v1/changesets', { title: 'Both', items: ['a', 'b'].map(change) }), 201);
+    await expectBody(post('/v1/changesets', { title: 'Both', items: ['a', 'b'].map(change) }), 201);
     const both = async () => (await projectActivity()).at(-3);
     await update(project, 'a', { content: 1, expectedVersion: 2 });
     expect(await both()).toMatchObject({ title: 'Both', isUndone: false, undo: { isExact: false } });
@@ -194,14 +194,14 @@ describe('undoing a change', () => {
     await create(project, 'app', 1);
     await update(project, 'app', { content: 2, expectedVersion: 1 });
     const protection = { approvals: 1, undoHours: 24, emergency: 'nobody' };
-    await ok(world.asAdmin('put', `/v1/projects/${project.id}/protection`).send(protection));
+    await expectBody(world.asAdmin('put', `/v1/projects/${project.id}/protection`).send(protection));
     const [change] = await projectActivity();
     expect(change?.undo).toEqual({ isExact: true, needsApproval: true });
   });
 
   it('requires no approval within the current undo window', async () => {
     const protect = (undoHours: number) =>
-      ok(
+      expectBody(
         world
           .asAdmin('put', `/v1/projects/${project.id}/protection`)
           .send({ approvals: 1, undoHours, emergency: 'admin' }),

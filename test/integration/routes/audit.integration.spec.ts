@@ -24,9 +24,9 @@ describe('the audit log of a project', () => {
   });
   beforeEach(async () => {
     project = await world.aProject();
-    const environment = async (name: string): Promise<TestProject> =>
+    const createEnvironment = async (name: string): Promise<TestProject> =>
       (await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201)).body;
-    [staging, live] = [await environment('staging'), await environment('live')];
+    [staging, live] = [await createEnvironment('staging'), await createEnvironment('live')];
   });
 
   const auditLog = async (

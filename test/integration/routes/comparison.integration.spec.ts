@@ -43,14 +43,14 @@ describe('a comparison', () => {
       ],
       nextCursor: null,
     });
-    const seen: string[] = [];
+    const differingKeys: string[] = [];
     for (let cursor = ''; ;) {
       const page = (await compare(project.id, other.id, `&differing=true&limit=1${cursor}`).expect(200)).body;
-      seen.push(...page.items.map(({ key }: { key: string }) => key));
+      differingKeys.push(...page.items.map(({ key }: { key: string }) => key));
       if (page.nextCursor === null) break;
       cursor = `&cursor=${page.nextCursor}`;
     }
-    expect(seen).toEqual(['a', 'b', 'e']);
+    expect(differingKeys).toEqual(['a', 'b', 'e']);
     expect((await compare(project.id, project.id, '&differing=true').expect(200)).body.items).toEqual([]);
   });
 
@@ -103,8 +103,8 @@ describe('a comparison', () => {
         .asAdmin('post', `/v1/projects/${id}/roles`)
         .send({ userId: member.userId, role: 'viewer' })
         .expect(201);
-    const [seen] = (await compare(first.id, second.id, '', member).expect(200)).body.items;
-    expect(seen.left).not.toHaveProperty('ownValues');
+    const [memberView] = (await compare(first.id, second.id, '', member).expect(200)).body.items;
+    expect(memberView.left).not.toHaveProperty('ownValues');
   });
 
   it('requires access to both sides and names the invalid parameter', async () => {

@@ -74,15 +74,21 @@ describe('an environment', () => {
     expect(await list('/v1/projects')).toMatchObject([{ id: project.id, parentId: null, environment: null }]);
     const all: { environment: string }[] = await list(`/v1/projects/${project.id}/environments`);
     expect(all.map(({ environment }) => environment).sort()).toEqual(['live', 'staging']);
-    const own = await Shop.anEnvironment(project, 'own');
+    const newEnvironment = await Shop.anEnvironment(project, 'own');
     const listed = await list('/v1/projects?include=environments');
     expect(listed.map(({ environment }: { environment: string }) => environment).sort()).toEqual(['own', null].sort());
     const { roles } = (await world.as(member, 'get', '/v1/auth/me').expect(200)).body;
-    expect(roles).toContainEqual({ projectId: own.id, projectName: 'own', parentId: project.id, role: 'admin' });
-    await world.as(member, 'patch', `/v1/projects/${own.id}`).send({ name: 'other' }).expect(200);
-    const { permissions } = (await world.as(member, 'get', `/v1/projects/${own.id}/permissions`).expect(200)).body;
+    expect(roles).toContainEqual({
+      projectId: newEnvironment.id,
+      projectName: 'own',
+      parentId: project.id,
+      role: 'admin',
+    });
+    await world.as(member, 'patch', `/v1/projects/${newEnvironment.id}`).send({ name: 'other' }).expect(200);
+    const { permissions } = (await world.as(member, 'get', `/v1/projects/${newEnvironment.id}/permissions`).expect(200))
+      .body;
     expect(permissions).toContain('project.delete');
-    await world.as(member, 'delete', `/v1/projects/${own.id}`).expect(204);
+    await world.as(member, 'delete', `/v1/projects/${newEnvironment.id}`).expect(204);
     const records = await list(`/v1/audit?projectId=${project.id}`);
     const summaries = records.map(({ summary }: { summary: string }) => summary);
     expect(summaries).toEqual(expect.arrayContaining(['create environment own', 'delete environment other']));
@@ -218,9 +224,9 @@ describe('a promotion', () => {
     await world.asAdmin('post', path).type('application/json').send(create(text)).expect(201);
     await shop.promote(shop.live);
     expect((await shop.get(shop.live, 'n')).text).toContain(`"content":${text}`);
-    const changing = { to: '{"id":9007199254740992,"rate":1.0}', of: `/v1/projects/${shop.live.id}/configs/n` };
-    const put = `{"expectedVersion":1,"content":${changing.to}}`;
-    await world.asAdmin('put', changing.of).type('application/json').send(put).expect(200);
+    const override = { content: '{"id":9007199254740992,"rate":1.0}', path: `/v1/projects/${shop.live.id}/configs/n` };
+    const put = `{"expectedVersion":1,"content":${override.content}}`;
+    await world.asAdmin('put', override.path).type('application/json').send(put).expect(200);
     expect((await shop.overrides(shop.live, 'n')).text).toBe(
       '[{"pointer":"/id","value":9007199254740992,"parentValue":9007199254740993}]',
     );

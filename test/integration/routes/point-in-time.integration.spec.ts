@@ -27,11 +27,11 @@ type Contents = Readonly<Record<string, unknown>>;
 
 /** Reads all pages of the list, with contents. */
 async function contentsAt(at: string, limit = 2): Promise<Contents> {
-  const found: Record<string, unknown> = {};
+  const contents: Record<string, unknown> = {};
   for (let cursor = ''; ;) {
     const { body } = await get(`?include=content&limit=${limit}&at=${at}${cursor}`).expect(200);
-    for (const { key, content } of body.items) found[key] = content;
-    if (body.nextCursor === null) return found;
+    for (const { key, content } of body.items) contents[key] = content;
+    if (body.nextCursor === null) return contents;
     cursor = `&cursor=${body.nextCursor}`;
   }
 }

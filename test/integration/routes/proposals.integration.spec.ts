@@ -16,13 +16,13 @@ beforeEach(async () => void (project = await world.aProject()));
 type Caller = Pick<Session, 'accessToken'>;
 const post = (path: string, body: object, session: Caller = world.admin): PromiseLike<Response> =>
   world.as(session, 'post', path).send(body);
-const ok = async (request: PromiseLike<Response>, status = 200) => {
+const expectBody = async (request: PromiseLike<Response>, status = 200) => {
   const { status: actual, body } = await request;
-  expect({ got: actual, body }).toMatchObject({ got: status });
+  expect({ status: actual, body }).toMatchObject({ status });
   return body;
 };
 const create = ({ id }: TestProject, key: string, content: unknown, schema = anySchema) =>
-  ok(post(`/v1/projects/${id}/configs`, { key, schemaId: schema.id, content }), 201);
+  expectBody(post(`/v1/projects/${id}/configs`, { key, schemaId: schema.id, content }), 201);
 const update = ({ id }: TestProject, key: string, expectedVersion: number, content: unknown) =>
   world.asAdmin('put', `/v1/projects/${id}/configs/${key}`).send({ content, expectedVersion }).expect(200);
 const remove = ({ id }: TestProject, key: string) =>
@@ -49,7 +49,7 @@ describe('a point-in-time restore', () => {
     await remove(project, 'deleted');
     await create(project, 'new', { n: 1 });
     const now = await contentsOf(project);
-    const { items, preview, hasMore } = await ok(restore(project, { at }));
+    const { items, preview, hasMore } = await expectBody(restore(project, { at }));
     const target = { projectId: project.id };
     expect(items).toEqual([
       { ...target, key: 'changed', operation: 'update', content: { n: 1 }, expectedVersion: 2 },
@@ -62,9 +62,9 @@ describe('a point-in-time restore', () => {
       { key: 'new', errors: [] },
     ]);
     expect([hasMore, await contentsOf(project)]).toEqual([false, now]);
-    await ok(post('/v1/changesets', { title: 'Back', items }), 201);
+    await expectBody(post('/v1/changesets', { title: 'Back', items }), 201);
     expect(await contentsOf(project)).toEqual(pastContents);
-    expect(await ok(restore(project, { at }))).toEqual({ items: [], preview: [], hasMore: false });
+    expect(await expectBody(restore(project, { at }))).toEqual({ items: [], preview: [], hasMore: false });
   });
 
   it('accepts keys, and rejects unknown keys and future times', async () => {
@@ -73,7 +73,7 @@ describe('a point-in-time restore', () => {
     const at = await captureTime();
     await update(project, 'a', 1, 2);
     await update(project, 'b', 1, 2);
-    expect((await ok(restore(project, { at, keys: ['b'] }))).items).toMatchObject([{ key: 'b' }]);
+    expect((await expectBody(restore(project, { at, keys: ['b'] }))).items).toMatchObject([{ key: 'b' }]);
     const missing = expectProblem(await restore(project, { at, keys: ['b', 'c'] }), 404, 'config-not-found');
     expect(missing.errors).toMatchObject([{ pointer: '/keys/1' }]);
     const future = expectProblem(await restore(project, { at: '2999-01-01T00:00:00Z' }), 400, 'validation-failed');
@@ -81,16 +81,16 @@ describe('a point-in-time restore', () => {
   });
 
   it('restores the base version, so that promotions keep working', async () => {
-    const live = await ok(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
-    const promote = () => ok(post(`/v1/projects/${live.id}/promotions`, {}));
+    const live = await expectBody(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
+    const promote = () => expectBody(post(`/v1/projects/${live.id}/promotions`, {}));
     await create(project, 'app', { n: 1 });
     await promote();
     const at = await captureTime();
     await update(project, 'app', 1, { n: 2 });
     await promote();
-    const { items } = await ok(restore(live, { at }));
+    const { items } = await expectBody(restore(live, { at }));
     expect(items).toMatchObject([{ key: 'app', content: { n: 1 }, baseVersion: 1 }]);
-    await ok(post('/v1/changesets', { title: 'Back', items }), 201);
+    await expectBody(post('/v1/changesets', { title: 'Back', items }), 201);
     const path = `/v1/projects/${live.id}/configs/app`;
     expect((await world.asAdmin('get', path).expect(200)).body).toMatchObject({ content: { n: 1 }, baseVersion: 1 });
     await promote();
@@ -117,13 +117,13 @@ describe('find and replace', () => {
     const hidden = await world.aProject();
     const ports = await world.aSchema();
     const member = await world.aMember(project, 'editor');
-    await ok(post(`/v1/projects/${other.id}/roles`, { userId: member.userId, role: 'editor' }), 201);
+    await expectBody(post(`/v1/projects/${other.id}/roles`, { userId: member.userId, role: 'editor' }), 201);
     const find = `old-${project.id}`;
     await create(project, 'app', { url: `http://${find}/`, [find]: 1 });
     await create(project, find, { host: 'another' });
     await create(other, 'web', [find, { $secret: find }]);
     await create(hidden, 'app', find);
-    const { items, preview } = await ok(replace({ find, replace: 'new' }, member));
+    const { items, preview } = await expectBody(replace({ find, replace: 'new' }, member));
     const summary = (items as { projectId: string; key: string; content: unknown }[]).map(
       ({ projectId, key, content }) => [projectId, key, content],
     );
@@ -134,20 +134,20 @@ describe('find and replace', () => {
       ].sort(),
     );
     expect(preview.map(({ errors }: { errors: unknown }) => errors)).toEqual([[], []]);
-    await ok(post('/v1/changesets', { title: 'New host', items }, member), 201);
-    expect((await ok(replace({ find, replace: 'new', projectIds: [project.id] }, member))).items).toEqual([]);
+    await expectBody(post('/v1/changesets', { title: 'New host', items }, member), 201);
+    expect((await expectBody(replace({ find, replace: 'new', projectIds: [project.id] }, member))).items).toEqual([]);
     await create(project, 'port', { port: 4711 }, ports);
-    const invalid = await ok(replace({ find: '4711', replace: '0', projectIds: [project.id] }));
+    const invalid = await expectBody(replace({ find: '4711', replace: '0', projectIds: [project.id] }));
     expect(invalid).toMatchObject({
       items: [{ key: 'port', content: { port: 0 } }],
       preview: [{ key: 'port', version: null, errors: [{ pointer: '/items/0/content/port' }] }],
     });
-    const unseen = expectProblem(
+    const hiddenProblem = expectProblem(
       await replace({ find, replace: '', projectIds: [hidden.id] }, member),
       404,
       'project-not-found',
     );
-    expect(unseen.errors).toMatchObject([{ pointer: '/projectIds/0' }]);
+    expect(hiddenProblem.errors).toMatchObject([{ pointer: '/projectIds/0' }]);
     expectProblem(await replace({ find: 'a', replace: 'a' }), 400, 'validation-failed');
   });
 
@@ -161,13 +161,13 @@ describe('find and replace', () => {
     });
     for (const from of [0, 200]) {
       const items = Array.from({ length: from === 0 ? 200 : 5 }, (_, n) => config(from + n));
-      await ok(post('/v1/changesets', { title: 'Many', items }), 201);
+      await expectBody(post('/v1/changesets', { title: 'Many', items }), 201);
     }
     const input = { find: 'old', replace: 'new', projectIds: [project.id] };
-    const first = await ok(replace(input));
+    const first = await expectBody(replace(input));
     expect([first.items.length, first.preview.length, first.hasMore]).toEqual([200, 200, true]);
-    await ok(post('/v1/changesets', { title: 'First', items: first.items }), 201);
-    const rest = await ok(replace(input));
+    await expectBody(post('/v1/changesets', { title: 'First', items: first.items }), 201);
+    const rest = await expectBody(replace(input));
     expect([rest.items.length, rest.hasMore]).toEqual([5, false]);
   });
 });

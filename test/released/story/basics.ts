@@ -60,13 +60,13 @@ const draft4 = {
 export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
   const { admin } = seeder;
   const { id: adminId } = await admin.call<Created>('GET', '/v1/auth/me');
-  const user = async (email: string, password: string, fields: object = {}) =>
+  const createUser = async (email: string, password: string, fields: object = {}) =>
     (await admin.call<Created>('POST', '/v1/users', { email, password, ...fields })).id;
-  const olga = await user(people.olga.email, 'the first of two passwords', { name: 'Ольга 🦉' });
-  const deletedUser = await user('gone@example.com', 'somebody who has left', { name: 'Somebody\u2028who left' });
-  const second = await user('UMIT@Example.com', 'the second administrator', { isAdmin: true });
+  const olga = await createUser(people.olga.email, 'the first of two passwords', { name: 'Ольга 🦉' });
+  const deletedUser = await createUser('gone@example.com', 'somebody who has left', { name: 'Somebody\u2028who left' });
+  const secondAdmin = await createUser('UMIT@Example.com', 'the second administrator', { isAdmin: true });
   await seeder.change('PATCH', `/v1/users/${olga}`, { password: people.olga.password });
-  await seeder.change('PATCH', `/v1/users/${second}`, { name: 'Ümit', isAdmin: false });
+  await seeder.change('PATCH', `/v1/users/${secondAdmin}`, { name: 'Ümit', isAdmin: false });
 
   const shop = await seeder.project('shop', 'What the shop needs.\n\tIn two lines.');
   const odd = await seeder.project('магазин 🛒 "quoted" \\ \u2028', '𝒳'.repeat(100));
@@ -83,8 +83,8 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
   const anything = await seeder.schema('anything', true);
   const addresses = await seeder.schema('address', address, 'Where something listens.');
   const services = await seeder.schema('Dienst für 設定', service);
-  const older = await seeder.schema('draft 7', draft7);
-  const oldest = await seeder.schema('draft 4', draft4);
+  const draft7Schema = await seeder.schema('draft 7', draft7);
+  const draft4Schema = await seeder.schema('draft 4', draft4);
   const unused = await seeder.schema('unused', { type: 'null' });
 
   await seeder.create(shop.id, 'web', services.id, { address: { host: 'a.example', port: 80 }, name: 'web' });
@@ -94,12 +94,12 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
   });
   await seeder.update(shop.id, 'web', { content: { address: { host: 'c.example', port: 443 } } });
   await seeder.rollBack(shop.id, 'web', 1);
-  await seeder.create(shop.id, 'limits', older.id, { cpu: 0.5 });
+  await seeder.create(shop.id, 'limits', draft7Schema.id, { cpu: 0.5 });
   await seeder.update(shop.id, 'limits', { schemaId: anything.id, content: ['no longer', { an: 'object' }] });
-  await seeder.create(shop.id, 'ratio', oldest.id, 9.999);
+  await seeder.create(shop.id, 'ratio', draft4Schema.id, 9.999);
   await seeder.create(shop.id, 'reborn', anything.id, 'the first life');
   await seeder.delete(shop.id, 'reborn');
-  await seeder.create(shop.id, 'reborn', older.id, { life: 2 });
+  await seeder.create(shop.id, 'reborn', draft7Schema.id, { life: 2 });
   await seeder.create(shop.id, 'deleted', anything.id, { was: 'here' });
   await seeder.update(shop.id, 'deleted', { content: { was: 'changed' } });
   await seeder.delete(shop.id, 'deleted');
@@ -116,7 +116,7 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
   const changed = { content: { ...address, required: [] }, description: 'Узел' };
   await seeder.change('PUT', `/v1/schemas/${addresses.id}`, changed);
   const renamed = { name: 'draft 7, renamed', content: { ...draft7, minProperties: 1 } };
-  await seeder.change('PUT', `/v1/schemas/${older.id}`, renamed);
+  await seeder.change('PUT', `/v1/schemas/${draft7Schema.id}`, renamed);
   await seeder.change('DELETE', `/v1/schemas/${unused.id}`);
 
   const regenerate = async (projectId: string, gracePeriodSeconds?: number): Promise<string> => {
@@ -136,11 +136,11 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
     admin: adminId,
     olga,
     anything: anything.id,
-    users: [adminId, olga, second, deletedUser],
+    users: [adminId, olga, secondAdmin, deletedUser],
     projects: [shop, odd, big, empty, deleted].map(({ id }) => id),
     schemas: [
-      ...[anything, services, oldest, unused].map(({ id }) => ({ id, versions: 1 })),
-      ...[addresses, older].map(({ id }) => ({ id, versions: 2 })),
+      ...[anything, services, draft4Schema, unused].map(({ id }) => ({ id, versions: 1 })),
+      ...[addresses, draft7Schema].map(({ id }) => ({ id, versions: 2 })),
     ],
     apiKeys: [
       ...[shopKey, shop.apiKey].map((apiKey) => ({ apiKey, configs: keysOf(shop) })),

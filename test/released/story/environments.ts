@@ -79,7 +79,8 @@ export async function seedEnvironments(seeder: Seeder, { olga, anything }: Seede
   await promote(staging.id);
   const undone = await seeder.revert(changesets.at(-1) ?? '', { note: 'Too early.' });
   await seeder.change('DELETE', `/v1/projects/${preview.id}`);
-  // Left for the next promotion: production has the older timeout, and staging has the banner again.
+  // Two differences remain for the next promotion: production still has the old timeout, and staging has the banner
+  // again.
   return {
     project: tea,
     schema: schemaId,

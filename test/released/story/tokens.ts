@@ -13,7 +13,7 @@ const createToken = (client: ApiClient, userId: string, body: object): Promise<C
   client.call('POST', `/v1/users/${userId}/tokens`, body);
 
 /** Sends a request with an API token. */
-async function useToken(url: string, token: string, method: string, path: string, body?: unknown): Promise<void> {
+async function sendWithToken(url: string, token: string, method: string, path: string, body?: unknown): Promise<void> {
   const headers = { authorization: `Bearer ${token}`, 'if-match': '*' };
   const { status, body: responseBody } = await new ApiClient(url).send(method, path, body, headers);
   if (status >= 300) throw new Error(`${method} ${path} with a token: ${status} ${JSON.stringify(responseBody)}`);
@@ -23,8 +23,7 @@ async function useToken(url: string, token: string, method: string, path: string
 export async function seedOneDayToken({ admin }: Seeder): Promise<string> {
   const { id } = await admin.call<{ id: string }>('GET', '/v1/auth/me');
   const { token } = await createToken(admin, id, { name: 'only for a day', expiresInDays: 1 });
-  // oxlint-disable-next-line react/rules-of-hooks -- `useToken` sends an HTTP request; it is not a React hook.
-  await useToken(admin.url, token, 'GET', '/v1/auth/me');
+  await sendWithToken(admin.url, token, 'GET', '/v1/auth/me');
   await untilUsesAreRecorded(admin, id, 1);
   return token;
 }
@@ -49,12 +48,12 @@ export async function seedTokens(
   await olga.logIn(people.olga.email, people.olga.password);
   const olgasToken = await createToken(olga, olgaId, { name: 'a script of Olga', expiresInDays: 365 });
 
-  // oxlint-disable-next-line react/rules-of-hooks -- `useToken` sends an HTTP request; it is not a React hook.
-  await useToken(url, pipeline.token, 'PUT', `/v1/projects/${teaHouse}/configs/menu`, { content: 'by a pipeline' });
+  await sendWithToken(url, pipeline.token, 'PUT', `/v1/projects/${teaHouse}/configs/menu`, {
+    content: 'by a pipeline',
+  });
   const { version } = await admin.call<{ version: number }>('GET', `/v1/projects/${teaHouse}/configs/menu`);
   seeder.recordVersions([{ projectId: teaHouse, key: 'menu', version }]);
-  // oxlint-disable-next-line react/rules-of-hooks -- `useToken` sends an HTTP request; it is not a React hook.
-  for (const { token } of [reader, revoked, olgasToken]) await useToken(url, token, 'GET', '/v1/projects');
+  for (const { token } of [reader, revoked, olgasToken]) await sendWithToken(url, token, 'GET', '/v1/projects');
   await untilUsesAreRecorded(admin, adminId, 4);
   await untilUsesAreRecorded(admin, olgaId, 1);
   await seeder.change('DELETE', `/v1/users/${adminId}/tokens/${revoked.id}`);

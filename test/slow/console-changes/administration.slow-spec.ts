@@ -11,7 +11,7 @@ describeConsole('administration in the console', () => {
   let page: Page;
   let project: TestProject;
 
-  setUpConsole((place) => ({ world, user, page } = place));
+  setUpConsole((setup) => ({ world, user, page } = setup));
   beforeEach(async () => {
     project = await world.aProject();
   });

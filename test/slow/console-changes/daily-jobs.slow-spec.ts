@@ -5,7 +5,7 @@ import type { Session, TestProject, TestSchema, World } from '../../support/worl
 import { unique } from '../../support/world';
 
 /** A user who finds everything by its visible label. Counts their taps. */
-class Person {
+class TapCountingUser {
   taps = 0;
 
   constructor(
@@ -39,10 +39,10 @@ const databaseSchema = {
 };
 
 const countries = ['DE', 'FR', 'IT', 'ES', 'PT', 'PL', 'SE', 'NO', 'DK', 'FI'];
-const routingRules = Array.from({ length: 30 }, (_, target) => ({
-  name: `${['Welcome', 'Sale', 'Checkout'][target % 3]} ${countries[target % 10]}`,
-  country: countries[target % 10],
-  share: target,
+const routingRules = Array.from({ length: 30 }, (_, index) => ({
+  name: `${['Welcome', 'Sale', 'Checkout'][index % 3]} ${countries[index % 10]}`,
+  country: countries[index % 10],
+  share: index,
 }));
 const entryFields = { name: { type: 'string' }, country: { type: 'string' }, share: { type: 'integer', maximum: 100 } };
 const routingSchema = {
@@ -61,23 +61,23 @@ for (const [device, width] of Object.entries(screens))
     let staging: TestProject;
     let production: TestProject;
     let editor: Session;
-    let person: Person;
+    let person: TapCountingUser;
 
     const send = async <Body>(method: 'post' | 'put', path: string, body: object, status: number): Promise<Body> =>
       (await world.asAdmin(method, path).send(body).expect(status)).body as Body;
-    const environment = (name: string) =>
+    const createEnvironment = (name: string) =>
       send<TestProject>('post', `/v1/projects/${shop.id}/environments`, { name }, 201);
     const promote = ({ id }: TestProject) => send('post', `/v1/projects/${id}/promotions`, {}, 200);
     const contentOf = async ({ id }: TestProject, key: string) =>
       (await world.asAdmin('get', `/v1/projects/${id}/configs/${key}`).expect(200)).body.content;
 
-    setUpConsole((target) => ({ world, browser } = target));
+    setUpConsole((setup) => ({ world, browser } = setup));
     beforeAll(async () => void (schema = await world.aSchema(databaseSchema)));
     beforeEach(async () => {
       shop = await world.aProject();
       editor = await world.aMember(shop, 'editor');
-      [staging, production] = [await environment('staging'), await environment('production')];
-      person = new Person(await ConsoleUser.with(browser, world.url, { width }), width < 400);
+      [staging, production] = [await createEnvironment('staging'), await createEnvironment('production')];
+      person = new TapCountingUser(await ConsoleUser.with(browser, world.url, { width }), width < 400);
     });
     afterEach(async () => {
       expect(person.user.browserErrors).toEqual([]);
@@ -104,8 +104,8 @@ for (const [device, width] of Object.entries(screens))
       expect(await contentOf(production, 'checkout')).toEqual({ timeoutMs: 30_000 });
       expect(person.taps).toBe(width < 400 ? 4 : 3);
 
-      const when = page.getByRole('combobox', { name: 'Time range' });
-      expect(await when.isVisible()).toBe(width > 400);
+      const timeRange = page.getByRole('combobox', { name: 'Time range' });
+      expect(await timeRange.isVisible()).toBe(width > 400);
       const [request] = await Promise.all([
         page.waitForRequest((request) => request.url().includes('since=')),
         person.press('Last hour'),

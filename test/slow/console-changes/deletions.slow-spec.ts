@@ -13,7 +13,7 @@ describeConsole('deleting in the console', () => {
   let path: string;
   const key = 'checkout';
 
-  setUpConsole((place) => ({ world, user, page } = place));
+  setUpConsole((setup) => ({ world, user, page } = setup));
   beforeEach(async () => {
     user.browserErrors.length = 0;
     project = await world.aProject();

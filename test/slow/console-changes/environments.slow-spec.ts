@@ -14,7 +14,7 @@ describeConsole('environments in the console', () => {
   const post = async (path: string, body: object): Promise<{ readonly id: string }> =>
     (await world.asAdmin('post', path).send(body).expect(201)).body as { id: string };
 
-  setUpConsole((place) => ({ world, browser, user } = place));
+  setUpConsole((setup) => ({ world, browser, user } = setup));
   beforeEach(async () => {
     user.browserErrors.length = 0;
     project = await world.aProject();
@@ -172,7 +172,7 @@ describeConsole('environments in the console', () => {
       const change = { content: { port: 1 }, schemaId: strict.id, expectedVersion: 1 };
       await world.asAdmin('put', `/v1/projects/${project.id}/configs/${key}`).send(change).expect(200);
     }
-    const moved = async (): Promise<readonly string[]> => {
+    const promotedKeys = async (): Promise<readonly string[]> => {
       const { body } = await world.asAdmin('get', `/v1/projects/${staging}/configs`).expect(200);
       const { items } = body as { items: readonly { key: string; schemaId: string }[] };
       return items.flatMap(({ key, schemaId }) => (schemaId === strict.id ? key : []));
@@ -185,12 +185,12 @@ describeConsole('environments in the console', () => {
     await dialog.getByRole('checkbox', { name: 'cart' }).check();
     await dialog.getByRole('button', { name: 'Promote 1 to staging' }).click();
     await page.getByText('cart promoted to staging').waitFor();
-    expect(await moved()).toEqual(['cart']);
+    expect(await promotedKeys()).toEqual(['cart']);
     await user.open(`/projects/${project.id}/configs/search`);
     await page.getByRole('button', { name: 'Promote', exact: true }).click();
     await dialog.getByRole('button', { name: 'Promote to staging' }).click();
     await page.getByText('search promoted to staging').waitFor();
-    expect(await moved()).toEqual(['cart', 'search']);
+    expect(await promotedKeys()).toEqual(['cart', 'search']);
 
     // Only the configs that were previewed are promoted.
     await user.open(`/projects/${project.id}/environments`);
@@ -202,11 +202,11 @@ describeConsole('environments in the console', () => {
     await dialog.getByRole('button', { name: 'Promote 1 to staging' }).click();
     await dialog.getByText('changed after you opened this preview').waitFor();
     await dialog.getByRole('listitem').filter({ hasText: 'port new: 8080' }).waitFor();
-    expect(await moved()).toEqual(['cart', 'search']);
+    expect(await promotedKeys()).toEqual(['cart', 'search']);
     expect(await dialog.getByRole('checkbox', { name: 'late' }).isChecked()).toBe(false);
     await dialog.getByRole('button', { name: 'Promote 1 to staging' }).click();
     await page.getByText('checkout promoted to staging').waitFor();
-    expect(await moved()).toEqual(keys);
+    expect(await promotedKeys()).toEqual(keys);
   });
 
   it('promotes from staging to production, and notes that a base change has not been promoted yet', async () => {

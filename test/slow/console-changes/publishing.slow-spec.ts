@@ -16,19 +16,19 @@ describeConsole('publishing from the console', () => {
   let project: TestProject;
   let path: string;
 
-  setUpConsole((place) => ({ world, browser, user, page } = place));
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
   beforeEach(async () => {
     project = await world.aProject();
     path = `/projects/${project.id}/configs/${key}`;
     const jsonSchema = { type: 'object', properties: { port: { type: 'integer', maximum: 9999 } } };
     await world.aConfig(project, await world.aSchema(jsonSchema), key, { port: 8080 });
   });
-  const stored = async (name = key) =>
+  const readConfig = async (name = key) =>
     (await world.asAdmin('get', `/v1/projects/${project.id}/configs/${name}`).expect(200)).body;
   const history = async () => (await world.asAdmin('get', `/v1${path}/revisions`).expect(200)).body.items;
 
   it('publishes two drafts as one changeset, and undoes it atomically', async () => {
-    const { schemaId } = await stored();
+    const { schemaId } = await readConfig();
     const body = { key: 'cart', schemaId, content: { port: 8080 } };
     await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' }).expect(201);
     await world.asAdmin('post', `/v1/projects/${project.id}/configs`).send(body).expect(201);
@@ -43,13 +43,19 @@ describeConsole('publishing from the console', () => {
     await page.getByLabel('Title').fill('both move');
     await page.getByRole('button', { name: 'Publish all 2' }).click();
     await page.getByText('Published 2 configs in base. Not promoted to any environment yet.').waitFor();
-    expect([(await stored('cart')).content, (await stored()).content]).toEqual([{ port: 8081 }, { port: 8081 }]);
+    expect([(await readConfig('cart')).content, (await readConfig()).content]).toEqual([
+      { port: 8081 },
+      { port: 8081 },
+    ]);
     await page.getByRole('button', { name: 'Undo both move' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText('port 8081 → 8080').nth(1).waitFor();
     await dialog.getByRole('button', { name: 'Undo', disabled: false }).click();
     await page.getByText('Undid “both move”').waitFor();
-    expect([(await stored('cart')).content, (await stored()).content]).toEqual([{ port: 8080 }, { port: 8080 }]);
+    expect([(await readConfig('cart')).content, (await readConfig()).content]).toEqual([
+      { port: 8080 },
+      { port: 8080 },
+    ]);
     const undone = { name: 'Undo: both move', exact: true };
     await page.getByRole('cell', undone).waitFor();
     expect(await history()).toMatchObject([{ version: 3, note: 'Undo: both move' }, { version: 2 }, { version: 1 }]);
@@ -65,8 +71,8 @@ describeConsole('publishing from the console', () => {
     const integer = { type: 'integer' };
     const jsonSchema = { type: 'object', properties: { port: integer, size: integer } };
     const { key: name } = await world.aConfig(project, await world.aSchema(jsonSchema), 'sized', { port: 1, size: 10 });
-    const own = `/projects/${project.id}/configs/${name}`;
-    await user.open(own);
+    const sizedPath = `/projects/${project.id}/configs/${name}`;
+    await user.open(sizedPath);
     await field(page, 'port').fill('2');
     await publish(page);
     await field(page, 'size').fill('11');
@@ -77,7 +83,7 @@ describeConsole('publishing from the console', () => {
     expect(await page.getByText('was published').count()).toBe(0);
 
     const change = { content: { port: 3, size: 10 }, expectedVersion: 3 };
-    await world.asAdmin('put', `/v1${own}`).send(change).expect(200);
+    await world.asAdmin('put', `/v1${sizedPath}`).send(change).expect(200);
     await page.getByRole('navigation').getByRole('link', { name: 'Drafts' }).click();
     await page.getByText('Version 4 has been published since').waitFor();
     await page.getByText('Select at least one config').waitFor();
@@ -87,7 +93,7 @@ describeConsole('publishing from the console', () => {
   });
 
   it('lists the configs that a schema edit would break, links to each, and keeps the draft on Back', async () => {
-    const { schemaId } = await stored();
+    const { schemaId } = await readConfig();
     const items = Array.from({ length: 20 }, (_, n) => ({
       projectId: project.id,
       key: `other-${n}`,
@@ -113,11 +119,11 @@ describeConsole('publishing from the console', () => {
   });
 
   it('retries a write with the same idempotency key and note after a lost response, and applies it once', async () => {
-    const sent: (string | undefined)[] = [];
+    const idempotencyKeys: (string | undefined)[] = [];
     await page.route(`**/configs/${key}`, async (route) => {
       if (route.request().method() !== 'PUT') return route.continue();
-      sent.push(route.request().headers()['idempotency-key']);
-      if (sent.length > 1) return route.continue();
+      idempotencyKeys.push(route.request().headers()['idempotency-key']);
+      if (idempotencyKeys.length > 1) return route.continue();
       await route.fetch();
       const body = '{"code":"outcome-unknown","title":"Outcome unknown"}';
       return route.fulfill({ status: 504, contentType: 'application/problem+json', body });
@@ -126,7 +132,7 @@ describeConsole('publishing from the console', () => {
     await field(page, 'port').fill('8081');
     await publish(page, 'The old one is taken.');
     await page.unroute(`**/configs/${key}`);
-    expect([sent.length, new Set(sent).size]).toEqual([2, 1]);
+    expect([idempotencyKeys.length, new Set(idempotencyKeys).size]).toEqual([2, 1]);
     expect(await history()).toMatchObject([{ version: 2, note: 'The old one is taken.' }, { version: 1 }]);
   });
 
@@ -139,7 +145,7 @@ describeConsole('publishing from the console', () => {
       await page.getByText('1 of 1 instance running it').waitFor();
       // The service keeps the rotated key, and therefore the old values.
       await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).expect(200);
-      const { version } = await stored();
+      const { version } = await readConfig();
       const change = { content: { port: 8082 }, expectedVersion: version };
       await world.asAdmin('put', `/v1${path}`).send(change).expect(200);
       await user.open(`${path}?tab=used-by`);
@@ -203,49 +209,50 @@ describeConsole('publishing from the console', () => {
 
   it('extends a session only for an active user, and keeps nothing after sign-out', async () => {
     const visitor = await ConsoleUser.with(browser, world.url);
-    const { page: own, context } = visitor;
-    await own.clock.install();
+    const { page: visitorPage, context } = visitor;
+    await visitorPage.clock.install();
     await visitor.signIn(world.admin, path);
-    const drafts = () => own.evaluate(`Object.keys(sessionStorage).filter((name) => name.startsWith('draft ')).length`);
+    const drafts = () =>
+      visitorPage.evaluate(`Object.keys(sessionStorage).filter((name) => name.startsWith('draft ')).length`);
     /** Returns the HTTP method of the next token renewal. Polling for instances triggers it without user activity. */
     const renewal = async (): Promise<string> => {
-      const renewalRequest = own.waitForRequest(/\/console\/session$/);
+      const renewalRequest = visitorPage.waitForRequest(/\/console\/session$/);
       // Start waiting before the response can arrive.
-      const isRenewed = renewalRequest.then(() => own.waitForResponse(/\/instances$/));
-      await own.clock.fastForward(accessTokenMs);
+      const isRenewed = renewalRequest.then(() => visitorPage.waitForResponse(/\/instances$/));
+      await visitorPage.clock.fastForward(accessTokenMs);
       await isRenewed;
       return (await renewalRequest).method();
     };
-    await field(own, 'port').fill('8081');
-    await own.reload();
-    await own.getByText('1 change').waitFor();
+    await field(visitorPage, 'port').fill('8081');
+    await visitorPage.reload();
+    await visitorPage.getByText('1 change').waitFor();
     // No key press or pointer event, so this does not count as activity.
-    await own.getByRole('tab', { name: 'Used by' }).dispatchEvent('click');
-    await own.getByText('No services connected').waitFor();
+    await visitorPage.getByRole('tab', { name: 'Used by' }).dispatchEvent('click');
+    await visitorPage.getByText('No services connected').waitFor();
     expect(await renewal()).toBe('GET');
-    await own.keyboard.press('Shift');
+    await visitorPage.keyboard.press('Shift');
     expect(await renewal()).toBe('PUT');
     expect(await drafts()).toBe(1);
-    await own.getByRole('button', { name: 'Your account' }).click();
-    await own.getByRole('menuitem', { name: 'Sign out' }).click();
-    await own.getByText('Your unpublished drafts in this tab will be lost').waitFor();
-    await own.getByRole('dialog').getByRole('button', { name: 'Sign out' }).click();
-    await own.getByLabel('Email').waitFor();
+    await visitorPage.getByRole('button', { name: 'Your account' }).click();
+    await visitorPage.getByRole('menuitem', { name: 'Sign out' }).click();
+    await visitorPage.getByText('Your unpublished drafts in this tab will be lost').waitFor();
+    await visitorPage.getByRole('dialog').getByRole('button', { name: 'Sign out' }).click();
+    await visitorPage.getByLabel('Email').waitFor();
     expect(await drafts()).toBe(0);
     expect(await context.cookies()).toEqual([]);
     await visitor.close();
   });
 
   it('promotes from the current environment, and explains that overrides are not promoted', async () => {
-    const environment = async (name: string): Promise<string> => {
+    const createEnvironment = async (name: string): Promise<string> => {
       const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201);
       const { id } = created.body as { id: string };
       await world.asAdmin('post', `/v1/projects/${id}/promotions`).send({}).expect(200);
       return id;
     };
-    const [staging] = [await environment('staging'), await environment('production')];
-    const own = { content: { port: 7001 }, expectedVersion: 1 };
-    await world.asAdmin('put', `/v1/projects/${staging}/configs/${key}`).send(own).expect(200);
+    const [staging] = [await createEnvironment('staging'), await createEnvironment('production')];
+    const override = { content: { port: 7001 }, expectedVersion: 1 };
+    await world.asAdmin('put', `/v1/projects/${staging}/configs/${key}`).send(override).expect(200);
     await user.open(`/projects/${staging}/environments`);
     await page.getByText('port 7001').waitFor();
     await page.getByRole('button', { name: 'Promote to production' }).click();
@@ -258,14 +265,14 @@ describeConsole('publishing from the console', () => {
     const change = { content: { port: 1 }, schemaId, expectedVersion: 1 };
     await world.asAdmin('put', `/v1${path}`).send(change).expect(200);
     const visitor = await ConsoleUser.with(browser, world.url);
-    const { page: own } = visitor;
+    const { page: visitorPage } = visitor;
     await visitor.signIn(editor, `${path}?tab=history`);
-    await own.getByRole('button', { name: 'Roll back to version 1' }).click();
-    const dialog = own.getByRole('dialog');
+    await visitorPage.getByRole('button', { name: 'Roll back to version 1' }).click();
+    const dialog = visitorPage.getByRole('dialog');
     await dialog.getByText('Only administrators can roll back the schema').waitFor();
     await dialog.getByRole('button', { name: 'Publish' }).click();
-    await own.getByText('Version 3 published').waitFor();
-    expect(await stored()).toMatchObject({ version: 3, schemaId, content: { port: 8080 } });
+    await visitorPage.getByText('Version 3 published').waitFor();
+    expect(await readConfig()).toMatchObject({ version: 3, schemaId, content: { port: 8080 } });
     expect(visitor.browserErrors).toEqual([]);
     await visitor.close();
   });

@@ -13,7 +13,7 @@ describeConsole('a change request in the console', () => {
   let project: TestProject;
   const users: ConsoleUser[] = [];
 
-  setUpConsole((place) => ({ world, browser } = place));
+  setUpConsole((setup) => ({ world, browser } = setup));
   beforeEach(async () => {
     project = await world.aProject();
     const jsonSchema = { type: 'object', properties: { port: { type: 'integer' }, host: { type: 'string' } } };
@@ -25,7 +25,7 @@ describeConsole('a change request in the console', () => {
   });
 
   const configPath = () => `/projects/${project.id}/configs/${key}`;
-  const portNow = async () => (await world.asAdmin('get', `/v1${configPath()}`).expect(200)).body.content.port;
+  const currentPort = async () => (await world.asAdmin('get', `/v1${configPath()}`).expect(200)).body.content.port;
   const anEditor = async (path: string, width = 1280): Promise<ConsoleUser> => {
     const user = await ConsoleUser.with(browser, world.url, { width });
     users.push(user);
@@ -74,17 +74,17 @@ describeConsole('a change request in the console', () => {
     expect(await reviewer.a11yViolationsOnAllDevices()).toEqual([]);
     await phone.getByRole('button', { name: 'Approve' }).click();
     await phone.getByText('Change request approved').waitFor();
-    expect(await portNow()).toBe(8080);
+    expect(await currentPort()).toBe(8080);
 
     await advanceToNextPoll(page);
     await page.getByRole('button', { name: 'Publish' }).click();
     await page.getByText('Change request published').waitFor();
-    expect(await portNow()).toBe(8082);
+    expect(await currentPort()).toBe(8082);
     await page.getByRole('button', { name: 'Undo' }).click();
     await page.getByRole('dialog').getByText('port 8082 → 8080').waitFor();
     await page.getByRole('dialog').getByRole('button', { name: 'Undo', disabled: false }).click();
     await page.getByText(`Undid “${key}: port”`).waitFor();
-    expect(await portNow()).toBe(8080);
+    expect(await currentPort()).toBe(8080);
     expect([...author.browserErrors, ...reviewer.browserErrors]).toEqual([]);
   });
 

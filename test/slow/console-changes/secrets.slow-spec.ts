@@ -34,7 +34,7 @@ describeConsole('secrets in the console', () => {
   let user: ConsoleUser;
   let project: TestProject;
 
-  setUpConsole((place) => ({ world, user } = place));
+  setUpConsole((setup) => ({ world, user } = setup));
   beforeEach(async () => {
     user.browserErrors.length = 0;
     project = await world.aProject();

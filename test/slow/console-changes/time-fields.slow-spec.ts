@@ -10,7 +10,7 @@ describeConsole('the date and time fields', () => {
   let page: Page;
   let project: TestProject;
 
-  setUpConsole((place) => ({ world, browser } = place));
+  setUpConsole((setup) => ({ world, browser } = setup));
   beforeAll(async () => {
     user = await ConsoleUser.with(browser, world.url, { timezoneId: 'Europe/Berlin' });
     page = user.page;
@@ -28,7 +28,7 @@ describeConsole('the date and time fields', () => {
     await page.getByLabel(label, { exact: true }).click({ position: { x: 18, y: 18 } });
     await page.keyboard.type(keys);
   };
-  const requests = async (): Promise<readonly object[]> =>
+  const listChangeRequests = async (): Promise<readonly object[]> =>
     (await world.asAdmin('get', `/v1/requests?projectId=${project.id}`).expect(200)).body.items;
   const schedule = async (): Promise<void> => {
     await user.navigate(`/projects/${project.id}/configs/app`);
@@ -54,7 +54,7 @@ describeConsole('the date and time fields', () => {
     await type('Publish at', '070120900900P');
     await button('Schedule').click();
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
-    expect(await requests()).toMatchObject([{ publishAt: '2090-07-01T19:00:00.000Z' }]);
+    expect(await listChangeRequests()).toMatchObject([{ publishAt: '2090-07-01T19:00:00.000Z' }]);
   });
 
   it('block scheduling while the expiry has no time or an impossible date', async () => {
@@ -96,7 +96,7 @@ describeConsole('the date and time fields', () => {
     await page.keyboard.type('11');
     await button('Save').click();
     await page.getByText('Saved.').waitFor();
-    expect(await requests()).toMatchObject([{ publishAt, until: '2090-11-01T08:00:00.000Z' }]);
+    expect(await listChangeRequests()).toMatchObject([{ publishAt, until: '2090-11-01T08:00:00.000Z' }]);
   });
 
   it('show no comparison for a half-filled or impossible time', async () => {

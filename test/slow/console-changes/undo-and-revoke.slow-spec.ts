@@ -11,7 +11,7 @@ describeConsole('undoing and revoking in the console', () => {
   let page: Page;
   let project: TestProject;
 
-  setUpConsole((projectId) => ({ world, browser, user, page } = projectId));
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
   beforeEach(async () => {
     project = await world.aProject();
   });
@@ -132,20 +132,20 @@ describeConsole('undoing and revoking in the console', () => {
   it('restores a deleted config from the notification, its own page and the list', async () => {
     const { key } = await world.aConfig(project, await world.aSchema(), undefined, { port: 4711 });
     const path = `/projects/${project.id}/configs/${key}`;
-    const stored = async () => (await world.asAdmin('get', `/v1${path}`).expect(200)).body;
+    const readConfig = async () => (await world.asAdmin('get', `/v1${path}`).expect(200)).body;
     await user.open(path);
     await button('Delete').click();
     await inDialog('Delete').click();
     await button('Undo delete').click();
     await page.getByText(`Restored ${key}`).waitFor();
-    expect(await stored()).toMatchObject({ version: 3, content: { port: 4711 } });
+    expect(await readConfig()).toMatchObject({ version: 3, content: { port: 4711 } });
 
     await world.asAdmin('delete', `/v1${path}`).expect(204);
     await user.open(path);
     await page.getByText(`${key} was deleted`).waitFor();
     await button('Restore version 3').click();
     await page.getByRole('textbox', { name: 'port', exact: true }).waitFor();
-    expect(await stored()).toMatchObject({ version: 5, content: { port: 4711 } });
+    expect(await readConfig()).toMatchObject({ version: 5, content: { port: 4711 } });
 
     // From the list, while this tab still has the deleted config cached.
     await button('Delete').click();
@@ -154,10 +154,10 @@ describeConsole('undoing and revoking in the console', () => {
     await page.getByRole('link', { name: key, exact: true }).click();
     await button('Restore version 5').click();
     await page.getByRole('textbox', { name: 'port', exact: true }).waitFor();
-    expect(await stored()).toMatchObject({ version: 7, content: { port: 4711 } });
+    expect(await readConfig()).toMatchObject({ version: 7, content: { port: 4711 } });
     // The browser logs the 404s.
-    const complaints = user.browserErrors.splice(0);
-    expect(complaints.filter((each) => !each.startsWith('Failed to load resource'))).toEqual([]);
+    const browserErrors = user.browserErrors.splice(0);
+    expect(browserErrors.filter((each) => !each.startsWith('Failed to load resource'))).toEqual([]);
   });
 
   it('treats a filter ending in * as a key prefix, and does not match values', async () => {
@@ -199,7 +199,7 @@ describeConsole('undoing and revoking in the console', () => {
     const visitor = await ConsoleUser.with(browser, world.url);
     // Browsers omit this header on insecure connections, so the node responds as it would there.
     await visitor.page.route('**/console/session', async (route) => {
-      const { 'sec-fetch-site': _left, ...headers } = await route.request().allHeaders();
+      const { 'sec-fetch-site': _omitted, ...headers } = await route.request().allHeaders();
       await route.fulfill({ response: await route.fetch({ headers }) });
     });
     await visitor.open('/');

@@ -16,7 +16,7 @@ describeConsole('every dialog of the console', () => {
   let user: ConsoleUser;
   let fixture: MarkupFixture;
 
-  setUpConsole((place) => ({ world, user } = place));
+  setUpConsole((setup) => ({ world, user } = setup));
   beforeAll(async () => {
     fixture = await createMarkupFixture(world);
   });

@@ -11,13 +11,13 @@ describeConsole('every screen of the console', () => {
   let user: ConsoleUser;
   let fixture: MarkupFixture;
 
-  setUpConsole((place) => ({ world, browser, user } = place));
+  setUpConsole((setup) => ({ world, browser, user } = setup));
   beforeAll(async () => {
     fixture = await createMarkupFixture(world);
   });
 
   /** Each screen with a text that appears once it has loaded: user-provided text, if it shows any. */
-  const screens: readonly (readonly [name: string, path: (ids: MarkupFixture) => string, sign: string])[] = [
+  const screens: readonly (readonly [name: string, path: (ids: MarkupFixture) => string, expectedText: string])[] = [
     ['projects', () => '/', markup],
     ['configs', ({ projectId }) => `/projects/${projectId}/configs`, markup],
     ['a config as a form', ({ projectId, key }) => `/projects/${projectId}/configs/${key}`, markup],

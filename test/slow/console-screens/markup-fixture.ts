@@ -20,9 +20,9 @@ export async function createMarkupFixture(world: World): Promise<MarkupFixture> 
   const text = unique(markup);
   const send = async <Body = { id: string }>(path: string, body: object, status = 201): Promise<Body> =>
     (await world.asAdmin('post', path).send(body).expect(status)).body as Body;
-  const about = { name: text, description: text };
+  const nameAndDescription = { name: text, description: text };
 
-  const project = await send<TestProject>('/v1/projects', about);
+  const project = await send<TestProject>('/v1/projects', nameAndDescription);
   const projectPath = `/v1/projects/${project.id}`;
   const jsonSchema = {
     type: 'object',
@@ -34,7 +34,7 @@ export async function createMarkupFixture(world: World): Promise<MarkupFixture> 
       choice: { enum: [text, 'other'], title: text, default: text },
     },
   };
-  const schema = await send('/v1/schemas', { ...about, content: jsonSchema });
+  const schema = await send('/v1/schemas', { ...nameAndDescription, content: jsonSchema });
   await world
     .asAdmin('put', `/v1/schemas/${schema.id}`)
     .send({ content: { ...jsonSchema, minProperties: 1 }, expectedVersion: 1, note: text })
@@ -45,7 +45,7 @@ export async function createMarkupFixture(world: World): Promise<MarkupFixture> 
 
   await world.asAdmin('put', `${projectPath}/secrets/planted-secret`).send({ value: text }).expect(200);
 
-  const environment = await send(`${projectPath}/environments`, about);
+  const environment = await send(`${projectPath}/environments`, nameAndDescription);
   await send(`/v1/projects/${environment.id}/promotions`, { note: text }, 200);
   await world
     .asAdmin('put', `/v1/projects/${environment.id}/configs/${key}`)

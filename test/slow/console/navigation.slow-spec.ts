@@ -14,7 +14,7 @@ describeConsole('navigating the console', () => {
   const post = async (path: string, body: object): Promise<{ readonly id: string }> =>
     (await world.asAdmin('post', path).send(body).expect(201)).body as { id: string };
 
-  setUpConsole((place) => ({ world, user } = place));
+  setUpConsole((setup) => ({ world, user } = setup));
   beforeEach(async () => {
     user.browserErrors.length = 0;
     project = await world.aProject();
@@ -32,12 +32,12 @@ describeConsole('navigating the console', () => {
     const goTo = async (query: string, choice: string, heading: string): Promise<void> => {
       await page.keyboard.press('Control+k');
       await page.keyboard.type(query);
-      const found = page.getByRole('option', { name: choice, exact: true });
+      const option = page.getByRole('option', { name: choice, exact: true });
       // Wait for the config: it sorts first, so the list shifts when it arrives.
       if (query === name) await page.getByRole('option', { name: `${name} ${project.name}`, exact: true }).waitFor();
-      await found.waitFor();
+      await option.waitFor();
       // Move down to it with the keyboard.
-      while ((await found.getAttribute('aria-selected')) !== 'true') await page.keyboard.press('ArrowDown');
+      while ((await option.getAttribute('aria-selected')) !== 'true') await page.keyboard.press('ArrowDown');
       await page.keyboard.press('Enter');
       await page.getByRole('heading', { level: 1, name: heading, exact: true }).waitFor();
     };
@@ -138,9 +138,9 @@ describeConsole('navigating the console', () => {
 
   it('shows every member of a large project', async () => {
     const { page } = user;
-    const people = 205;
+    const memberCount = 205;
     const created = await Promise.all(
-      Array.from({ length: people }, (_, n) =>
+      Array.from({ length: memberCount }, (_, n) =>
         post('/v1/users', { email: `${unique(`member-${n}`)}@example.com`, password: 'a long password' }),
       ),
     );
@@ -150,8 +150,8 @@ describeConsole('navigating the console', () => {
     await user.open(`/projects/${project.id}/members`);
     const rows = page.getByRole('main').getByRole('row');
     await rows.nth(1).waitFor();
-    while ((await rows.count()) <= people) await rows.last().scrollIntoViewIfNeeded();
-    expect(await rows.count()).toBe(people + 1);
+    while ((await rows.count()) <= memberCount) await rows.last().scrollIntoViewIfNeeded();
+    expect(await rows.count()).toBe(memberCount + 1);
   });
 
   it("shows each project's last change and its author in the project list", async () => {

@@ -17,7 +17,7 @@ describeConsole('the console behind a proxy with a path prefix', () => {
   let proxy: Server;
   let url: string;
 
-  setUpConsole((place) => ({ world, browser } = place));
+  setUpConsole((setup) => ({ world, browser } = setup));
   beforeAll(async () => {
     proxy = createServer((incoming, outgoing) => {
       const { method, headers, url: path = '' } = incoming;

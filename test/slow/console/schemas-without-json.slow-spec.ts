@@ -16,7 +16,7 @@ describeConsole('users who do not write JSON', () => {
     [world, browser] = await Promise.all([sharedWorld(), sharedBrowser()]);
     project = await world.aProject();
   });
-  const stored = async (key: string) =>
+  const readConfig = async (key: string) =>
     (await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(200)).body;
   const press = (page: Page, name: string) =>
     page.getByRole('main').getByRole('button', { name, exact: true, disabled: false }).click();
@@ -40,7 +40,7 @@ describeConsole('users who do not write JSON', () => {
       expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
       await press(page, 'Publish with this schema');
       await page.getByText('Version 2 published').waitFor();
-      const { schemaId, schemaName, content } = await stored(key);
+      const { schemaId, schemaName, content } = await readConfig(key);
       expect({ schemaName, content }).toEqual({ schemaName: key, content: values });
       const { body: created } = await world.asAdmin('get', `/v1/schemas/${schemaId}`).expect(200);
       expect(created.content).toEqual({
@@ -54,18 +54,21 @@ describeConsole('users who do not write JSON', () => {
 
   it('can edit and delete the schemas of projects they administer, and view the others', async () => {
     const ada = await world.aMember(project, 'admin');
-    const make = (name: string, owner: object) =>
+    const createSchema = (name: string, owner: object) =>
       world
         .asAdmin('post', '/v1/schemas')
         .send({ name: unique(name), content: portSchema, ...owner })
         .expect(201);
-    const [{ body: own }, { body: other }] = [await make('own', { projectId: project.id }), await make('other', {})];
+    const [{ body: projectSchema }, { body: other }] = [
+      await createSchema('own', { projectId: project.id }),
+      await createSchema('other', {}),
+    ];
     const user = await ConsoleUser.with(browser, world.url);
     const { page } = user;
     await user.signIn(ada, `/schemas/${other.id}`);
     await page.getByText('It can be edited by system administrators').waitFor();
     expect(await page.getByRole('button', { name: /^(Publish|Delete)$/ }).count()).toBe(0);
-    await user.open(`/schemas?q=${own.name}`);
+    await user.open(`/schemas?q=${projectSchema.name}`);
     await page
       .getByRole('row')
       .filter({ hasText: `admins of ${project.name}` })
@@ -76,11 +79,13 @@ describeConsole('users who do not write JSON', () => {
     await page.getByText('Published version 2 of the schema').waitFor();
     await press(page, 'Delete');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
-    await page.getByText(`Deleted ${own.name}`).waitFor();
-    await world.asAdmin('get', `/v1/schemas/${own.id}`).expect(404);
+    await page.getByText(`Deleted ${projectSchema.name}`).waitFor();
+    await world.asAdmin('get', `/v1/schemas/${projectSchema.id}`).expect(404);
     await page.getByRole('button', { name: 'Undo delete' }).click();
-    await page.getByText(`Restored ${own.name}`).waitFor();
-    expect((await world.asAdmin('get', `/v1/schemas/${own.id}`).expect(200)).body.content.required).toEqual(['port']);
+    await page.getByText(`Restored ${projectSchema.name}`).waitFor();
+    expect((await world.asAdmin('get', `/v1/schemas/${projectSchema.id}`).expect(200)).body.content.required).toEqual([
+      'port',
+    ]);
     expect(user.browserErrors).toEqual([]);
     await user.close();
   });

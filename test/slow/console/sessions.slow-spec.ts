@@ -14,7 +14,7 @@ describeConsole('a browser session with several tabs', () => {
   /** The access token of the other tab. */
   let accessToken: string;
 
-  setUpConsole((place) => ({ world, browser } = place));
+  setUpConsole((setup) => ({ world, browser } = setup));
   beforeEach(async () => {
     project = await world.aProject();
     const { key } = await world.aConfig(project, await world.aSchema(), undefined, { port: 8080 });

@@ -6,7 +6,7 @@ describeConsole('the console over a slow network', () => {
   let world: World;
   let user: ConsoleUser;
 
-  setUpConsole((place) => ({ world, user } = place));
+  setUpConsole((setup) => ({ world, user } = setup));
 
   it("shows a loading state while a screen's code is downloading", async () => {
     const { page } = user;

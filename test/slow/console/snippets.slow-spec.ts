@@ -12,7 +12,7 @@ describeConsole('the snippets that the console shows', () => {
   let page: Page;
   let shell: CommandLine;
 
-  setUpConsole((place) => ({ world, user, page } = place));
+  setUpConsole((setup) => ({ world, user, page } = setup));
   beforeEach(() => void (shell = new CommandLine()));
   afterEach(() => shell.remove());
 
@@ -24,13 +24,13 @@ describeConsole('the snippets that the console shows', () => {
     await page.getByRole('button', { name: 'Rotate key' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: /^Rotate/ }).click();
-    const shown = (label: string): Promise<string> => dialog.getByLabel(label, { exact: true }).innerText();
-    const variables = { API_KEY: await shown('API key') };
+    const dialogText = (label: string): Promise<string> => dialog.getByLabel(label, { exact: true }).innerText();
+    const variables = { API_KEY: await dialogText('API key') };
 
     mkdirSync(join(shell.folder, 'node_modules'));
     symlinkSync(resolve('.'), join(shell.folder, 'node_modules/config-guardian'));
-    shell.write('service.mjs', `${await shown('code')}\nawait config.close();`);
-    for (const script of [withVariable, await shown('command'), `'${process.execPath}' service.mjs`])
+    shell.write('service.mjs', `${await dialogText('code')}\nawait config.close();`);
+    for (const script of [withVariable, await dialogText('command'), `'${process.execPath}' service.mjs`])
       expect({ script, ...(await shell.bash(script, variables)) }).toMatchObject({
         code: 0,
         out: expect.stringContaining('hello') as string,

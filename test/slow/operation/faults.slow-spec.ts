@@ -40,7 +40,7 @@ afterAll(async () => {
   await database.close();
 });
 
-const describeProject = (description: string, key = unique('once')) =>
+const setDescription = (description: string, key = unique('once')) =>
   world.asAdmin('patch', `/v1/projects/${project.id}`).set('Idempotency-Key', key).send({ description });
 const readiness = async (): Promise<Response> => world.http('get', '/ready');
 
@@ -82,10 +82,10 @@ describe("the node's background read-index calls", () => {
     const readIndex = jest.spyOn(log, 'readIndex').mockRejectedValue(new LogError('no-leader', 'No leader is known.'));
     await eventually('readIndex was called', () => Promise.resolve(readIndex.mock.calls.length > 2 || undefined));
     expect(logError).not.toHaveBeenCalled();
-    const mistake = new Error('a mistake in the log');
-    readIndex.mockRejectedValue(mistake);
+    const bug = new Error('a mistake in the log');
+    readIndex.mockRejectedValue(bug);
     await eventually('the error is logged', () => Promise.resolve(logError.mock.calls.length > 0 || undefined));
-    expect(logError).toHaveBeenCalledWith({ err: mistake }, 'failed to confirm the state');
+    expect(logError).toHaveBeenCalledWith({ err: bug }, 'failed to confirm the state');
   });
 });
 
@@ -109,7 +109,7 @@ describe('a read that this node cannot serve', () => {
     const { headers } = await world.asAdmin('get', config).expect(200);
     const next = Number(headers['x-config-index']) + 1;
     const waiting = world.asAdmin('get', `${config}?consistency=local&minIndex=${next}`).then((response) => response);
-    await describeProject('the next change').expect(200);
+    await setDescription('the next change').expect(200);
     expect((await waiting).status).toBe(200);
     expectProblem(await world.asAdmin('get', `${config}?minIndex=${next + 1000}`), 503, 'index-not-reached');
     const read = world.http('get', `/v1/read?minIndex=${next + 1000}`).set('X-API-Key', project.apiKey);
@@ -122,7 +122,7 @@ describe('a read that this node cannot serve', () => {
     expectProblem(await world.asAdmin('get', config), 503, 'no-leader');
     jest.restoreAllMocks();
     jest.spyOn(log, 'propose').mockRejectedValue(new LogError('no-leader', 'No leader is known.'));
-    expectProblem(await describeProject('nobody leads'), 503, 'no-leader');
+    expectProblem(await setDescription('nobody leads'), 503, 'no-leader');
   });
 });
 
@@ -131,12 +131,12 @@ describe('a stalled disk', () => {
     const keys = Array.from({ length: maxPending }, (_, n) => unique(`stalled-${n}`));
     disk.beginStall();
     try {
-      const proposed = keys.map((key) => describeProject(key, key).then((response) => response));
+      const proposed = keys.map((key) => setDescription(key, key).then((response) => response));
       await eventually(
         'the queue is full',
         () => world.app.get(ConsensusNode).log.status().pendingProposals === maxPending,
       );
-      expectProblem(await describeProject('one too many'), 503, 'overloaded');
+      expectProblem(await setDescription('one too many'), 503, 'overloaded');
       await world.http('get', '/health').expect(200);
       for (const response of await Promise.all(proposed)) expectProblem(response, 504, 'outcome-unknown');
       await world.asAdmin('get', `${config}?consistency=local`).expect(200);
@@ -144,7 +144,7 @@ describe('a stalled disk', () => {
       disk.endStall();
     }
     // A retry with the same key returns the outcome, and each write is applied once.
-    const responses = await Promise.all(keys.map((key) => describeProject(key, key).expect(200)));
+    const responses = await Promise.all(keys.map((key) => setDescription(key, key).expect(200)));
     expect(responses.map(({ body }) => body.description)).toEqual(keys);
     const { body } = await world.asAdmin('get', `/v1/audit?command=project.update&limit=200`).expect(200);
     expect(new Set(body.items.map(({ index }: { index: number }) => index)).size).toBe(body.items.length);
@@ -158,7 +158,7 @@ describe('an unavailable database', () => {
   it('still allows current reads and writes, returns 503 for history, and loses nothing', async () => {
     await database.close();
     try {
-      await describeProject('written while the database was away').expect(200);
+      await setDescription('written while the database was away').expect(200);
       expect((await world.asAdmin('get', `/v1/projects/${project.id}`).expect(200)).body.description).toMatch(/away/);
       await world.http('get', '/v1/read').set('X-API-Key', project.apiKey).expect(200);
       const paths = [`${config}/revisions`, `${config}/revisions/1`, '/v1/audit', '/v1/audit/verify'];

@@ -13,12 +13,13 @@ import { RedisServer, withoutRedis } from '../../support/redis-server';
 import { unique } from '../../support/remote-world';
 import { aWorld } from '../../support/world';
 
-const requests = 200;
-const slice = requests / 20;
+const requestLimit = 200;
+/** The share of the limit that a node may use between two calls to Redis. */
+const slice = requestLimit / 20;
 const secrets = { jwtSecrets: null, clusterSecrets: ['the secret that both nodes have'], dataDir: '/nowhere' };
 
 /** Only the Redis-related parts of a node. */
-class Node {
+class LimiterNode {
   readonly logged: string[] = [];
   readonly circuits = new Circuits();
   readonly connections: RedisConnections;
@@ -32,7 +33,7 @@ class Node {
       this.circuits,
       log as unknown as ConstructorParameters<typeof RedisConnections>[2],
     );
-    this.limit = new RequestLimits(this.connections).perMinute('key', requests);
+    this.limit = new RequestLimits(this.connections).perMinute('key', requestLimit);
   }
 
   get isHealthy(): boolean {
@@ -52,15 +53,15 @@ class Node {
 
 describeUnless(withoutRedis, 'limits shared through Redis', () => {
   let redis: RedisServer;
-  const nodes: Node[] = [];
+  const nodes: LimiterNode[] = [];
   beforeAll(async () => {
     redis = await RedisServer.start();
   });
   afterAll(() => redis.close());
   afterEach(() => nodes.splice(0).forEach(({ connections }) => connections.onModuleDestroy()));
 
-  async function startNodes(count: number): Promise<readonly Node[]> {
-    for (let n = 1; n <= count; n += 1) nodes.push(new Node(redis.url, `node-${n}`));
+  async function startNodes(count: number): Promise<readonly LimiterNode[]> {
+    for (let n = 1; n <= count; n += 1) nodes.push(new LimiterNode(redis.url, `node-${n}`));
     nodes.forEach(({ connections }) => connections.onApplicationBootstrap());
     await eventually(() => nodes.every(({ isHealthy }) => isHealthy));
     return nodes;
@@ -76,29 +77,29 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
       key = unique('key');
       const callsBefore = successfulCalls();
       const before = sum(three.map(({ failed }) => failed));
-      passed = sum(await Promise.all(three.map((node) => node.countAllowed(key, requests))));
+      passed = sum(await Promise.all(three.map((node) => node.countAllowed(key, requestLimit))));
       calls = successfulCalls() - callsBefore;
       // On a busy machine a reply may time out, which loosens the bound, so try again.
       return sum(three.map(({ failed }) => failed)) === before;
     });
-    expect(passed).toBeGreaterThanOrEqual(requests);
-    expect(passed).toBeLessThanOrEqual(requests + 3 * slice);
+    expect(passed).toBeGreaterThanOrEqual(requestLimit);
+    expect(passed).toBeLessThanOrEqual(requestLimit + 3 * slice);
     const rejected = await three[0]?.limit.consume(key);
     expect(rejected).toMatchObject({ isAllowed: false });
     console.log(
-      `3 nodes allowed ${passed} of ${3 * requests} requests with a limit of ${requests}, using ${calls} Redis calls`,
+      `3 nodes allowed ${passed} of ${3 * requestLimit} requests with a limit of ${requestLimit}, using ${calls} Redis calls`,
     );
-    expect(calls).toBeLessThan(requests);
+    expect(calls).toBeLessThan(requestLimit);
   });
 
   it('apply per node while Redis is down, which is logged once, and are shared again when it recovers', async () => {
-    const [one, other] = (await startNodes(2)) as [Node, Node];
+    const [one, other] = (await startNodes(2)) as [LimiterNode, LimiterNode];
     await redis.kill();
     await eventually(() => nodes.every(({ isHealthy }) => !isHealthy));
     const key = unique('key');
-    expect([await one.countAllowed(key, requests + 20), await other.countAllowed(key, requests + 20)]).toEqual([
-      requests,
-      requests,
+    expect([await one.countAllowed(key, requestLimit + 20), await other.countAllowed(key, requestLimit + 20)]).toEqual([
+      requestLimit,
+      requestLimit,
     ]);
     await redis.start();
     await eventually(() => nodes.every(({ isHealthy }) => isHealthy));
@@ -112,16 +113,16 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     await eventually(async () => {
       const after = unique('key');
       const before = sum(nodes.map(({ failed }) => failed));
-      const passed = sum([await one.countAllowed(after, requests), await other.countAllowed(after, requests)]);
-      return sum(nodes.map(({ failed }) => failed)) === before && passed <= requests + 2 * slice;
+      const passed = sum([await one.countAllowed(after, requestLimit), await other.countAllowed(after, requestLimit)]);
+      return sum(nodes.map(({ failed }) => failed)) === before && passed <= requestLimit + 2 * slice;
     });
   });
 
   it('apply per node while Redis rejects writes, and its error is logged once', async () => {
-    const [node] = (await startNodes(1)) as [Node];
+    const [node] = (await startNodes(1)) as [LimiterNode];
     await redis.client.replicaof('127.0.0.1', String(await freePort()));
     try {
-      expect(await node.countAllowed(unique('key'), requests + 20)).toBe(requests);
+      expect(await node.countAllowed(unique('key'), requestLimit + 20)).toBe(requestLimit);
       await eventually(async () => {
         await node.countAllowed(unique('key'), 1);
         return node.logged.length > 0 && node.connections.lastError.startsWith('READONLY');
@@ -141,7 +142,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
   });
 
   it('do not wait for a hung Redis: after three timeouts, no more calls are made', async () => {
-    const [node] = (await startNodes(1)) as [Node];
+    const [node] = (await startNodes(1)) as [LimiterNode];
     await node.countAllowed('before', 30);
     redis.pause();
     const timeouts = (): number => node.circuits.all[0]?.counts['timed-out'] ?? 0;
@@ -150,7 +151,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     await eventually(() => node.circuits.all[0]?.status !== 'closed');
     expect(timeouts()).toBeGreaterThanOrEqual(3);
     expect(timeouts() - before).toBeLessThanOrEqual(5);
-    expect(await node.countAllowed(unique('key'), requests + 1)).toBe(requests);
+    expect(await node.countAllowed(unique('key'), requestLimit + 1)).toBe(requestLimit);
     redis.resume();
     await eventually(() => node.isHealthy);
     await eventually(() => node.logged.length > 1);
@@ -158,7 +159,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
   });
 
   it('count resent requests only once when a hung Redis receives them late', async () => {
-    const [node] = (await startNodes(1)) as [Node];
+    const [node] = (await startNodes(1)) as [LimiterNode];
     const key = unique('key');
     redis.pause();
     expect(await node.countAllowed(key, 3 * slice)).toBe(3 * slice);
@@ -173,7 +174,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
   });
 
   it('keep the new connection after a Redis restart, despite commands pending on the old one', async () => {
-    const [node] = (await startNodes(1)) as [Node];
+    const [node] = (await startNodes(1)) as [LimiterNode];
     redis.pause();
     await node.countAllowed(unique('key'), 2 * slice);
     await redis.kill();
@@ -192,7 +193,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
   });
 
   it('keep working after Redis loses its scripts', async () => {
-    const [node] = (await startNodes(1)) as [Node];
+    const [node] = (await startNodes(1)) as [LimiterNode];
     await node.countAllowed(unique('key'), 50);
     await redis.client.script('FLUSH');
     const key = unique('key');

@@ -12,7 +12,7 @@ const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');
 
 /** Fails the test if the process does not exit on its own. */
 const withTimeout = 'timeout 250';
-const read = `
+const sharedSource = `
 const options = { urls: process.env.URL, apiKey: process.env.API_KEY, app: 'packed', waitMs: 60_000 };
 const print = (config) => console.log(config.get('app').port, config.status.source);`;
 
@@ -53,12 +53,12 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone
       const node = await nodeOf(release, installed);
       writeProgram(
         'module.mjs',
-        `import { connect } from '@config-guardian/client';${read}
+        `import { connect } from '@config-guardian/client';${sharedSource}
       const config = await connect(options); print(config); await config.close();`,
       );
       writeProgram(
         'common.cjs',
-        `const { connect } = require('@config-guardian/client');${read}
+        `const { connect } = require('@config-guardian/client');${sharedSource}
       connect(options).then(async (config) => { print(config); await config.close(); });`,
       );
       expect(await type(`${withTimeout} ${node} module.mjs; ${withTimeout} ${node} common.cjs`)).toBe(
@@ -73,7 +73,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone
       const node = await nodeOf(release, installed);
       writeProgram(
         'left.mjs',
-        `import { connect } from '@config-guardian/client';${read}
+        `import { connect } from '@config-guardian/client';${sharedSource}
       const config = await connect({ ...options, defaults: { app: { port: 1 } }, warn: () => {} }); print(config);`,
       );
       expect(await type(`${withTimeout} ${node} left.mjs`)).toBe('80 live\n');

@@ -18,7 +18,7 @@ const page = `<!doctype html><title>watching</title><script>
 
 const site = createServer((_request, response) => response.setHeader('Content-Type', 'text/html').end(page));
 /** The read limit per minute and API key. */
-const requests = 20;
+const readLimit = 20;
 
 let origin: string;
 let world: World;
@@ -27,7 +27,7 @@ let project: TestProject;
 beforeAll(async () => {
   await once(site.listen(0, '127.0.0.1'), 'listening');
   origin = `http://127.0.0.1:${(site.address() as AddressInfo).port}`;
-  world = await aWorld({ CORS_ORIGINS: origin, RATE_LIMIT_READ: String(requests) });
+  world = await aWorld({ CORS_ORIGINS: origin, RATE_LIMIT_READ: String(readLimit) });
   project = await world.aProject();
   await world.aConfig(project, await world.aSchema(true), 'app', 1);
 });
@@ -98,7 +98,7 @@ describe('a temporarily rejected stream', () => {
 
   it('gets the same treatment when rate limited', async () => {
     const { apiKey } = await world.aProject();
-    for (let n = 0; n < requests; n++) await world.http('get', '/v1/read').set('X-API-Key', apiKey).expect(200);
+    for (let n = 0; n < readLimit; n++) await world.http('get', '/v1/read').set('X-API-Key', apiKey).expect(200);
     const result = await openStream(apiKey);
     const [, seconds] = /^: rate-limited\nretry: (\d+)000\n$/.exec(await result.text()) ?? [];
     expect([result.status, result.headers.get('retry-after')]).toEqual([200, seconds]);

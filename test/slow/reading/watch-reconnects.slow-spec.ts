@@ -17,18 +17,18 @@ describe('with random changes and disconnects', () => {
   const seed = Number(process.env['WATCH_SEED'] ?? defaultSeed);
 
   it(`a client gets every change exactly once (seed ${seed})`, async () => {
-    const chance = new Random(seed);
+    const random = new Random(seed);
     const keys = ['a', 'b', 'c'];
     const clients = Array.from({ length: 4 }, (_, n) => new ReconnectingClient(n === 0 ? ['b'] : keys));
     for (const client of clients) await client.open();
     const changes: { id: string; key: string; version: number }[] = [];
     const versions = new Map<string, number>();
     for (let n = 0; n < 150; n += 1) {
-      const key = keys[chance.below(keys.length)] ?? 'a';
+      const key = keys[random.below(keys.length)] ?? 'a';
       const exists =
         versions.has(key) && !(changes.findLast((change) => change.key === key) as { deleted?: true }).deleted;
       const version = (versions.get(key) ?? 0) + 1;
-      const deleted = exists && chance.below(8) === 0;
+      const deleted = exists && random.below(8) === 0;
       if (!exists) await fixture.create(key, n);
       else if (deleted) await fixture.remove(key);
       else await fixture.update(key, n);
@@ -36,8 +36,8 @@ describe('with random changes and disconnects', () => {
       changes.push({ id: `${fixture.appliedIndex}`, key, version, ...(deleted && { deleted }) });
       for (const client of clients) {
         // Some clients stay disconnected across several changes.
-        if (chance.below(6) === 0) await client.disconnect();
-        if (chance.below(3) === 0) await client.reconnect();
+        if (random.below(6) === 0) await client.disconnect();
+        if (random.below(3) === 0) await client.reconnect();
       }
     }
     for (const client of clients) {
@@ -46,7 +46,7 @@ describe('with random changes and disconnects', () => {
       await client.until(expected.at(-1)?.id ?? '');
       expect(client.received).toEqual(expected.map(({ id, key, version }) => `${id} ${key} ${version}`));
     }
-    const reconnects = clients.reduce((sum, { breaks: reconnects }) => sum + reconnects, 0);
+    const reconnects = clients.reduce((sum, { disconnects }) => sum + disconnects, 0);
     console.log(`seed ${seed}: ${changes.length} changes, ${reconnects} reconnects`);
     expect(reconnects).toBeGreaterThan(10);
   });
@@ -55,7 +55,7 @@ describe('with random changes and disconnects', () => {
 /** Records the events from all its streams, and reconnects with the last event ID. */
 class ReconnectingClient {
   readonly received: string[] = [];
-  breaks = 0;
+  disconnects = 0;
   #stream: EventStream | undefined;
   #consumed = 0;
   #isDisconnected = false;
@@ -78,7 +78,7 @@ class ReconnectingClient {
     await stream.ended();
     this.#collectEvents();
     this.#isDisconnected = true;
-    this.breaks += 1;
+    this.disconnects += 1;
   }
 
   async reconnect(): Promise<void> {

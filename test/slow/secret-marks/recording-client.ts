@@ -7,7 +7,7 @@ import { send } from '../../support/plain-request';
 
 const operations = allOperations();
 /** Operations whose response never ends. */
-const endless = /^watch/;
+const streamingOperations = /^watch/;
 const json = { 'Content-Type': 'application/json' };
 
 /** Operations that accept a secret value or config content. */
@@ -51,17 +51,20 @@ export class RecordingClient {
   }
 
   /** Calls every operation correctly, except the service routes, which are allowed to return secrets. */
-  async callAllOperations(cast: MatrixFixture, usual: Readonly<Record<string, string | number>>): Promise<void> {
+  async callAllOperations(
+    fixture: MatrixFixture,
+    validParameters: Readonly<Record<string, string | number>>,
+  ): Promise<void> {
     const called = new Set<string>();
     for (const [name, { call }] of Object.entries(rows)) {
       const operation = operations.find(({ operationId }) => operationId === name.split(' ')[0]);
       if (!operation) throw new Error(`openapi.yaml has no operation ${name}`);
       called.add(operation.operationId);
       if (/^\/v1\/(?:read|watch)\b/.test(operation.path)) continue;
-      const { parameters, query = '', body } = await call(cast, 'system admin');
-      const path = fillPath(operation.path, { ...usual, ...parameters }) + query;
+      const { parameters, query = '', body } = await call(fixture, 'system admin');
+      const path = fillPath(operation.path, { ...validParameters, ...parameters }) + query;
       const headers = { Authorization: `Bearer ${this.token}`, ...(body && json) };
-      const timeoutMs = endless.test(operation.operationId) ? 300 : undefined;
+      const timeoutMs = streamingOperations.test(operation.operationId) ? 300 : undefined;
       await this.#send(
         name,
         { method: operation.method, path, headers, body: body && JSON.stringify(body) },
@@ -72,10 +75,10 @@ export class RecordingClient {
   }
 
   /** Sends the secret in every place where a confused client could put it. */
-  async sendMisplacedSecret(secret: string, usual: Readonly<Record<string, string | number>>): Promise<void> {
+  async sendMisplacedSecret(secret: string, validParameters: Readonly<Record<string, string | number>>): Promise<void> {
     for (const operation of operations.filter(({ operationId }) => contentOperations.includes(operationId)))
       for (const { what, ...wrong } of wrongRequests(operation, {
-        usual,
+        usual: validParameters,
         accessToken: this.token,
         secret,
         isOfKnownForm: false,

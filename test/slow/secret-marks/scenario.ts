@@ -17,7 +17,7 @@ export interface Scenario {
   readonly publicCanary: Canary;
 }
 
-const login = {
+const loginSchema = {
   type: 'object',
   properties: { password: { type: 'string', maxLength: 500 }, list: { uniqueItems: true } },
 };
@@ -40,7 +40,7 @@ const rejectingRules = [
  * creates.
  */
 export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess> {
-  const { admin, shop, hidden, publicCanary } = scenario;
+  const { admin, shop, hidden: secretCanary, publicCanary } = scenario;
   const path = `/v1/projects/${shop.id}`;
   const put = (value: unknown, status?: number, projectPath = path): Promise<unknown> =>
     admin.request('put', `${projectPath}/secrets/db`, { value }, status);
@@ -51,16 +51,21 @@ export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess
     ...extraFields,
   });
 
-  await put(hidden.value('first'));
-  await put([hidden.value('list')], 400);
-  await put(hidden.value('long').repeat(3_000), 400);
-  await admin.request('put', `${path}/secrets/db`, { value: hidden.value('late'), expectedVersion: 7 }, 409);
-  await admin.request('put', `${path}/secrets/db`, { value: hidden.value('x'), more: hidden.value('more') }, 400);
-  await admin.request('put', `${path}/secrets/db`, `{"value": "${hidden.word}`, 400);
+  await put(secretCanary.value('first'));
+  await put([secretCanary.value('list')], 400);
+  await put(secretCanary.value('long').repeat(3_000), 400);
+  await admin.request('put', `${path}/secrets/db`, { value: secretCanary.value('late'), expectedVersion: 7 }, 409);
+  await admin.request(
+    'put',
+    `${path}/secrets/db`,
+    { value: secretCanary.value('x'), more: secretCanary.value('more') },
+    400,
+  );
+  await admin.request('put', `${path}/secrets/db`, `{"value": "${secretCanary.word}`, 400);
 
   const schema = await admin.request<{ readonly id: string }>('post', '/v1/schemas', {
     name: 'login of the shop',
-    content: login,
+    content: loginSchema,
   });
   const config = { key: 'login', schemaId: schema.id, content: content() };
   await admin.request('post', `${path}/configs`, config);
@@ -75,8 +80,8 @@ export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess
     content: content({ deep: [{ in: reference }] }),
     expectedVersion: 1,
   });
-  await put(hidden.value('second'));
-  await put(hidden.value('too long for the schema').repeat(10), 422);
+  await put(secretCanary.value('second'));
+  await put(secretCanary.value('too long for the schema').repeat(10), 422);
   await admin.request('post', `${path}/configs/login/rollback`, { targetVersion: 1, expectedVersion: 3 });
 
   for (const rule of rejectingRules) {
@@ -109,12 +114,12 @@ export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess
   });
   const environment = `/v1/projects/${live.id}`;
   await admin.request('post', `${environment}/promotions`, {}, 422);
-  await put(hidden.value('live'), undefined, environment);
+  await put(secretCanary.value('live'), undefined, environment);
   await admin.request('post', `${environment}/promotions`, { dryRun: true });
   await admin.request('post', `${environment}/promotions`, {});
   await changeProtectedProject(scenario, live);
   // Search does not look at secret values either.
-  expect(await admin.request('get', `/v1/configs?q=${hidden.word}`)).toMatchObject({ items: [] });
+  expect(await admin.request('get', `/v1/configs?q=${secretCanary.word}`)).toMatchObject({ items: [] });
   for (const readPath of [
     `${path}/configs?include=content`,
     `${path}/configs/login/diff?from=1&to=2`,
@@ -129,7 +134,7 @@ export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess
  * neither.
  */
 async function changeProtectedProject(
-  { admin, approver, hidden, publicCanary }: Scenario,
+  { admin, approver, hidden: secretCanary, publicCanary }: Scenario,
   { id }: ProjectAccess,
 ): Promise<void> {
   const path = `/v1/projects/${id}`;
@@ -140,7 +145,7 @@ async function changeProtectedProject(
   const { hash } = await admin.request('get', `/v1/requests/${String(request)}`);
   await approver.request('post', `/v1/requests/${String(request)}/approve`, { hash });
   await admin.request('post', `/v1/requests/${String(request)}/publish`, { hash });
-  await admin.request('put', `${path}/secrets/db`, { value: hidden.value('unapproved') });
+  await admin.request('put', `${path}/secrets/db`, { value: secretCanary.value('unapproved') });
   const urgent = { content: { ...content, urgent: true }, expectedVersion: 2, emergency: 'Login is down.' };
   await admin.request('put', `${path}/configs/login`, urgent);
 }
