@@ -7,8 +7,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { LocalNode } from './cluster/local-node.mjs';
-import { membersIn } from './cluster/members.mjs';
-import { replicasIn } from './cluster/replicas.mjs';
+import { createRaftTopology } from './cluster/members.mjs';
+import { createSharedDatabaseTopology } from './cluster/replicas.mjs';
 
 const options = parseOptions();
 const initialNodes = [1, 2, 3];
@@ -24,8 +24,8 @@ const help = `Commands:
 `;
 
 const topology = options.database
-  ? await replicasIn(join(root, 'data', 'replicas'), root)
-  : membersIn(join(root, 'data', 'cluster'), initialNodes);
+  ? await createSharedDatabaseTopology(join(root, 'data', 'replicas'), root)
+  : createRaftTopology(join(root, 'data', 'cluster'), initialNodes);
 const nodes = new Map(initialNodes.map((number) => [number, new LocalNode(number, serverEntry, topology)]));
 
 function parseOptions() {
@@ -64,7 +64,7 @@ async function runCommand(line) {
   const [verb = '', name] = line.trim().split(/\s+/);
   const node = getOrCreateNode(name);
   if (verb === '') return;
-  if (verb === 'status') for (const localNode of nodes.values()) localNode.say(await localNode.status());
+  if (verb === 'status') for (const localNode of nodes.values()) localNode.log(await localNode.status());
   else if (verb === 'quit' || verb === 'exit') stopAll();
   else if (verb === 'start' && node) node.start();
   else if (verb === 'stop' && node) await node.end('SIGTERM');

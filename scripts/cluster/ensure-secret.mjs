@@ -5,7 +5,7 @@ import { join } from 'node:path';
 export const isSet = (name) => Boolean(process.env[name] || process.env[`${name}_FILE`]);
 
 /** Returns the variables that give all nodes the same encryption key, unless the shell sets SECRETS_KEYS. */
-export const encryptionKeyIn = (directory) =>
+export const encryptionKeyVariables = (directory) =>
   isSet('SECRETS_KEYS') ? {} : { SECRETS_KEYS_FILE: ensureSecret(directory, 'secrets-keys', 'local:') };
 
 /** Returns the path of a secret file, generating it on the first run. */

@@ -66,22 +66,22 @@ export class LocalNode {
   }
 
   start() {
-    if (this.isRunning) return this.say('already running');
+    if (this.isRunning) return this.log('already running');
     mkdirSync(this.dataDir, { recursive: true });
     const child = spawn(process.execPath, [this.entry], {
       env: this.#environment(),
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.#child = child;
-    this.say(`starting at ${this.url} (process ${child.pid})`);
+    this.log(`starting at ${this.url} (process ${child.pid})`);
     for (const stream of [child.stdout, child.stderr])
-      forEachLine(stream, (line) => banner.test(line) || this.say(formatLine(line)));
-    child.once('exit', (code, signal) => this.say(`exited (${signal ?? `exit code ${code}`})`));
+      forEachLine(stream, (line) => banner.test(line) || this.log(formatLine(line)));
+    child.once('exit', (code, signal) => this.log(`exited (${signal ?? `exit code ${code}`})`));
   }
 
   /** Resolves when the process has exited. */
   async end(signal) {
-    if (!this.isRunning) return this.say('not running');
+    if (!this.isRunning) return this.log('not running');
     const exited = once(this.#child, 'exit');
     this.#child.kill(signal);
     await exited;
@@ -99,7 +99,7 @@ export class LocalNode {
     }
   }
 
-  say(text) {
+  log(text) {
     console.log(`${formatNodeLabel(this.number)} ${text}`);
   }
 

@@ -2,9 +2,9 @@
 // started by this process; in production you would use a highly available one.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { encryptionKeyIn, ensureSecret, isSet } from './ensure-secret.mjs';
+import { encryptionKeyVariables, ensureSecret, isSet } from './ensure-secret.mjs';
 
-export async function replicasIn(directory, root) {
+export async function createSharedDatabaseTopology(directory, root) {
   const [jwtSecrets, password] = [
     ensureSecret(directory, 'jwt-secrets', 'local:'),
     ensureSecret(directory, 'admin-password'),
@@ -28,7 +28,7 @@ export async function replicasIn(directory, root) {
     variablesOf: () => ({
       CONSENSUS: 'database',
       DATABASE_URL: postgres.connectionUrl,
-      ...encryptionKeyIn(directory),
+      ...encryptionKeyVariables(directory),
       ...(!isSet('JWT_SECRETS') && { JWT_SECRETS_FILE: jwtSecrets }),
       ...(!isSet('ADMIN_PASSWORD') && { ADMIN_PASSWORD_FILE: password }),
     }),

@@ -2,7 +2,7 @@ const datasource = { type: 'prometheus', uid: '${datasource}' };
 const gridColumns = 24;
 
 /** Builds a dashboard's Grafana JSON. Each row's panels are laid out from left to right. */
-export function grafana({ uid, title, rows }) {
+export function buildDashboard({ uid, title, rows }) {
   const panels = [];
   let y = 0;
   for (const row of rows) {

@@ -1,12 +1,12 @@
 // The operators' dashboard: cluster health, client traffic, replication, external services and resources.
 import {
   clientRoutes,
-  errors,
+  errorRatio,
   graph,
-  node,
+  processMetric,
   clusterLabels,
   rate,
-  requests,
+  requestDurationMetric,
   series,
   latencyQuantile,
   p99PerNode,
@@ -25,14 +25,14 @@ export const operators = {
         stat('Diverged nodes', `max(${series('state_members_apart')})`, { redWhen: { from: 1 } }),
         stat('Databases connected', `sum(${series('persister_connected')})`),
         stat('Term', `max(${series('raft_term')})`),
-        stat('Errors', errors, { unit: 'percentunit', redWhen: { from: 0.02 } }),
+        stat('Errors', errorRatio, { unit: 'percentunit', redWhen: { from: 0.02 } }),
       ],
     },
     {
       title: 'Client traffic',
       panels: [
         graph('Requests by status', 'reqps', {
-          expr: `sum by (status) (${rate(series(`${requests}_count`, clientRoutes))})`,
+          expr: `sum by (status) (${rate(series(`${requestDurationMetric}_count`, clientRoutes))})`,
           legend: '{{status}}',
         }),
         graph(
@@ -120,15 +120,15 @@ export const operators = {
     {
       title: 'Resources',
       panels: [
-        graph('CPU', 'percentunit', { expr: rate(node('process_cpu_seconds_total')), legend: '{{instance}}' }),
-        graph('Memory', 'bytes', { expr: node('process_resident_memory_bytes'), legend: '{{instance}}' }),
-        graph('Event loop lag (p99)', 's', { expr: node('nodejs_eventloop_lag_p99_seconds'), legend: '{{instance}}' }),
+        graph('CPU', 'percentunit', { expr: rate(processMetric('process_cpu_seconds_total')), legend: '{{instance}}' }),
+        graph('Memory', 'bytes', { expr: processMetric('process_resident_memory_bytes'), legend: '{{instance}}' }),
+        graph('Event loop lag (p99)', 's', { expr: processMetric('nodejs_eventloop_lag_p99_seconds'), legend: '{{instance}}' }),
         graph('Garbage collection', 'percentunit', {
-          expr: `sum by (instance, kind) (${rate(node('nodejs_gc_duration_seconds_sum'))})`,
+          expr: `sum by (instance, kind) (${rate(processMetric('nodejs_gc_duration_seconds_sum'))})`,
           legend: '{{instance}} {{kind}}',
         }),
         graph('Open files', 'percentunit', {
-          expr: `${node('process_open_fds')} / ${node('process_max_fds')}`,
+          expr: `${processMetric('process_open_fds')} / ${processMetric('process_max_fds')}`,
           legend: '{{instance}}',
         }),
         graph('Entries not yet durable in PostgreSQL', 'short', {

@@ -1,4 +1,4 @@
-import { errors, graph, rate, record, requests, series, latencyQuantile, stat } from './selectors.mjs';
+import { errorRatio, graph, rate, recordingRule, requestDurationMetric, series, latencyQuantile, stat } from './selectors.mjs';
 
 const readMatchers = 'method="GET",route=~"/v1/read[^?]*"';
 const writeMatchers = 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"';
@@ -12,17 +12,17 @@ export const owners = {
     {
       title: 'Service levels',
       panels: [
-        stat('Failed requests', errors, { unit: 'percentunit', redWhen: { from: 0.001 } }),
-        stat('Reads over 100 ms (30 min)', record('read_slow:ratio_rate30m'), {
+        stat('Failed requests', errorRatio, { unit: 'percentunit', redWhen: { from: 0.001 } }),
+        stat('Reads over 100 ms (30 min)', recordingRule('read_slow:ratio_rate30m'), {
           unit: 'percentunit',
           redWhen: { from: 0.001 },
         }),
-        stat('Changes over 500 ms (30 min)', record('write_slow:ratio_rate30m'), {
+        stat('Changes over 500 ms (30 min)', recordingRule('write_slow:ratio_rate30m'), {
           unit: 'percentunit',
           redWhen: { from: 0.01 },
         }),
-        stat('Reads', totalRate(`${requests}_count`, readMatchers), { unit: 'reqps' }),
-        stat('Changes', totalRate(`${requests}_count`, writeMatchers), { unit: 'reqps' }),
+        stat('Reads', totalRate(`${requestDurationMetric}_count`, readMatchers), { unit: 'reqps' }),
+        stat('Changes', totalRate(`${requestDurationMetric}_count`, writeMatchers), { unit: 'reqps' }),
         stat('Open streams', `sum(${series('watchers', 'kind="stream"')})`),
       ],
     },
@@ -30,7 +30,7 @@ export const owners = {
       title: 'Reads',
       panels: [
         graph('Reads by status', 'reqps', {
-          expr: `sum by (status) (${rate(series(`${requests}_count`, readMatchers))})`,
+          expr: `sum by (status) (${rate(series(`${requestDurationMetric}_count`, readMatchers))})`,
           legend: '{{status}}',
         }),
         graph(

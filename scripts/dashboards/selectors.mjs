@@ -3,12 +3,12 @@ export const clusterLabels = 'job="config-guardian",namespace="$namespace",servi
 /** Selects one of Config Guardian's metrics for the cluster, with optional extra label matchers. */
 export const series = (name, matchers = '') => `config_guardian_${name}{${clusterLabels}${matchers && `,${matchers}`}}`;
 /** Selects a standard Node.js process metric for the cluster. */
-export const node = (name) => `${name}{${clusterLabels}}`;
-export const requests = 'http_request_duration_seconds';
+export const processMetric = (name) => `${name}{${clusterLabels}}`;
+export const requestDurationMetric = 'http_request_duration_seconds';
 export const clientRoutes = 'route!~"/health|/ready|/metrics|/v1/watch.*"';
 export const rate = (selector) => `rate(${selector}[$__rate_interval])`;
 export const latencyQuantile = (q, matchers) =>
-  `histogram_quantile(${q}, sum by (le) (${rate(series(`${requests}_bucket`, matchers))}))`;
+  `histogram_quantile(${q}, sum by (le) (${rate(series(`${requestDurationMetric}_bucket`, matchers))}))`;
 /** The p99 of a histogram, per node. */
 export const p99PerNode = (name) =>
   `histogram_quantile(0.99, sum by (instance, le) (${rate(series(`${name}_bucket`))}))`;
@@ -25,6 +25,6 @@ export const graph = (title, unit, ...queries) => ({ title, type: 'timeseries', 
 
 const serviceLabels = '{namespace="$namespace",service="$service"}';
 /** Selects a recording rule's series for the cluster. */
-export const record = (name) => `service:config_guardian_${name}${serviceLabels}`;
+export const recordingRule = (name) => `service:config_guardian_${name}${serviceLabels}`;
 /** The fraction of client requests that failed with a 5xx. */
-export const errors = `${record('http_errors:rate5m')} / (${record('http_requests:rate5m')} > 0)`;
+export const errorRatio = `${recordingRule('http_errors:rate5m')} / (${recordingRule('http_requests:rate5m')} > 0)`;

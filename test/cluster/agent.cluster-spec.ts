@@ -49,7 +49,7 @@ describeUnless(withoutProc ?? withoutTools('python3', 'sh'), 'agents for a Pytho
           for (const [n, service] of services.entries())
             await eventually(
               `the service has loaded ${numbers[n]}`,
-              (seen) => seen({ loaded: service.loaded, log: service.agentLog }).loaded === numbers[n],
+              (seen) => seen({ loaded: service.loadedValue, log: service.agentLog }).loaded === numbers[n],
             );
           expect(services.flatMap(({ failures }) => failures)).toEqual([]);
         };
@@ -87,7 +87,7 @@ describeUnless(withoutProc ?? withoutTools('python3', 'sh'), 'agents for a Pytho
           const writtenValues = writers.map(({ acknowledged }) => acknowledged);
           await waitForValues(writtenValues);
           console.log(
-            `seed ${seed}: ${changes()} changes, of which the services saw ${services.map(({ seen }) => seen).join(' and ')}`,
+            `seed ${seed}: ${changes()} changes, of which the services saw ${services.map(({ seenCount: seen }) => seen).join(' and ')}`,
           );
 
           const { bytes } = await takeBackup(cluster, await cluster.leader());

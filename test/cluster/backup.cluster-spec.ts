@@ -21,7 +21,7 @@ describe('a backup of a three-node cluster', () => {
       await Promise.all(writers.map((writer) => writer.next()));
       await takeBackup(source, follower);
       expect(await stopAndVerify(writers)).toEqual([]);
-      const [status] = await source.converged();
+      const [status] = await source.waitForConvergence();
       const backup = await takeBackup(source, follower);
       expect(backup).toMatchObject({ index: status?.appliedIndex, stateHash: status?.stateHash });
       const before = await contentsOf(source, project.projectId);
@@ -51,7 +51,7 @@ describe('a backup of a three-node cluster', () => {
         );
         await Promise.all(newWriters.map((writer) => writer.next()));
         expect(await stopAndVerify(newWriters)).toEqual([]);
-        await target.converged();
+        await target.waitForConvergence();
         const [rows, ...others] = await Promise.all(target.nodes.map((node) => storedRows(node)));
         for (const other of others) expect(other).toEqual(rows);
       });

@@ -40,7 +40,7 @@ describe('a protected project', () => {
         return (verdict.faults.length > 0 || (published > 5 && emergency > 0 && undone > 0)) && verdict;
       });
       await users.stop();
-      await cluster.converged();
+      await cluster.waitForConvergence();
       console.log(`seed ${seed}: ${JSON.stringify(counts)}; ${scheduled.map(formatScheduledFault).join(', ')}`);
       expect([...faults, ...users.faults, ...(await report()).faults]).toEqual([]);
     }));
@@ -50,7 +50,7 @@ describe('a protected project', () => {
     beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    it.each(protectionMutations)('is caught by the checker: $name', ({ found: expectedFault, ...mutation }) => {
+    it.each(protectionMutations)('is caught by the checker: $name', ({ expectedFault, ...mutation }) => {
       const entry = writeMutatedBuild(directory, mutation);
       return withCluster({ size: 1, entryOf: () => entry }, async (cluster) => {
         const project = await createProject(cluster.admin, 'protected', keys);
@@ -120,7 +120,7 @@ describe('scheduled change requests, with leader kills and clocks ten minutes ap
       }
       console.log(`${kills} leaders killed: ${JSON.stringify(counts)}`);
       expect(counts.published).toBeGreaterThan(0);
-      await cluster.converged();
+      await cluster.waitForConvergence();
     });
   });
 });

@@ -27,7 +27,7 @@ describe('the cluster secret', () => {
       }
       await Promise.all(writers.map((writer) => writer.next()));
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       const refused = await Promise.all(cluster.nodes.map((node) => refusedConnections(node)));
       expect(refused.map(({ secret = 0 }) => secret)).toEqual([0, 0, 0]);
 

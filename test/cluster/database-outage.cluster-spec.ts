@@ -26,7 +26,7 @@ async function termOf(cluster: ClusterOfProcesses): Promise<number> {
 }
 
 async function expectSameRows(cluster: ClusterOfProcesses): Promise<void> {
-  await cluster.converged();
+  await cluster.waitForConvergence();
   const [first, ...others] = await Promise.all(cluster.nodes.map((node) => storedRows(node)));
   for (const other of others) expect(other).toEqual(first);
 }
@@ -51,8 +51,8 @@ describe('a leader whose database stops accepting writes', () => {
       await wait(settleMs);
       expect(await cluster.leaderNow()).toBe(successor);
       expect(await termOf(cluster)).toBe(before + 1);
-      await cluster.logged(leader, `has not accepted writes for`);
-      await cluster.logged(leader, `transferring leadership to ${successor.id}`);
+      await cluster.waitForLog(leader, `has not accepted writes for`);
+      await cluster.waitForLog(leader, `transferring leadership to ${successor.id}`);
       await outages[kind].end(leader);
       expect(await stopAndVerify(writers)).toEqual([]);
       const slowest = Math.max(...writers.map(({ slowestMs }) => slowestMs));
@@ -70,7 +70,7 @@ describe('a leader whose database stops accepting writes', () => {
       const writers = await startWriters(cluster.admin, project, () => cluster.nodes.map(({ url }) => url));
       const before = await termOf(cluster);
       await Promise.all(cluster.nodes.map((node) => outages.down.begin(node)));
-      await cluster.logged(leader, 'no other voter is known to have a healthy database');
+      await cluster.waitForLog(leader, 'no other voter is known to have a healthy database');
       await wait(settleMs);
       // Writes that fit in memory still need only the log.
       await Promise.all(writers.map((writer) => writer.next()));

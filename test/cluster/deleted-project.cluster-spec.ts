@@ -35,7 +35,7 @@ describe('a deleted project on three nodes', () => {
       await admin.do('POST', `/v1/projects/${id}/restore`, {});
       expect(await admin.do('GET', last)).toMatchObject({ content: configsPerProject - 1, version: 1 });
       await oldLeader.start();
-      await cluster.converged();
+      await cluster.waitForConvergence();
 
       await admin.do('DELETE', `/v1/projects/${id}?include=environments`);
       await Promise.all(nodes.map((node) => node.kill()));
@@ -46,7 +46,7 @@ describe('a deleted project on three nodes', () => {
       await leader.kill();
       await eventually('the project is removed', async () => (await removals(cluster)) === 2);
       await leader.start(aDayLater);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       const [schema] = (await admin.do('GET', '/v1/schemas'))['items'] as readonly { readonly id: string }[];
       await admin.do('DELETE', `/v1/schemas/${schema?.id}`);
     }));

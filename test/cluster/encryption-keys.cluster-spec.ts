@@ -52,7 +52,7 @@ describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engin
 
       const problem = 'Cannot decrypt 1 secret (key "a" has a different value)';
       await eventually('it is unready', async () => (await untilKeyCheck(misconfigured, problem)) === 503);
-      await cluster.logged(misconfigured, /"level":(50|"error").*Cannot decrypt 1 secret/);
+      await cluster.waitForLog(misconfigured, /"level":(50|"error").*Cannot decrypt 1 secret/);
       expect(await metricsOf(misconfigured)).toMatch(/^config_guardian_undecryptable_values 1$/m);
       await eventually('a healthy node reports it', async (seen) => {
         const { members = [] } = (await cluster.status(one)) ?? {};
@@ -63,7 +63,7 @@ describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engin
 
       // Only the leader sends webhooks and checks SSO accounts, which also need the key.
       await cluster.admin.send(one.url, 'POST', '/v1/cluster/leader/transfer', { body: { to: misconfigured.id } });
-      await cluster.logged(misconfigured, 'transferring leadership to');
+      await cluster.waitForLog(misconfigured, 'transferring leadership to');
       await eventually('a healthy node is the leader', async () => (await cluster.leader()) !== misconfigured);
 
       const warnings: string[] = [];

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
-import { stalledMs } from '../support/stalled';
+import { cpuStallTimeMs } from '../support/stalled';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import type { RetryingWriter } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
@@ -26,11 +26,11 @@ interface Failover {
 async function failover(cluster: ClusterOfProcesses, writer: RetryingWriter): Promise<Failover> {
   const leader = await cluster.leader();
   await writer.next();
-  const [startedAt, stallTimeBeforeMs] = [performance.now(), stalledMs()];
+  const [startedAt, stallTimeBeforeMs] = [performance.now(), cpuStallTimeMs()];
   await leader.kill();
   await writer.next();
   const tookMs = Math.round(writer.acknowledgedAt - startedAt);
-  const adjustedMs = Math.max(0, Math.round(tookMs - (stalledMs() - stallTimeBeforeMs)));
+  const adjustedMs = Math.max(0, Math.round(tookMs - (cpuStallTimeMs() - stallTimeBeforeMs)));
   await leader.start();
   await cluster.caughtUp([leader]);
   return { tookMs, adjustedMs };
@@ -72,7 +72,7 @@ describe('killing the leader of three nodes', () => {
         await leader.start();
       }
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       const [first, ...others] = await Promise.all(cluster.nodes.map((node) => storedRows(node)));
       for (const other of others) expect(other).toEqual(first);
       const acknowledged = writers.reduce((sum, writer) => sum + writer.acknowledged, 0);

@@ -79,7 +79,7 @@ it('three nodes form a cluster, survive losing the leader, add a fourth node and
     expect(await removedNode.isReady()).toBe(false);
     await removedNode.stop();
     await expectWritesReplicate(cluster, 'last', names);
-    await cluster.converged(cluster.nodes.filter((node) => node !== removedNode));
+    await cluster.waitForConvergence(cluster.nodes.filter((node) => node !== removedNode));
   }));
 
 it('an administrator can add a node that does not know its peers, and transfer leadership to it', () =>
@@ -139,7 +139,7 @@ it('a standalone node grows into a cluster and keeps its data', () =>
     await eventually('there is a new leader', async () => ((await cluster.leaderNow()) ?? one) !== one);
     await expectWritesReplicate(cluster, 'without it', names);
     await one.start();
-    await cluster.converged();
+    await cluster.waitForConvergence();
   }));
 
 it('a node with a wrong advertised address cannot join until it is corrected', () =>
@@ -148,7 +148,7 @@ it('a node with a wrong advertised address cannot join until it is corrected', (
     const second = await cluster.join('node-2');
     // By default a node advertises a loopback address, which every other node takes for its own machine.
     await second.spawn({ RAFT_ADVERTISE: one.raftAddress });
-    await cluster.logged(second, `the cluster cannot reach node-2 at ${one.raftAddress}`);
+    await cluster.waitForLog(second, `the cluster cannot reach node-2 at ${one.raftAddress}`);
     expect(await membersAt(cluster, one)).toEqual(['node-1 voter']);
     await second.stop();
     await second.start();

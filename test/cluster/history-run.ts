@@ -60,7 +60,7 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
     if (readWorkers !== '0')
       await eventually('read workers have served requests', async () => (await countWorkerReads(cluster.nodes)) > 0);
     const report = await workload.stop();
-    await cluster.converged();
+    await cluster.waitForConvergence();
     const { failures, ...counts } = report;
     const injected = [...nemesis.injected].map(([fault, count]) => `${count} ${fault}`).join(', ');
     console.log(
@@ -89,7 +89,7 @@ async function expectSameData(cluster: ClusterOfProcesses): Promise<void> {
   if (cluster.pair !== undefined) {
     await first.stop();
     await first.start();
-    await cluster.converged();
+    await cluster.waitForConvergence();
     return;
   }
   const rows = await storedRows(first);

@@ -125,7 +125,7 @@ describe("a node's peer port under attack", () => {
       const [follower] = (await cluster.followers()) as [ClusterNode];
       await replayed({ ...scenario, target: follower });
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       const { members } = await cluster.admin.do('GET', '/v1/cluster');
       expect(members).toHaveLength(3);
     }));

@@ -37,7 +37,7 @@ describe('a node that joins through SRV records', () => {
       });
       expect(dns.queries.filter((query) => query === name).length).toBeGreaterThan(1);
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
     }));
 });
 

@@ -91,7 +91,7 @@ it(`a node joins by snapshot and log under load, and slows the leader's writes b
     const leader = await cluster.leader();
     const fourth = await aWaitingNode(cluster, 'node-4');
     const writers = await startWriters(cluster.admin, project, () => [leader.url], { everyMs });
-    const drainLatencies = (): number[] => writers.flatMap((writer) => writer.drainTimes());
+    const drainLatencies = (): number[] => writers.flatMap((writer) => writer.drainLatencies());
     await wait(2_000);
     drainLatencies();
     await wait(baselineMs);
@@ -103,8 +103,8 @@ it(`a node joins by snapshot and log under load, and slows the leader's writes b
     await Promise.all(writers.map((writer) => writer.pause()));
     const during = drainLatencies();
     expect(await stopAndVerify(writers)).toEqual([]);
-    await cluster.logged(fourth, 'state replaced by a snapshot from the leader');
-    await cluster.converged();
+    await cluster.waitForLog(fourth, 'state replaced by a snapshot from the leader');
+    await cluster.waitForConvergence();
     const [p99Before, p99During] = [percentile(before, 0.99), percentile(during, 0.99)];
     console.log(
       `joined in ${Math.round(joinedMs)} ms; p99 of ${before.length} writes before ${p99Before.toFixed(1)} ms (p50 ${percentile(before, 0.5).toFixed(1)}), ` +

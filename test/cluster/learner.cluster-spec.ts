@@ -56,7 +56,7 @@ describe('a node that joins as a learner', () => {
         body: { name: 'at a learner' },
       });
       expect(written).toMatchObject({ status: 201 });
-      await cluster.converged();
+      await cluster.waitForConvergence();
       await cluster.admin.do('POST', '/v1/cluster/members/node-4/promote');
       expect(await rolesIn(cluster)).toEqual({ ...withLearner, 'node-4': 'voter' });
       // CLUSTER_ROLE matters only when a node joins, so the promoted node stays a voter.
@@ -64,7 +64,7 @@ describe('a node that joins as a learner', () => {
       await learner.start();
       await wait(settleMs);
       expect(await rolesIn(cluster)).toEqual({ ...withLearner, 'node-4': 'voter' });
-      await cluster.converged();
+      await cluster.waitForConvergence();
     }));
 
   it('does not count toward the quorum, and is still a learner after a restart', () =>
@@ -82,7 +82,7 @@ describe('a node that joins as a learner', () => {
       expect(await rolesIn(cluster)).toEqual(withLearner);
       await Promise.all([learner, killed].map((node) => node.start()));
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       expect(await rolesIn(cluster)).toEqual(withLearner);
       // A learner cannot replace a voter: together with one of three voters, there is no quorum.
       const [survivor, ...lost] = cluster.nodes.filter((node) => node !== learner) as [ClusterNode, ...ClusterNode[]];
@@ -94,7 +94,7 @@ describe('a node that joins as a learner', () => {
       const read = await fetch(`${learner.url}/v1/read/${project.apiKey}/one?consistency=local`);
       expect(read.status).toBe(200);
       await Promise.all(lost.map((node) => node.start()));
-      await cluster.converged();
+      await cluster.waitForConvergence();
       await cluster.admin.do('DELETE', '/v1/cluster/members/node-4');
       expect(Object.keys(await rolesIn(cluster))).toEqual(['node-1', 'node-2', 'node-3']);
     }));

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { postgresProcessesOf, runningProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
+import { postgresProcessesOf, inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
 import { eventually } from '../support/eventually';
 import { fastDirectory } from '../support/postgres-directory';
 
@@ -25,7 +25,7 @@ const isReady = (number: number): Promise<boolean> =>
     () => false,
   );
 
-const isAlive = (processId: number): boolean => runningProcess(processId)?.zombie === false;
+const isAlive = (processId: number): boolean => inspectProcess(processId)?.zombie === false;
 
 /** Runs `npm run cluster` in its own directory and process group, as a shell would. */
 class LocalCluster {
@@ -46,11 +46,11 @@ class LocalCluster {
   }
 
   /** The PIDs of all nodes started so far. */
-  get nodeIds(): readonly number[] {
+  get nodePids(): readonly number[] {
     return [...this.output.matchAll(/node-\d \| starting at \S+ \(process (\d+)\)/g)].map(([, id]) => Number(id));
   }
 
-  get postgresIds(): readonly number[] {
+  get postgresPids(): readonly number[] {
     const directories = [...nodeNumbers.map((number) => join('cluster', `node-${number}`)), 'replicas'];
     return directories.flatMap((subdirectory) =>
       postgresProcessesOf(join(this.directory, 'data', subdirectory, 'postgres', 'cluster'), undefined),
@@ -73,7 +73,7 @@ class LocalCluster {
   }
 
   end(): void {
-    for (const id of [this.#child.pid ?? 0, ...this.nodeIds, ...this.postgresIds])
+    for (const id of [this.#child.pid ?? 0, ...this.nodePids, ...this.postgresPids])
       if (isAlive(id)) process.kill(id, 'SIGKILL');
   }
 }
@@ -105,7 +105,7 @@ describe.each([
   it('starts three nodes and prefixes each output line with its source', async () => {
     await cluster.waitForOutput('The cluster is ready');
     expect(await Promise.all(nodeNumbers.map(isReady))).toEqual([true, true, true]);
-    expect(cluster.nodeIds).toHaveLength(3);
+    expect(cluster.nodePids).toHaveLength(3);
     const [logged = ''] = cluster.output.split('\nThe cluster is ready');
     const lines = logged.split('\n').filter((line) => line !== '');
     for (const number of nodeNumbers) expect(lines.join('\n')).toMatch(new RegExp(`^node-${number} \\| info `, 'm'));
@@ -132,16 +132,16 @@ describe.each([
       return isReady(2);
     };
     await eventually('node-2 is ready again', hasStarted, startTimeoutMs);
-    expect(cluster.nodeIds).toHaveLength(4);
+    expect(cluster.nodePids).toHaveLength(4);
   });
 
   it('stops all nodes on Ctrl-C and leaves no process behind', async () => {
-    expect(cluster.postgresIds.length).toBeGreaterThan(3);
+    expect(cluster.postgresPids.length).toBeGreaterThan(3);
     expect(await cluster.interrupt()).toBe(0);
     // A node that does not stop in time exits with 1.
     for (const number of nodeNumbers)
       expect(cluster.output).toMatch(new RegExp(`^node-${number} \\| exited \\(exit code 0\\)$`, 'm'));
-    expect(cluster.nodeIds.filter(isAlive)).toEqual([]);
-    expect(cluster.postgresIds).toEqual([]);
+    expect(cluster.nodePids.filter(isAlive)).toEqual([]);
+    expect(cluster.postgresPids).toEqual([]);
   });
 });

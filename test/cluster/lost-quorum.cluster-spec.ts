@@ -48,7 +48,7 @@ describe('a lost quorum', () => {
       const writers = await startWriters(cluster.admin, project, () => cluster.running.map(({ url }) => url));
       await Promise.all(writers.map((writer) => writer.next()));
       await Promise.all(writers.map((writer) => writer.pause()));
-      await cluster.converged();
+      await cluster.waitForConvergence();
       const acknowledged = Math.max(...writers.map(({ acknowledgedIndex }) => acknowledgedIndex));
       const [survivor, ...lost] = cluster.nodes as [ClusterNode, ...ClusterNode[]];
       for (const node of lost) {
@@ -86,6 +86,6 @@ describe('a lost quorum', () => {
         return status.members.filter(({ role }) => role === 'voter').length === 3;
       });
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged(cluster.running);
+      await cluster.waitForConvergence(cluster.running);
     }));
 });

@@ -79,7 +79,7 @@ describe('membership', () => {
       const reply = await cluster.admin.send(removed.url, 'GET', '/v1/projects');
       expect(reply.type === 'response' ? reply.status : 503).toBe(503);
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged(others);
+      await cluster.waitForConvergence(others);
     }));
 
   it('a node that was removed while down learns of it and does not disrupt the cluster', () =>
@@ -109,7 +109,7 @@ describe('membership', () => {
       expect(await leadership(cluster)).toEqual(before);
       expect(await removed.isReady()).toBe(false);
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged(others);
+      await cluster.waitForConvergence(others);
     }));
 
   it('a wiped node that still has CLUSTER_PEERS neither forms a cluster nor votes', () =>
@@ -135,7 +135,7 @@ describe('membership', () => {
       await wiped.kill();
       await down.start();
       await cluster.leader();
-      await cluster.converged([survivor, down]);
+      await cluster.waitForConvergence([survivor, down]);
     }));
 
   it('the other nodes find a node that restarts at a new address', () =>
@@ -152,7 +152,7 @@ describe('membership', () => {
         return members.find(({ id }) => id === moved.id)?.raftAddress === moved.raftAddress;
       });
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       // It can become the leader, which proves that the others connect to its new address.
       await cluster.admin.do('POST', '/v1/cluster/leader/transfer', { to: moved.id });
       await eventually('it is the leader', async () => (await cluster.leaderNow()) === moved);
@@ -175,7 +175,7 @@ describe('membership', () => {
       for (const writer of writers) writer.start();
       await Promise.all(writers.map((writer) => writer.next()));
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
     }));
 
   it('a dead node is replaced by a new one under load', () =>
@@ -203,7 +203,7 @@ describe('membership', () => {
         ['member.announce@1', 'applied', 'node'],
       ]);
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged(alive);
+      await cluster.waitForConvergence(alive);
       const [first, ...others] = await Promise.all(alive.map((node) => storedRows(node)));
       for (const other of others) expect(other).toEqual(first);
     }));
@@ -221,7 +221,7 @@ describe('membership', () => {
       const names = [...nodesExcept(cluster, wiped).map(({ id }) => id), 'node-2b'].sort();
       expect(await membersOf(cluster)).toEqual(Object.fromEntries(names.map((id) => [id, 'voter'])));
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
     }));
 
   it('any node, including the leader, can be removed under load without client errors', () =>
@@ -243,6 +243,6 @@ describe('membership', () => {
       console.log(`a follower and the leader left: 0 failed, slowest write ${Math.round(slowest)} ms`);
       const remaining = cluster.running;
       expect(remaining).toHaveLength(2);
-      await cluster.converged(remaining);
+      await cluster.waitForConvergence(remaining);
     }));
 });

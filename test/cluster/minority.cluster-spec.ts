@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
-import { stalledMs } from '../support/stalled';
+import { cpuStallTimeMs } from '../support/stalled';
 import { createProject } from './clients/workload';
 import type { NodeResponse, Reply } from './clients/request';
 import { codeOf, indexOf, replyText } from './clients/request';
@@ -21,11 +21,11 @@ interface Partition {
 
 /** Measures the response time, excluding time lost to other processes on the machine. */
 async function timed(send: Promise<Reply>): Promise<{ response: NodeResponse; tookMs: number; endedAt: number }> {
-  const [startedAt, stallTimeBeforeMs] = [performance.now(), stalledMs()];
+  const [startedAt, stallTimeBeforeMs] = [performance.now(), cpuStallTimeMs()];
   const response = await send;
   if (response.type !== 'response') throw new Error(`no response: ${replyText(response)}`);
   const endedAt = performance.now();
-  return { response, tookMs: endedAt - startedAt - (stalledMs() - stallTimeBeforeMs), endedAt };
+  return { response, tookMs: endedAt - startedAt - (cpuStallTimeMs() - stallTimeBeforeMs), endedAt };
 }
 
 /** The state age that the response reports. */
@@ -90,7 +90,7 @@ describe('a node partitioned from the other two', () => {
           schemaId: project.schemaId,
           content: { at: 'first' },
         });
-        await cluster.converged();
+        await cluster.waitForConvergence();
         const leader = await cluster.leader();
         const cutOff = role === 'leader' ? leader : ((await cluster.followers())[0] as ClusterNode);
         const others = cluster.nodes.filter((node) => node !== cutOff);
@@ -99,7 +99,7 @@ describe('a node partitioned from the other two', () => {
         await wait(1_000);
         const terms = (await cluster.statuses(others)).map(({ term }) => term);
         cluster.links.healAll();
-        const healed = await cluster.converged();
+        const healed = await cluster.waitForConvergence();
         // Thanks to PreVote, the elections that it started alone do not disrupt the majority when it returns.
         expect(healed.map(({ term }) => term)).toEqual(Array(3).fill(Math.max(...terms)));
         const response = await cluster.admin.send(cutOff.url, 'GET', `${configs}/shared`);

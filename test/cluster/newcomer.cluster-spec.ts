@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
 import { describeUnless } from '../support/skip-reasons';
-import { processesOf, root, withoutAccounts } from './newcomer/machine';
-import { NewcomerCluster } from './newcomer/newcomer-cluster';
+import { processesOf, runAsRoot, withoutAccounts } from './newcomer/machine';
+import { InstalledCluster } from './newcomer/newcomer-cluster';
 import type { Server } from './newcomer/server';
-import { Session } from './newcomer/session';
+import { OperatorSession } from './newcomer/session';
 import { LeakScanner } from './newcomer/leak-scanner';
 import { aSecret, Rotation } from './rotation/rotation';
 
@@ -33,20 +33,20 @@ async function expectPrivateFiles({ files, account, processId }: Server): Promis
     `750 root ${etc}`,
   ];
   const paths = expected.map((line) => line.split(' ')[2]).join(' ');
-  expect((await root(`stat -c '%a %U %n' ${paths}`)).trim().split('\n')).toEqual(expected);
-  expect(await root(`find ${files}/var/lib/config-guardian -type f -perm /0077`)).toBe('');
+  expect((await runAsRoot(`stat -c '%a %U %n' ${paths}`)).trim().split('\n')).toEqual(expected);
+  expect(await runAsRoot(`find ${files}/var/lib/config-guardian -type f -perm /0077`)).toBe('');
   // The node and its PostgreSQL both run as the service account.
-  expect(await root(`ps -o uid= -p ${processId} | tr -d ' '`)).toBe(await root(`id -u ${account}`));
-  expect(await root(`ps -o comm= -u ${account}`)).toMatch(/postgres/);
+  expect(await runAsRoot(`ps -o uid= -p ${processId} | tr -d ' '`)).toBe(await runAsRoot(`id -u ${account}`));
+  expect(await runAsRoot(`ps -o comm= -u ${account}`)).toMatch(/postgres/);
 }
 
 describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
-  let cluster: NewcomerCluster;
-  let session: Session;
+  let cluster: InstalledCluster;
+  let session: OperatorSession;
 
   beforeAll(async () => {
-    cluster = new NewcomerCluster();
-    session = new Session(cluster);
+    cluster = new InstalledCluster();
+    session = new OperatorSession(cluster);
     await cluster.machine.removeAccounts();
   });
   afterAll(() => cluster.close());
@@ -111,7 +111,7 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     };
     cluster.leakScanner.register(...Object.values(next));
     const pair = (name: keyof typeof next): readonly [string, string] => [cluster.secret(name), next[name]];
-    await rotation.sharedSecrets({
+    await rotation.rotateSharedSecrets({
       tokens: pair('jwt-secrets'),
       cluster: pair('cluster-secret'),
       peppers: pair('password-peppers'),
@@ -162,7 +162,7 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     const secret = aSecret();
     scanner.register(secret);
     const child = spawn(process.execPath, ['-e', 'setTimeout(() => 0, 300_000)', secret], { env: { SECRET: secret } });
-    await root(`mkdir -m 0755 ${folder}; cat > ${folder}/open; (umask 077; cp ${folder}/open ${folder}/closed)`, {
+    await runAsRoot(`mkdir -m 0755 ${folder}; cat > ${folder}/open; (umask 077; cp ${folder}/open ${folder}/closed)`, {
       input: secret,
     });
     await wait(500);

@@ -66,7 +66,7 @@ describe('operator commands on one of three nodes', () => {
           await node.start();
           await Promise.all(writers.map((writer) => writer.next()));
           expect(await stopAndVerify(writers)).toEqual([]);
-          await cluster.converged();
+          await cluster.waitForConvergence();
         });
       } finally {
         rmSync(builds, { recursive: true, force: true });

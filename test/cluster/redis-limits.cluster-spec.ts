@@ -91,11 +91,11 @@ describeUnless(withoutRedis, 'rate limits across three nodes', () => {
       await redis.kill();
       expect(await acceptedPerNode(cluster)).toEqual(cluster.nodes.map(() => limit));
       for (const node of cluster.nodes) expect(await node.isReady()).toBe(true);
-      for (const node of cluster.nodes) await cluster.logged(node, 'Redis is unavailable');
+      for (const node of cluster.nodes) await cluster.waitForLog(node, 'Redis is unavailable');
       await redis.start();
       await waitForRedis(cluster);
       await expectShared();
-      for (const node of cluster.nodes) await cluster.logged(node, 'Redis is available again');
+      for (const node of cluster.nodes) await cluster.waitForLog(node, 'Redis is available again');
 
       redis.pause();
       expect(await acceptedPerNode(cluster)).toEqual(cluster.nodes.map(() => limit));

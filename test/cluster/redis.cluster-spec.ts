@@ -9,7 +9,7 @@ import { overflowLog } from './clients/overflow-log';
 import { RetryingReader } from './clients/retrying-reader';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject, Workload } from './clients/workload';
-import { configsOf, mirroredOf, waitForMirror } from './mirror/mirror-contents';
+import { configsOf, readMirroredConfigs, waitForMirror } from './mirror/mirror-contents';
 import { MirrorObserver } from './mirror/mirror-observer';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
@@ -31,7 +31,7 @@ async function expectMirrorMatches(
   ...ids: readonly string[]
 ): Promise<void> {
   await waitForMirror(cluster);
-  for (const id of ids) expect(await mirroredOf(redis.client, id)).toEqual(await configsOf(cluster, id));
+  for (const id of ids) expect(await readMirroredConfigs(redis.client, id)).toEqual(await configsOf(cluster, id));
 }
 
 async function startObservers(
@@ -73,7 +73,7 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
       }
       expect(await stopAndVerify(writers)).toEqual([]);
       expect((await workload.stop()).failures).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       await expectMirrorMatches(cluster, redis, writersProject.projectId, workloadProject.projectId);
       expect(await Promise.all(observers.map((observer) => observer.stop()))).toEqual([[], []]);
       const values = sum(observers.map((observer) => observer.values));
@@ -111,16 +111,16 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
       await admin.do('DELETE', `/v1/projects/${deletedProject.projectId}`);
 
       await lagging.start();
-      await cluster.converged();
-      await cluster.logged(lagging, 'state replaced by a snapshot from the leader');
+      await cluster.waitForConvergence();
+      await cluster.waitForLog(lagging, 'state replaced by a snapshot from the leader');
       await admin.do('POST', '/v1/cluster/leader/transfer', { to: lagging.id });
       await eventually(`${lagging.id} is the leader`, async () => (await cluster.leaderNow()) === lagging);
       await redis.start();
       await expectMirrorMatches(cluster, redis, projectId);
-      expect(Object.keys(await mirroredOf(redis.client, projectId)).sort()).toEqual(
+      expect(Object.keys(await readMirroredConfigs(redis.client, projectId)).sort()).toEqual(
         ['changed', 'large', 'new', 'recreated', 'same'].sort(),
       );
-      expect(await mirroredOf(redis.client, deletedProject.projectId)).toEqual({});
+      expect(await readMirroredConfigs(redis.client, deletedProject.projectId)).toEqual({});
       // It continued from the mirror's position without a rebuild, and wrote only the keys that changed since.
       const reply = await admin.send(lagging.url, 'GET', '/v1/cluster/mirror');
       expect(reply).toMatchObject({ body: { isWriting: true, rebuilds: 0, writtenChanges: 6 } });

@@ -29,7 +29,7 @@ describe('a rolling restart of three nodes under load', () => {
       await Promise.all(readers.map((reader) => reader.stop()));
       expect(readers.flatMap(({ failures }) => failures)).toEqual([]);
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       const [acknowledged, attempts] = [sum(writers, 'acknowledged'), sum(writers, 'attempts')];
       const slowest = Math.max(...writers.map(({ slowestMs }) => slowestMs));
       console.log(

@@ -50,7 +50,7 @@ async function writeOthers({ admin }: ClusterOfProcesses, name: string): Promise
 /** Compares the state hashes, and the stored idempotency results, which no hash covers. */
 async function expectSame(cluster: ClusterOfProcesses, writers: readonly RetryingWriter[]): Promise<void> {
   await Promise.all(writers.map((writer) => writer.pause()));
-  await cluster.converged();
+  await cluster.waitForConvergence();
   const results = `SELECT count(*)::int AS count, md5(string_agg(outcome, ',' ORDER BY index)) AS digest FROM command_outcomes`;
   // The leader may write a system entry between two queries.
   await eventually('all nodes have the same stored results', async () => {
@@ -255,7 +255,7 @@ async function expectOldBuildRefused(cluster: ClusterOfProcesses): Promise<void>
   await downgraded.spawn();
   await eventually(`${downgraded.id} exits`, () => !downgraded.isRunning);
   expect(downgraded.exitCode).toBe(1);
-  await cluster.logged(
+  await cluster.waitForLog(
     downgraded,
     `the cluster runs at cluster version ${newestClusterVersion + 1}, but this build (${release}) supports up to ${newestClusterVersion}`,
   );

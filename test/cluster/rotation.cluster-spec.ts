@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { trust } from './clients/request';
 import { RetryingReader } from './clients/retrying-reader';
@@ -12,9 +12,9 @@ import { SecretFiles } from './processes/secret-files';
 import { aSecret, Rotation } from './rotation/rotation';
 
 const host = '127.0.0.1';
-const authorities = ['the peers', 'the new peers', 'the API', 'the new API'].map((name) => anAuthority(name));
+const authorities = ['the peers', 'the new peers', 'the API', 'the new API'].map((name) => aCertificateAuthority(name));
 const [oldPeers, newPeers, oldApi, newApi] = authorities as [Authority, Authority, Authority, Authority];
-type Authority = ReturnType<typeof anAuthority>;
+type Authority = ReturnType<typeof aCertificateAuthority>;
 
 const tokens = [`a:${aSecret()}`, `b:${aSecret()}`] as const;
 const peppers = [`a:${aSecret()}`, `b:${aSecret()}`] as const;
@@ -89,16 +89,16 @@ describe('three nodes with HTTPS, mutual TLS and one PostgreSQL each', () => {
       });
       // These restarts also serve as the rolling restart after the peer CA change.
       await timed('JWT secrets, cluster secret and peppers', () =>
-        rotation.sharedSecrets({ tokens, cluster: clusterSecrets, peppers }),
+        rotation.rotateSharedSecrets({ tokens, cluster: clusterSecrets, peppers }),
       );
       const [first, second] = cluster.nodes;
-      await timed('database role', () => rotation.databaseRole(first!, databases.get(first!.id)!, password));
-      await timed('database password', () => rotation.databasePassword(second!, databases.get(second!.id)!, password));
+      await timed('database role', () => rotation.rotateDatabaseRole(first!, databases.get(first!.id)!, password));
+      await timed('database password', () => rotation.rotateDatabasePassword(second!, databases.get(second!.id)!, password));
 
       await Promise.all(readers.map((reader) => reader.stop()));
       expect(readers.flatMap(({ failures }) => failures)).toEqual([]);
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       for (const node of cluster.nodes) expect(peerRejections(node)).toEqual([]);
       const [writes, reads] = [writers, readers].map((clients) =>
         Math.max(...clients.map(({ slowestMs }) => slowestMs)),

@@ -10,7 +10,7 @@ import { SecretFiles } from './processes/secret-files';
 import { countWorkerReads } from './processes/worker-reads';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { readModes } from './secrets/secret-reader';
-import { Shop } from './secrets/shop';
+import { SecretWorkload } from './secrets/shop';
 
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 const lengthMs = Number(process.env['CLUSTER_SECONDS'] ?? 30) * 1_000;
@@ -18,7 +18,7 @@ const faults = ['kill', 'kill-leader', 'cut', 'pause', 'transfer', 'restart-all'
 
 it(`services see configs and secrets from a consistent snapshot while nodes fail (seed ${firstSeed})`, () =>
   withCluster({ size: 3, variables: { SECRETS_KEYS: key('a'), READ_WORKERS: '2' } }, async (cluster) => {
-    const shop = await Shop.open(cluster.admin);
+    const shop = await SecretWorkload.open(cluster.admin);
     const readers = shop.readers(readModes, () => cluster.nodes.map(({ url }) => url));
     const scheduled = schedule(firstSeed, { nodes: 3, lengthMs, faults });
     const nemesis = new Nemesis(cluster);
@@ -27,16 +27,16 @@ it(`services see configs and secrets from a consistent snapshot while nodes fail
     await cluster.heal();
     await cluster.leader();
     await eventually('all clients have completed enough operations', (seen) => {
-      const behind = readers.filter(({ way: mode, seen: { length } }) => mode !== 'stream' && length < 50);
-      return seen(shop.minWriteCount) >= 10 && seen(behind.map(({ way: mode }) => mode)).length === 0;
+      const behind = readers.filter(({ mode, observations: { length } }) => mode !== 'stream' && length < 50);
+      return seen(shop.minWriteCount) >= 10 && seen(behind.map(({ mode }) => mode)).length === 0;
     });
     await eventually('read workers have served requests', async () => (await countWorkerReads(cluster.nodes)) > 0);
     const failures = [...(await shop.stop())];
-    await cluster.converged();
+    await cluster.waitForConvergence();
     await Promise.all(readers.map((reader) => reader.stop()));
     failures.push(...readers.flatMap((reader) => reader.failures));
-    const seen = readers.flatMap((reader) => reader.seen);
-    expect(readers.filter((reader) => reader.seen.length === 0)).toEqual([]);
+    const seen = readers.flatMap((reader) => reader.observations);
+    expect(readers.filter((reader) => reader.observations.length === 0)).toEqual([]);
     failures.push(...(await shop.findViolations(seen)), ...nemesis.unexpectedResponses);
     console.log(`seed ${firstSeed}: ${seen.length} responses and events, ${failures.length} failures`);
     if (failures.length > 0)
@@ -73,7 +73,7 @@ it('SECRETS_KEYS can be rotated while services read, and clients fail over from 
   });
   try {
     await withCluster({ size: 3, variablesOf }, async (cluster) => {
-      const shop = await Shop.open(cluster.admin);
+      const shop = await SecretWorkload.open(cluster.admin);
       const readers = shop.readers(['one', 'all'], () => cluster.nodes.map(({ url }) => url));
       for (const client of [shop, ...readers]) client.start();
       const restart = async (node: ClusterNode, keys: string): Promise<void> => {
@@ -94,7 +94,7 @@ it('SECRETS_KEYS can be rotated while services read, and clients fail over from 
       const failures = [...(await shop.stop())];
       await Promise.all(readers.map((reader) => reader.stop()));
       failures.push(...readers.flatMap((reader) => reader.failures));
-      expect([...failures, ...(await shop.findViolations(readers.flatMap(({ seen }) => seen)))]).toEqual([]);
+      expect([...failures, ...(await shop.findViolations(readers.flatMap(({ observations: seen }) => seen)))]).toEqual([]);
       console.log(
         `slowest read during nine restarts: ${Math.round(Math.max(...readers.map(({ slowestMs }) => slowestMs)))} ms`,
       );
@@ -102,7 +102,7 @@ it('SECRETS_KEYS can be rotated while services read, and clients fail over from 
       const [keyless, ...others] = cluster.nodes as [ClusterNode, ...ClusterNode[]];
       await keyless.stop();
       await keyless.spawn({ SECRETS_KEYS_FILE: undefined });
-      const [{ apiKey, id }] = shop.places as [(typeof shop.places)[number]];
+      const [{ apiKey, id }] = shop.projects as [(typeof shop.projects)[number]];
       // It never becomes ready without the key.
       const rejection = await eventually('the node without the key rejects the read', async () => {
         const reply = await send(keyless.url, { method: 'GET', path: `/v1/read/${apiKey}/one`, timeoutMs: 60_000 });

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { people } from '../released/people';
+import { recordedUsers } from '../released/people';
 import { Release } from '../released/release';
 import { eventually } from '../support/eventually';
 import { itUnless } from '../support/skip-reasons';
@@ -23,7 +23,7 @@ async function startsBySnapshot(cluster: ClusterOfProcesses, node: ClusterNode):
   const count = (): number => node.log.split(snapshotLogLine).length;
   const before = count();
   await node.spawn();
-  await cluster.converged(cluster.running);
+  await cluster.waitForConvergence(cluster.running);
   await eventually('all nodes have the same rows, including history', async () => {
     const rows = await Promise.all(cluster.running.map((running) => storedRows(running)));
     return new Set(rows.map((nodeRows) => JSON.stringify(nodeRows))).size === 1;
@@ -57,7 +57,7 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
     'exchange snapshots with joining nodes and with nodes behind the compacted log',
     () => {
       const old = buildRelease(release, builds);
-      const variables = { LOG_LEVEL: 'info', ADMIN_PASSWORD: people.admin.password };
+      const variables = { LOG_LEVEL: 'info', ADMIN_PASSWORD: recordedUsers.admin.password };
       return withCluster({ size: 1, entryOf: () => old, variables }, async (cluster) => {
         const joining = async (id: string, entry: string | undefined): Promise<ClusterNode> => {
           const node = await cluster.join(id);
@@ -92,14 +92,14 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
           node.useBuild(next);
           await node.start();
         }
-        await cluster.converged();
+        await cluster.waitForConvergence();
         await one.kill();
         await fallBehindCompaction(cluster, one, write);
         await one.kill();
         expect(await startsBySnapshot(cluster, await joining('node-4', old))).toBe(true);
 
         await one.start();
-        await cluster.converged();
+        await cluster.waitForConvergence();
         expect(await cluster.admin.do('GET', '/v1/cluster')).toMatchObject({
           clusterVersion: releasedBuilds[release].clusterVersion,
         });

@@ -34,14 +34,14 @@ it('a node behind the compacted log and a joining node both catch up from a snap
     await lagging.start();
     const localReply = await cluster.admin.send(lagging.url, 'GET', `${configs}/large?consistency=local`);
     expect(localReply).toMatchObject({ status: 200, body: { version } });
-    await cluster.converged();
-    await cluster.logged(lagging, snapshotLogLine);
+    await cluster.waitForConvergence();
+    await cluster.waitForLog(lagging, snapshotLogLine);
     expect(await storedRevision(cluster, lagging, `${configs}/large`, version - 1)).toBe(version - 1);
 
     const fourth = await cluster.join('node-4');
     await fourth.start();
-    await cluster.converged();
-    await cluster.logged(fourth, snapshotLogLine);
+    await cluster.waitForConvergence();
+    await cluster.waitForLog(fourth, snapshotLogLine);
     expect(await storedRevision(cluster, fourth, `${configs}/large`, version - 1)).toBe(version - 1);
     for (const node of [lagging, fourth]) {
       const listed = await cluster.admin.send(node.url, 'GET', `/v1/changesets?projectId=${String(staging)}`);
@@ -62,7 +62,7 @@ it('a node behind the compacted log and a joining node both catch up from a snap
       await node.kill();
       await node.start();
     }
-    await cluster.converged();
+    await cluster.waitForConvergence();
     const reply = await cluster.admin.send(fourth.url, 'GET', `${configs}/large`);
     expect(reply).toMatchObject({ status: 200, body: { content: { n: 1 } } });
   }));

@@ -23,7 +23,7 @@ async function aSharedConfig(cluster: ClusterOfProcesses): Promise<string> {
   const project = await createProject(cluster.admin, 'difference', []);
   const configs = `/v1/projects/${project.projectId}/configs`;
   await cluster.admin.do('POST', configs, { key: 'shared', schemaId: project.schemaId, content: { at: 'all' } });
-  await cluster.converged();
+  await cluster.waitForConvergence();
   return `${configs}/shared`;
 }
 
@@ -62,9 +62,9 @@ describe('injected state divergence', () => {
         await node.untilReady();
         const reply = await cluster.admin.send(node.url, 'GET', path);
         expect(reply).toMatchObject({ status: 200, body: { content: { at: 'all' } } });
-        await cluster.logged(node, `${diverged.id} has a different state than this node`);
+        await cluster.waitForLog(node, `${diverged.id} has a different state than this node`);
       }
-      await cluster.logged(diverged, `The state hash of ${diverged.id} differs from that of the majority`);
+      await cluster.waitForLog(diverged, `The state hash of ${diverged.id} differs from that of the majority`);
     }));
 
   it('takes a diverged leader out of service after it transfers leadership', () =>
@@ -86,7 +86,7 @@ describe('injected state divergence', () => {
         return current === diverged ? undefined : current;
       });
       await successor.untilReady();
-      await cluster.logged(diverged, 'differs from that of the majority');
+      await cluster.waitForLog(diverged, 'differs from that of the majority');
       const body = { content: { at: 'others' }, expectedVersion: 1 };
       for (const node of others) {
         await node.untilReady();

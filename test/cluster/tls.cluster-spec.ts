@@ -1,4 +1,4 @@
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import { eventually } from '../support/eventually';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
@@ -6,7 +6,7 @@ import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import { refusedConnections } from './processes/refused-connections';
 
-const clusterCa = anAuthority('the cluster');
+const clusterCa = aCertificateAuthority('the cluster');
 const host = '127.0.0.1';
 
 /** Returns the settings for a certificate and its key. `RAFT_TLS_CA` is the CA that the node trusts. */
@@ -33,7 +33,7 @@ describe('nodes with mutual TLS', () => {
       };
       const untrustedNodes: readonly (readonly [string, Readonly<Record<string, string | undefined>>])[] = [
         ['node-5', { RAFT_TLS_CERT: undefined, RAFT_TLS_KEY: undefined, RAFT_TLS_CA: undefined }],
-        ['node-6', tlsVariables(anAuthority('somebody else'))],
+        ['node-6', tlsVariables(aCertificateAuthority('somebody else'))],
       ];
       for (const [id, variables] of untrustedNodes) {
         const before = await countTlsRejections();
@@ -49,6 +49,6 @@ describe('nodes with mutual TLS', () => {
       const ids = (status['members'] as { id: string }[]).map(({ id }) => id).sort();
       expect(ids).toEqual(['node-1', 'node-2', 'node-3', 'node-4']);
       expect(await stopAndVerify(writers)).toEqual([]);
-      await cluster.converged(members);
+      await cluster.waitForConvergence(members);
     }));
 });

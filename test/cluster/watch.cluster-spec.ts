@@ -144,7 +144,7 @@ it('a stream on a node that installs a snapshot is resynced and continues, witho
     await overflowLog(admin, large, 'large', 1);
     await update(2);
     cluster.links.healAll();
-    await cluster.logged(lagging, 'state replaced by a snapshot from the leader');
+    await cluster.waitForLog(lagging, 'state replaced by a snapshot from the leader');
     await waitForVersion(laggingWatcher, 3);
     await update(3);
     for (const watcher of [laggingWatcher, otherWatcher]) await waitForVersion(watcher, 4);

@@ -29,7 +29,7 @@ describe('a webhook on three nodes', () => {
           const { secret } = await cluster.admin.do('POST', path, { url: receiver.url });
           // Verify each message on arrival, because a signature is valid for only five minutes.
           const invalidSignatures: string[] = [];
-          const accept: WebhookReceiver['answer'] = (response, received) => {
+          const accept: WebhookReceiver['respond'] = (response, received) => {
             try {
               verifyDelivery(String(secret), received);
             } catch (error) {
@@ -37,7 +37,7 @@ describe('a webhook on three nodes', () => {
             }
             response.writeHead(204).end();
           };
-          receiver.answer = accept;
+          receiver.respond = accept;
           const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
           const writers = await startWriters(cluster.admin, project, urls, { paceMs: 20 });
           const untilWritten = (count: number) =>
@@ -64,14 +64,14 @@ describe('a webhook on three nodes', () => {
           await untilAllArrived();
 
           // The receiver stops responding, so that messages are pending when all nodes stop.
-          receiver.answer = () => undefined;
+          receiver.respond = () => undefined;
           for (const writer of writers) writer.start();
           await untilWritten(countWrites(writers) + changesPerKill);
           await Promise.all(writers.map((writer) => writer.pause()));
           await Promise.all(cluster.nodes.map((node) => node.stop()));
           const waiting = missing().length;
           expect(waiting).toBeGreaterThan(0);
-          receiver.answer = accept;
+          receiver.respond = accept;
           await Promise.all(cluster.nodes.map((node) => node.start()));
           await untilAllArrived();
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { normalised, runSession, sessionOf } from '../support/documented-session';
+import { normalizeOutputs, runSession, parseSessionSteps } from '../support/documented-session';
 import { InstalledPackage } from '../support/installed-package';
 import { describeUnless, withoutTools } from '../support/skip-reasons';
 
@@ -20,8 +20,8 @@ describeUnless(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, install
     execFileSync('git', ['clone', '--quiet', '--bare', root, repository]);
     await installed.run(`npm install git+file://${repository}`);
     await installed.start('npx config-guardian start');
-    const steps = sessionOf(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
+    const steps = parseSessionSteps(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
     const outputs = await runSession(steps, { cwd: installed.folder, url: installed.url });
-    expect(normalised(outputs)).toEqual(normalised(steps.map(({ output }) => output)));
+    expect(normalizeOutputs(outputs)).toEqual(normalizeOutputs(steps.map(({ output }) => output)));
   }, 900_000);
 });

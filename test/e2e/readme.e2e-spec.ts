@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { documentedUrl, sessionOf } from '../support/documented-session';
+import { documentedUrl, parseSessionSteps } from '../support/documented-session';
 import { freePort } from '../support/free-port';
 import { GuideReader, readGuide, shellStep } from '../support/guide-reader';
 import { describeUnless, itUnless, withoutTools } from '../support/skip-reasons';
@@ -10,9 +10,9 @@ import { NodeProcess } from '../support/node-process';
 const root = join(__dirname, '..', '..');
 const quickstart = 'docs/quickstart.md';
 const httpTutorial = 'docs/clients/http-tutorial.md';
-const cliLogin = sessionOf(readGuide(quickstart)).slice(0, 1);
+const cliLogin = parseSessionSteps(readGuide(quickstart)).slice(0, 1);
 /** Defines `api` and `json`, then logs in. */
-const httpLogin = sessionOf(readGuide(httpTutorial)).slice(0, 2);
+const httpLogin = parseSessionSteps(readGuide(httpTutorial)).slice(0, 2);
 
 const guides = [
   // The README comes first: its example names no project, so there must be only one.

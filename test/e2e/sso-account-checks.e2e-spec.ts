@@ -77,12 +77,12 @@ describe('an SSO session', () => {
   it('stays valid while the provider is unavailable', async () => {
     const session = await sso.newSession(sso.anAccount().login);
     const { provider } = sso;
-    provider.failure = 503;
+    provider.failureStatus = 503;
     const { requestCount } = provider;
     moveClock(16 * minuteMs);
     await eventually('the provider has been contacted', () => provider.requestCount > requestCount);
     expect(await hasAccess(session)).toBe(true);
-    provider.failure = null;
+    provider.failureStatus = null;
     await waitForCheck(session);
     expect(await hasAccess(session)).toBe(true);
   });

@@ -13,7 +13,7 @@ const mailer = new Mailer();
 let requestsAtStartup: number;
 beforeAll(async () => {
   sso = await SsoSetup.start();
-  sso.provider.failure = 503;
+  sso.provider.failureStatus = 503;
   world = await aWorld({
     ...sso.variables,
     OIDC_REQUIRE: 'hd=example.com',
@@ -22,7 +22,7 @@ beforeAll(async () => {
     SECURITY_NOTICES_URL: await mailer.url(),
   });
   requestsAtStartup = sso.provider.requestCount;
-  sso.provider.failure = null;
+  sso.provider.failureStatus = null;
   sso.serve(world);
 });
 afterAll(async () => {
@@ -34,8 +34,8 @@ afterAll(async () => {
 const start = () => `${sso.url}/console/session/provider`;
 
 describe('an unavailable identity provider', () => {
-  beforeAll(() => (sso.provider.failure = 503));
-  afterAll(() => (sso.provider.failure = null));
+  beforeAll(() => (sso.provider.failureStatus = 503));
+  afterAll(() => (sso.provider.failureStatus = null));
 
   it('does not delay startup, because it is not contacted then', () => {
     expect(requestsAtStartup).toBe(0);
@@ -58,7 +58,7 @@ describe('an unavailable identity provider', () => {
 
   it('does not affect administrator passwords, and works again as soon as it recovers', async () => {
     await world.logIn(world.admin.email, world.admin.password);
-    sso.provider.failure = null;
+    sso.provider.failureStatus = null;
     expect((await sso.newSession(sso.anAccount({ hd: 'example.com' }).login)).user).not.toBeNull();
   });
 });

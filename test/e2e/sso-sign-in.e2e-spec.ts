@@ -136,7 +136,7 @@ describe('SSO sign-in', () => {
     const previous = await sso.sessionOf(browser);
     await world.as(previous, 'get', '/v1/auth/me').expect(200);
     // A different user on the same machine, so the provider must prompt again.
-    browser.forget(sso.provider.issuer);
+    browser.clearCookies(sso.provider.issuer);
     await sso.signIn(browser, other.login);
     const current = await sso.sessionOf(browser);
     expect(current.user?.email).toBe(other.email);

@@ -137,7 +137,7 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
   it('discards a refresh token that has failed for a week', async () => {
     const user = await sso.aUser();
     const storedToken = (): string | undefined => consensus.state.of(providerSessions).get(user.id)?.token;
-    failFor([user], 'token', providerProfiles.dex.expired);
+    failFor([user], 'token', providerProfiles.dex.expiredTokenError);
     await sso.advanceClock(20);
     expect(storedToken()).not.toBe('');
     await sso.advanceClock(8 * 24 * 60, 4 * 24 * 60);
@@ -250,7 +250,7 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
       const version = jest.spyOn(consensus.state, 'clusterVersion', 'get').mockReturnValue(3);
       const [removed, failing, stayer] = [await sso.aUser(), await sso.aUser(), await sso.aUser()];
       sso.provider.accounts.delete(removed.login);
-      failFor([failing], 'token', providerProfiles.dex.expired);
+      failFor([failing], 'token', providerProfiles.dex.expiredTokenError);
       await sso.advanceClock(20);
       for (const user of [removed, failing]) expect(await sso.accessOf(user)).toEqual({ ...noAccess, apiToken: 200 });
       version.mockRestore();

@@ -1,4 +1,4 @@
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import type { Container, KubernetesObject } from './chart';
 import { onlyOfKind } from './chart';
 
@@ -9,7 +9,7 @@ const jwtSecrets = '2026:a secret of more than thirty-two characters';
 
 export const clusterDomain = 'config-guardian-peers.config.svc.cluster.local';
 
-const api = anAuthority('clients').issue('*.config-guardian-peers.config.svc');
+const api = aCertificateAuthority('clients').issue('*.config-guardian-peers.config.svc');
 
 export const configOf = (objects: readonly KubernetesObject[]) =>
   onlyOfKind(

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { context, ignored } from './context';
+import { listContextFiles, dockerignoreLines } from './context';
 import type { Stage, Step } from './dockerfile';
 import { root } from './dockerfile';
 
@@ -29,11 +29,11 @@ export class ImageBuild {
     private readonly skippedStages: readonly string[] = [],
   ) {
     this.#contextFolder = join(folder, 'context');
-    for (const path of context()) {
+    for (const path of listContextFiles()) {
       mkdirSync(dirname(join(this.#contextFolder, path)), { recursive: true });
       if (existsSync(join(root, path))) cpSync(join(root, path), join(this.#contextFolder, path));
     }
-    if (ignored[0] !== '*') throw new Error('.dockerignore must be an allowlist that starts with *');
+    if (dockerignoreLines[0] !== '*') throw new Error('.dockerignore must be an allowlist that starts with *');
   }
 
   rootOf(stage: string): string {

@@ -20,16 +20,16 @@ export function isInContext(path: string, lines: readonly string[]): boolean {
   return included;
 }
 
-export const ignored: readonly string[] = readFileSync(join(root, '.dockerignore'), 'utf8')
+export const dockerignoreLines: readonly string[] = readFileSync(join(root, '.dockerignore'), 'utf8')
   .split('\n')
   .map((line) => line.trim())
   .filter((line) => line !== '' && !line.startsWith('#'));
 
 /** The build context: the checkout's files that .dockerignore allows. */
-export function context(): readonly string[] {
+export function listContextFiles(): readonly string[] {
   const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
     cwd: root,
     encoding: 'utf8',
   });
-  return listed.split('\0').filter((path) => path !== '' && isInContext(path, ignored));
+  return listed.split('\0').filter((path) => path !== '' && isInContext(path, dockerignoreLines));
 }

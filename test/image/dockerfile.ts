@@ -21,7 +21,7 @@ export interface Stage {
 }
 
 /** The stages of the Dockerfile, each with its steps in order. */
-export function stages(): readonly Stage[] {
+export function readStages(): readonly Stage[] {
   const parsedStages: { name: string; image: string; steps: Step[] }[] = [];
   for (const instruction of DockerfileParser.parse(readFileSync(join(root, 'Dockerfile'), 'utf8')).getInstructions()) {
     const keyword = instruction.getKeyword();
@@ -51,11 +51,11 @@ export function onlyStep(stage: Stage, keyword: string): Step {
 }
 
 /** Parses the exec-form (JSON) command of a CMD or HEALTHCHECK. */
-export function command({ text }: Step): readonly string[] {
+export function parseCommand({ text }: Step): readonly string[] {
   return JSON.parse(text.slice(text.indexOf('['))) as readonly string[];
 }
 
-export function environment(stage: Stage): Readonly<Record<string, string>> {
+export function environmentOf(stage: Stage): Readonly<Record<string, string>> {
   const pairs = stage.steps.filter(({ keyword }) => keyword === 'ENV').flatMap(({ words }) => words);
   return Object.fromEntries(pairs.map((pair) => pair.split('=', 2) as [string, string]));
 }

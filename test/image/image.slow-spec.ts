@@ -7,14 +7,14 @@ import { dirname, join } from 'node:path';
 import { eventually } from '../support/eventually';
 import { isRoot } from '../support/postgres-directory';
 import { itUnless, withoutMounts, withoutRoot, withoutTools } from '../support/skip-reasons';
-import { servedConsole } from '../support/console-files';
+import { fetchConsoleStatuses } from '../support/console-files';
 import { freePort } from '../support/free-port';
 import { ImageBuild } from './build';
-import { context, isInContext } from './context';
-import { command, environment, onlyStep, root, stages } from './dockerfile';
+import { listContextFiles, isInContext } from './context';
+import { parseCommand, environmentOf, onlyStep, root, readStages } from './dockerfile';
 
 const minuteMs = 60_000;
-const allStages = stages();
+const allStages = readStages();
 const final = allStages.at(-1)!;
 const [uid = '', gid = ''] = onlyStep(final, 'USER').text.split(':');
 const withoutMicromamba = withoutTools('micromamba');
@@ -43,7 +43,7 @@ describe('the Dockerfile', () => {
   });
 
   it('has every imported script in its build context', () => {
-    const contextFiles = context().filter((path) => path.startsWith('scripts/'));
+    const contextFiles = listContextFiles().filter((path) => path.startsWith('scripts/'));
     const loaded = contextFiles.flatMap((path) =>
       [...readFileSync(join(root, path), 'utf8').matchAll(/'\.\/([\w-]+\.mjs)'/g)].map(
         ([, name = '']) => `scripts/${name}`,
@@ -54,7 +54,7 @@ describe('the Dockerfile', () => {
   });
 
   it('has no secrets, data, tests or git history in its build context', () => {
-    const contextFiles = context();
+    const contextFiles = listContextFiles();
     expect(contextFiles).toContain('apps/server/src/main.ts');
     expect(contextFiles.filter((path) => /^(\.git|\.env|data|test|docs|helm)|\.spec\.ts$/.test(path))).toEqual([]);
     const denied = [
@@ -99,11 +99,11 @@ describe("the Dockerfile's commands, run in a clean directory", () => {
   });
 
   const variables = (port: number) => ({
-    ...environment(final),
+    ...environmentOf(final),
     PATH: process.env['PATH'],
     PORT: String(port),
-    POSTGRES_DIR: join(tree, environment(final)['POSTGRES_DIR'] ?? ''),
-    DATA_DIR: sandboxSkipReason === undefined ? join(tree, environment(final)['DATA_DIR'] ?? '') : volume,
+    POSTGRES_DIR: join(tree, environmentOf(final)['POSTGRES_DIR'] ?? ''),
+    DATA_DIR: sandboxSkipReason === undefined ? join(tree, environmentOf(final)['DATA_DIR'] ?? '') : volume,
   });
   const inSandbox = (words: readonly string[]): readonly [string, string[]] =>
     sandboxSkipReason === undefined
@@ -113,7 +113,7 @@ describe("the Dockerfile's commands, run in a clean directory", () => {
   const withLocalNode = (words: readonly string[]) => words.map((word) => (word === 'node' ? process.execPath : word));
 
   async function startNode(env: Readonly<Record<string, string | undefined>>): Promise<ChildProcess> {
-    const [program, args] = inSandbox(withLocalNode(command(onlyStep(final, 'CMD'))));
+    const [program, args] = inSandbox(withLocalNode(parseCommand(onlyStep(final, 'CMD'))));
     output = '';
     node = spawn(program, args, { cwd: app, env: { ...env, ...sandboxEnv }, stdio: ['ignore', 'pipe', 'pipe'] });
     for (const stream of [node.stdout, node.stderr]) stream?.on('data', (bytes) => (output += String(bytes)));
@@ -126,7 +126,7 @@ describe("the Dockerfile's commands, run in a clean directory", () => {
   }
 
   const probe = (env: Readonly<Record<string, string | undefined>>, ...path: readonly string[]) => {
-    const words = withLocalNode(command(onlyStep(final, 'HEALTHCHECK')));
+    const words = withLocalNode(parseCommand(onlyStep(final, 'HEALTHCHECK')));
     return spawnSync(words[0] ?? '', [...words.slice(1, path.length > 0 ? -1 : undefined), ...path], {
       cwd: app,
       env,
@@ -154,7 +154,7 @@ describe("the Dockerfile's commands, run in a clean directory", () => {
     const cg = join(tree, 'usr', 'local', 'bin', 'cg');
     const [program, args] = inSandbox([cg, '--version']);
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
-    const env = { ...environment(final), PATH: `${dirname(process.execPath)}:${process.env['PATH']}`, ...sandboxEnv };
+    const env = { ...environmentOf(final), PATH: `${dirname(process.execPath)}:${process.env['PATH']}`, ...sandboxEnv };
     expect(spawnSync(program, args, { env, encoding: 'utf8' })).toMatchObject({ status: 0, stdout: `${version}\n` });
   });
 
@@ -167,7 +167,7 @@ describe("the Dockerfile's commands, run in a clean directory", () => {
       expect(probe(env)).toMatchObject({ status: 0, stdout: '200 {"status":"ok"}\n' });
       expect(probe(env, '/ready').stdout).toMatch(/^200 .*PostgreSQL is reachable/);
       expect(probe(env, '/nowhere').status).toBe(1);
-      const consoleStatuses = await servedConsole(`http://127.0.0.1:${env['PORT']}`);
+      const consoleStatuses = await fetchConsoleStatuses(`http://127.0.0.1:${env['PORT']}`);
       expect([consoleStatuses.length > 2, ...new Set(consoleStatuses)]).toEqual([true, 200]);
       container.kill('SIGTERM');
       expect(await once(container, 'exit')).toEqual([0, null]);

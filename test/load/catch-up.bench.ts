@@ -30,13 +30,13 @@ class LogCluster {
     readonly children: ChildProcess[],
   ) {}
 
-  all(message: object): void {
+  broadcast(message: object): void {
     for (const child of this.children) if (child.connected) child.send(message);
   }
 
-  async figures(message: object): Promise<Timings> {
+  async requestTimings(message: object): Promise<Timings> {
     const figures = nextMessage(this.children, 'figures');
-    this.all(message);
+    this.broadcast(message);
     return figures;
   }
 
@@ -60,18 +60,18 @@ class LogCluster {
   async restart(n: number, peerAddresses: Readonly<Record<string, string>>): Promise<void> {
     const child = fork(__filename, ['node', LOG_NODES[n]!, this.directory]);
     this.children[n] = child;
-    this.all({ ...peerAddresses, [LOG_NODES[n]!]: await nextMessage([child], 'address') });
+    this.broadcast({ ...peerAddresses, [LOG_NODES[n]!]: await nextMessage([child], 'address') });
   }
 }
 
 async function run(log: LogCluster, addresses: Readonly<Record<string, string>>): Promise<void> {
   const measurePacedWrites = async (until: Promise<unknown>): Promise<Timings> => {
-    log.all({ pace: PER_SECOND });
+    log.broadcast({ pace: PER_SECOND });
     await until;
-    return log.figures({ endPace: true });
+    return log.requestTimings({ endPace: true });
   };
   const fill = (count: number): Promise<Timings> =>
-    log.figures({ measure: { count, inFlight: 1024, bytes: BYTES } satisfies Workload });
+    log.requestTimings({ measure: { count, inFlight: 1024, bytes: BYTES } satisfies Workload });
   await fill(20_000);
   const before = await measurePacedWrites(wait(PACED_MS));
   print(`All three up: ${formatTimings(before)}`);
@@ -84,7 +84,7 @@ async function run(log: LogCluster, addresses: Readonly<Record<string, string>>)
   print(`Two up: ${formatTimings(degraded)}`);
   const commitAtRestart = (await log.position(leader)).commit;
   const during = await measurePacedWrites(
-    restartAndCatchUp(log, { leader, stopped, addresses, behind: commitAtRestart }),
+    restartAndCatchUp(log, { leader, stopped, addresses, commitAtRestart }),
   );
   print(
     `During catch-up: ${formatTimings(during)}; p99 is ${(during.p99 / before.p99).toFixed(2)} times the baseline ` +
@@ -97,12 +97,12 @@ interface Outage {
   readonly stopped: number;
   readonly addresses: Readonly<Record<string, string>>;
   /** The leader's commit index when the follower restarted. */
-  readonly behind: number;
+  readonly commitAtRestart: number;
 }
 
 async function restartAndCatchUp(
   log: LogCluster,
-  { leader, stopped, addresses, behind: commitAtRestart }: Outage,
+  { leader, stopped, addresses, commitAtRestart }: Outage,
 ): Promise<void> {
   const startedAt = performance.now();
   await log.restart(stopped, addresses);

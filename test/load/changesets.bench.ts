@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { NodeProcess } from '../support/node-process';
 import { cpuTime } from './cpu-time';
-import { HealthWatch } from './health-watch';
+import { HealthProbe } from './health-watch';
 import { password } from './http-target';
 import { LargeProject } from './large-project';
 import { printTable } from './load-run';
@@ -29,7 +29,7 @@ async function main(): Promise<void> {
       ['200 items, 0.1 MB', () => project.change(0)],
       ['200 items, 4 MB', () => project.change(19_000)],
     ];
-    const health = await HealthWatch.of(node);
+    const health = await HealthProbe.of(node);
     const rows: string[][] = [];
     for (const [name, work] of workloads) {
       const slowest: number[] = [];
@@ -37,7 +37,7 @@ async function main(): Promise<void> {
       for (let run = 0; run < Number(runs); run++) {
         await wait(pauseMs);
         const from = performance.now();
-        slowest.push(await health.during(work));
+        slowest.push(await health.maxLatencyDuring(work));
         seconds.push((performance.now() - from) / 1000);
       }
       rows.push([name, median(seconds).toFixed(2), median(slowest).toFixed(0), Math.max(...slowest).toFixed(0)]);

@@ -1,6 +1,6 @@
 import type { RequestListener } from 'node:http';
 
-export const clientConfigs = 10_000;
+export const clientConfigCount = 10_000;
 export const flagOf = (n: number): string => `service-${n % 97}.config-${n}`;
 
 /** About 400 bytes. */
@@ -11,7 +11,7 @@ export function contentOf(n: number): string {
 
 /** Serves the same values in each library's format. */
 export function flagServer(): RequestListener {
-  const all = Array.from({ length: clientConfigs }, (_, n) => ({ key: flagOf(n), text: contentOf(n) }));
+  const all = Array.from({ length: clientConfigCount }, (_, n) => ({ key: flagOf(n), text: contentOf(n) }));
   const items = all.map(({ key, text }) => `{"key":"${key}","version":1,"content":${text}}`);
   const bodies: Readonly<Record<string, string>> = {
     '/v1/read': `{"index":10,"items":[${items.join()}]}`,

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { clientConfigs, contentOf, flagOf } from './client-flag-server';
+import { clientConfigCount, contentOf, flagOf } from './client-flag-server';
 
 // client.bench.ts forks this file once per client library. It measures that library and sends back the figures.
 export type ClientName = 'ours' | 'unleash' | 'launchdarkly' | 'none';
@@ -37,7 +37,7 @@ interface LaunchDarkly {
 const [name = '', url = '', folder = ''] = process.argv.slice(2);
 /** Each library is loaded lazily, from the same folder. */
 const load = createRequire(join(folder, 'package.json'));
-const keys = Array.from({ length: clientConfigs }, (_, n) => flagOf(n));
+const keys = Array.from({ length: clientConfigCount }, (_, n) => flagOf(n));
 
 const clients: Readonly<Record<ClientName, () => Promise<LookUp>>> = {
   ours: async () => {

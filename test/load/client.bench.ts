@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { clientConfigs, flagServer } from './client-flag-server';
+import { clientConfigCount, flagServer } from './client-flag-server';
 import type { ClientFigures, ClientName } from './client-subject';
 import { printTable } from './load-run';
 
@@ -57,7 +57,7 @@ async function main(): Promise<void> {
       ...columns.map((column) => median(all.map((one) => one[column])).toFixed(column === 'lookUpNs' ? 0 : 1)),
     ]);
     const heads = ['look-up ns', 'start ms', 'start, CPU ms', 'MB', 'MB, all read'];
-    printTable([`${clientConfigs} values`, ...heads], rows);
+    printTable([`${clientConfigCount} values`, ...heads], rows);
   } finally {
     server.close();
     server.closeAllConnections();

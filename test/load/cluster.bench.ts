@@ -4,7 +4,7 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { EtcdCluster } from './etcd-cluster';
 import { connections, HttpLoads } from './http-loads';
-import { prepare } from './http-target';
+import { prepareTarget } from './http-target';
 import type { LoadStats } from './load-run';
 import { printStats, quantilesOf } from './load-run';
 import { BenchCluster } from './bench-cluster';
@@ -77,7 +77,7 @@ async function main(): Promise<void> {
     print('etcd is not installed (Debian: apt-get install etcd-server), so it is left out of the comparison.');
   const cluster = await BenchCluster.start(directory);
   try {
-    const target = await prepare(cluster.nodes[0]!, connections);
+    const target = await prepareTarget(cluster.nodes[0]!, connections);
     const leader = await cluster.leader(target.authorization);
     const { urls, pids } = cluster;
     const loads = new HttpLoads(target, Number(seconds), urls, pids);

@@ -117,7 +117,7 @@ interface CurrentConfig {
 }
 
 /** Seeds the node at this URL, acting as its first administrator. */
-export async function fillYear(url: string, password: string): Promise<readonly CompanyProject[]> {
+export async function seedRealisticData(url: string, password: string): Promise<readonly CompanyProject[]> {
   const admin = await logIn(url, 'admin@example.com', password);
   const tokens = new Map<string | undefined, string>([[undefined, admin.accessToken]]);
   const call: ApiCall = async <Body>(method: string, path: string, body: object, actor?: string): Promise<Body> => {
@@ -178,7 +178,7 @@ export async function fillYear(url: string, password: string): Promise<readonly 
 
 if (require.main === module) {
   const [url = 'http://127.0.0.1:8080', password = ''] = process.argv.slice(2);
-  void fillYear(url, password).then((created) =>
+  void seedRealisticData(url, password).then((created) =>
     process.stdout.write(`${created.map(({ id, name }) => `${id} ${name}`).join('\n')}\n`),
   );
 }

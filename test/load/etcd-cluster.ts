@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { eventually } from '../support/eventually';
 import { freePort } from '../support/free-port';
 import { connections } from './http-loads';
-import { document, json } from './http-target';
+import { sampleConfig, json } from './http-target';
 import type { LoadStats } from './load-run';
 import { runLoad } from './load-run';
 
@@ -103,7 +103,7 @@ export class EtcdCluster {
 
 function put(n: number, turn: number) {
   const key = Buffer.from(`config-${n}`).toString('base64');
-  const value = Buffer.from(JSON.stringify(document(n + turn))).toString('base64');
+  const value = Buffer.from(JSON.stringify(sampleConfig(n + turn))).toString('base64');
   return { method: 'POST' as const, path: '/v3/kv/put', headers: json, body: JSON.stringify({ key, value }) };
 }
 

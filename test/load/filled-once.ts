@@ -12,7 +12,7 @@ interface SavedSeed {
 }
 
 /** Seeds the node in this directory unless an earlier run already has, because seeding takes minutes. */
-export async function fillOnce(
+export async function loadOrSeed(
   directory: string,
   variables: Readonly<Record<string, string>>,
   amounts: SeedCounts,

@@ -12,7 +12,7 @@ import { Mirror } from '../../apps/server/src/mirror/mirror';
 import { environmentsOf } from '../../apps/server/src/projects/environment.rules';
 import { deleteProject } from '../../apps/server/src/projects/commands/delete-project.command';
 import { FrameReader } from '../../apps/server/src/read/workers/frames';
-import type { FromNode } from '../../apps/server/src/read/workers/messages';
+import type { NodeMessage } from '../../apps/server/src/read/workers/messages';
 import { ReadFeed } from '../../apps/server/src/read/workers/read-feed';
 import { WorkerChannel } from '../../apps/server/src/read/workers/worker-channel';
 import { waitTimeoutMs } from '../support/eventually';
@@ -109,7 +109,7 @@ async function fillWorker(feed: ReadFeed): Promise<void> {
   let onFilled = (): void => undefined;
   const filledPromise = new Promise<void>((resolve) => (onFilled = resolve));
   const reader = new FrameReader((message) => {
-    if ((message as FromNode).type === 'filled') onFilled();
+    if ((message as NodeMessage).type === 'filled') onFilled();
   });
   const wire = new Writable({
     write(chunk: Buffer, _encoding, done) {
@@ -119,7 +119,7 @@ async function fillWorker(feed: ReadFeed): Promise<void> {
   });
   const channel = new WorkerChannel(wire as unknown as Socket, {
     onMessage: () => undefined,
-    onBehind: () => undefined,
+    onBacklogExceeded: () => undefined,
   });
   feed.add(channel);
   await filledPromise;

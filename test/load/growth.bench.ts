@@ -148,7 +148,7 @@ async function costsAt(configs: number, redisUrl: string | undefined): Promise<C
 }
 
 /** Builds a table row, and checks whether the cost grows faster than allowed. */
-function compareCosts(name: string, few: Cost, many: Cost): { readonly cells: string[]; readonly isCliff: boolean } {
+function compareCosts(name: string, few: Cost, many: Cost): { readonly cells: string[]; readonly growsTooFast: boolean } {
   const growth = many.ms / few.ms;
   const dataGrowth = sizes[1] / sizes[0];
   const allowed = many.scans === undefined ? Math.max(1, many.bytes / Math.max(1, few.bytes)) : dataGrowth;
@@ -156,7 +156,7 @@ function compareCosts(name: string, few: Cost, many: Cost): { readonly cells: st
   const note = growsTooFast ? 'GROWS FASTER' : (many.scans ?? '');
   return {
     cells: [name, few.ms.toFixed(2), many.ms.toFixed(2), growth.toFixed(1), allowed.toFixed(1), note],
-    isCliff: growsTooFast,
+    growsTooFast,
   };
 }
 
@@ -176,7 +176,7 @@ async function main(): Promise<void> {
     print(
       `grows faster than its data: ${
         rows
-          .filter(({ isCliff: growsTooFast }) => growsTooFast)
+          .filter(({ growsTooFast }) => growsTooFast)
           .map(({ cells }) => cells[0])
           .join(', ') || 'nothing'
       }`,

@@ -17,17 +17,17 @@ interface ProbedNode {
  * Measures /health latency from a separate thread, so that the benchmark's own work does not delay it. Time that the
  * node or this thread spent waiting for a CPU is subtracted, because the machine is shared.
  */
-export class HealthWatch {
+export class HealthProbe {
   private constructor(private readonly worker: Worker) {}
 
-  static async of({ url, pid }: ProbedNode): Promise<HealthWatch> {
+  static async of({ url, pid }: ProbedNode): Promise<HealthProbe> {
     const worker = new Worker(__filename, { workerData: { url, pid } });
     await once(worker, 'message');
-    return new HealthWatch(worker);
+    return new HealthProbe(worker);
   }
 
   /** The longest latency in milliseconds while `work` runs. */
-  async during(work: () => Promise<unknown>): Promise<number> {
+  async maxLatencyDuring(work: () => Promise<unknown>): Promise<number> {
     this.worker.postMessage('begin');
     await work();
     this.worker.postMessage('end');

@@ -1,6 +1,6 @@
 import type autocannon from 'autocannon';
 import type { Target } from './http-target';
-import { document, json } from './http-target';
+import { sampleConfig, json } from './http-target';
 import type { LoadStats } from './load-run';
 import { runLoad } from './load-run';
 
@@ -41,7 +41,7 @@ export class HttpLoads {
     const { authorization, configs } = this.target;
     const headers = { ...json, authorization };
     const get = (path: string): Request => ({ method: 'GET', path, headers });
-    const body = JSON.stringify({ content: document(1) });
+    const body = JSON.stringify({ content: sampleConfig(1) });
     const reads = [
       get(`${configs}/config-1`),
       get(`${configs}?limit=20`),
@@ -88,7 +88,7 @@ export class HttpLoads {
       method: 'PUT',
       path: `${configs}/config-${n}`,
       headers: { ...json, authorization },
-      body: JSON.stringify({ content: document(n + expectedVersion), expectedVersion }),
+      body: JSON.stringify({ content: sampleConfig(n + expectedVersion), expectedVersion }),
       onResponse: (status, text) => {
         const { version, currentVersion = version } = JSON.parse(text) as { version?: number; currentVersion?: number };
         // A 409 means that the version moved through an update whose response was lost with the previous run's

@@ -1,6 +1,6 @@
 export const password = 'a password for the benchmark';
 export const json = { 'content-type': 'application/json' };
-export const document = (seed: number) => ({
+export const sampleConfig = (seed: number) => ({
   name: `service-${seed}`,
   endpoints: Array.from({ length: 4 }, (_, n) => ({
     host: `host-${n}.example.com`,
@@ -51,7 +51,7 @@ async function call<T>(url: string, method: string, body: unknown, authorization
  * Creates `configCount` standard configs, plus `extraConfigs` (contents by key) and the `secrets` (values by name) that
  * they reference.
  */
-export async function prepare(
+export async function prepareTarget(
   { url, pid }: Pick<Target, 'url' | 'pid'>,
   configCount: number,
   extraConfigs: Readonly<Record<string, object>> = {},
@@ -79,7 +79,7 @@ export async function prepare(
   const configs = `/v1/projects/${projectId}/configs`;
   const create = (key: string, content: object) =>
     call(`${url}${configs}`, 'POST', { key, schemaId, content }, authorization);
-  for (let n = 0; n < configCount; n++) await create(`config-${n}`, document(n));
+  for (let n = 0; n < configCount; n++) await create(`config-${n}`, sampleConfig(n));
   for (const [key, content] of Object.entries(extraConfigs)) await create(key, content);
   return { url, pid, authorization, apiKey, configs };
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NodeProcess } from '../support/node-process';
 import { connections, HttpLoads } from './http-loads';
-import { password, prepare } from './http-target';
+import { password, prepareTarget } from './http-target';
 import type { LoadStats } from './load-run';
 import { runLoad, printStats, quantilesOf } from './load-run';
 import { captureResponse, startRawServer } from './raw-baseline';
@@ -65,8 +65,8 @@ async function main(): Promise<void> {
     join(__dirname, 'constant-node.js'),
   );
   await Promise.all([node.start(), constantNode.start()]);
-  const target = await prepare(node, connections);
-  const constantTarget = await prepare(constantNode, connections);
+  const target = await prepareTarget(node, connections);
+  const constantTarget = await prepareTarget(constantNode, connections);
   const path = `/v1/read/${target.apiKey}/config-1`;
   const rawBaseline = await startRawServer(await captureResponse(`${node.url}${path}`));
   const loads = new HttpLoads(target, Number(seconds));

@@ -1,4 +1,4 @@
-import { document, password, schema } from './http-target';
+import { sampleConfig, password, schema } from './http-target';
 
 interface CreatedResource {
   readonly id: string;
@@ -41,7 +41,7 @@ export class LargeProject {
     project.#apiKey = created.apiKey;
     const contents = Array.from({ length: configs }, (_, n): [string, object] => [
       `config-${String(n).padStart(6, '0')}`,
-      { schema: 'service', content: document(n) },
+      { schema: 'service', content: sampleConfig(n) },
     ]);
     const file = { format: 1, schemas: { service: schema }, configs: Object.fromEntries(contents) };
     await project.import(JSON.stringify(file));
@@ -119,7 +119,7 @@ export class LargeProject {
       projectId,
       key,
       expectedVersion: version,
-      content: { ...document(n), version: version + 1, more: 'x'.repeat(padding) },
+      content: { ...sampleConfig(n), version: version + 1, more: 'x'.repeat(padding) },
     }));
   }
 

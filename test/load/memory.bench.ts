@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { forceGc, forcedGcOptions, residentKb } from '../support/forced-gc';
 import { HttpLoads } from './http-loads';
-import { prepare } from './http-target';
+import { prepareTarget } from './http-target';
 import { printTable } from './load-run';
 import { BenchCluster } from './bench-cluster';
 
@@ -22,7 +22,7 @@ async function main(): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'memory-bench-'));
   const cluster = await BenchCluster.start(directory, { NODE_OPTIONS: forcedGcOptions });
   try {
-    const target = await prepare(cluster.nodes[0]!, 64);
+    const target = await prepareTarget(cluster.nodes[0]!, 64);
     const loads = new HttpLoads(target, Number(seconds), cluster.urls, cluster.pids);
     const rows: string[][] = [];
     let updates = 0;

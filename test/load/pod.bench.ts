@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { residentKb } from '../support/forced-gc';
 import { NodeProcess } from '../support/node-process';
 import { HttpLoads } from './http-loads';
-import { password, prepare } from './http-target';
+import { password, prepareTarget } from './http-target';
 import { printTable } from './load-run';
 import { memoryMb } from './process-memory';
 
@@ -62,7 +62,7 @@ async function main(): Promise<void> {
   const rows: (readonly string[])[] = [];
   try {
     await node.start();
-    const target = await prepare(node, 64);
+    const target = await prepareTarget(node, 64);
     const sockets = Array.from({ length: Number(streams) }, () => openStream(node.url, target.apiKey));
     const loads = new HttpLoads(target, stepSeconds);
     const startedAt = performance.now();

@@ -9,7 +9,7 @@ import { callTree, selfTimes } from './cpu-profile';
 import { flameGraph } from './flame-graph';
 import { connections, HttpLoads } from './http-loads';
 import type { Target } from './http-target';
-import { password, prepare } from './http-target';
+import { password, prepareTarget } from './http-target';
 import { printTable } from './load-run';
 import { closedLoop } from './read-load';
 
@@ -68,7 +68,7 @@ async function main(): Promise<void> {
   });
   try {
     await node.start();
-    const loads = createLoads(await prepare(node, connections));
+    const loads = createLoads(await prepareTarget(node, connections));
     const run = loads[options.load];
     if (!run) throw new Error(`--load must be one of ${Object.keys(loads).join()}`);
     await run(3); // JIT warm-up

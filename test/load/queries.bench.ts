@@ -7,7 +7,7 @@ import { Client } from 'pg';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import { NodeProcess } from '../support/node-process';
 import { cpuTime } from './cpu-time';
-import { fillOnce } from './filled-once';
+import { loadOrSeed } from './filled-once';
 import { password } from './http-target';
 import { printTable, quantilesOf } from './load-run';
 import type { QueryKind } from './query-kinds';
@@ -84,7 +84,7 @@ async function main(): Promise<void> {
     NODE_OPTIONS: process.env['NODE_OPTIONS'] ?? '',
   };
   const seeded = await timed(`${configs} configs, ${revisions} revisions`, () =>
-    fillOnce(directory, variables, { configs, revisions }),
+    loadOrSeed(directory, variables, { configs, revisions }),
   );
   const database = new Client({ connectionString: postgres.connectionUrl });
   await database.connect();

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { NodeProcess } from '../support/node-process';
 import { findWorkerPids } from '../support/read-worker-processes';
 import { EtcdCluster } from './etcd-cluster';
-import { document, json, password, prepare } from './http-target';
+import { sampleConfig, json, password, prepareTarget } from './http-target';
 import { BenchCluster } from './bench-cluster';
 import { captureResponse, startRawServer, withMinimalHeaders } from './raw-baseline';
 import type { ReadLoad } from './read-load';
@@ -17,7 +17,7 @@ export interface ReadServers {
   readonly close: () => Promise<void>;
 }
 
-export const names = {
+export const loadNames = {
   raw: 'raw node:http, same bytes',
   bare: 'raw node:http, same body, two headers',
   linearizable: 'one node, linearizable',
@@ -42,7 +42,7 @@ const bySize = <T>(of: (size: Size) => T): Readonly<Record<Size, T>> => ({
 
 /** Returns a config whose read API response has exactly this size. */
 function buildDocument(size: Size): object & { readonly filler: string } {
-  const plain = document(1);
+  const plain = sampleConfig(1);
   const bytes = JSON.stringify({ key: keyOf(size), version: 1, content: { ...plain, filler: '' } }).length;
   return { ...plain, filler: 'x'.repeat(sizes[size] - bytes) };
 }
@@ -71,7 +71,7 @@ async function startOneNode(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', SECRETS_KEYS: `a:${'k'.repeat(32)}` };
   const node = await NodeProcess.on(join(directory, 'node'), variables);
   await node.start();
-  const { apiKey } = await prepare(node, 0, { ...documents, ...documentsWithSecrets }, fillers);
+  const { apiKey } = await prepareTarget(node, 0, { ...documents, ...documentsWithSecrets }, fillers);
   const linearizable = readLoads(node.url, apiKey, [node.pid], false);
   const responses = {
     '400 B': await captureResponse(linearizable['400 B'].url),
@@ -84,14 +84,14 @@ async function startOneNode(directory: string): Promise<ReadServers> {
   };
   return {
     loads: {
-      [names.raw]: bySize((size) => ({ url: raw[size].url, pids: [raw[size].pid] })),
-      [names.bare]: bySize((size) => ({ url: bare[size].url, pids: [bare[size].pid] })),
-      [names.linearizable]: linearizable,
-      [names.secret]: bySize((size) => ({
+      [loadNames.raw]: bySize((size) => ({ url: raw[size].url, pids: [raw[size].pid] })),
+      [loadNames.bare]: bySize((size) => ({ url: bare[size].url, pids: [bare[size].pid] })),
+      [loadNames.linearizable]: linearizable,
+      [loadNames.secret]: bySize((size) => ({
         url: `${node.url}/v1/read/${apiKey}/${keyWithSecret(size)}`,
         pids: [node.pid],
       })),
-      [names.local]: readLoads(node.url, apiKey, [node.pid], true),
+      [loadNames.local]: readLoads(node.url, apiKey, [node.pid], true),
     },
     close: async () => {
       for (const server of [...Object.values(raw), ...Object.values(bare)]) server.close();
@@ -107,9 +107,9 @@ async function startWithRateLimit(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', RATE_LIMIT_READ: '100000000' };
   const node = await NodeProcess.on(join(directory, 'with-limit'), variables);
   await node.start();
-  const { apiKey } = await prepare(node, 0, documents);
+  const { apiKey } = await prepareTarget(node, 0, documents);
   return {
-    loads: { [names.limited]: readLoads(node.url, apiKey, [node.pid], false) },
+    loads: { [loadNames.limited]: readLoads(node.url, apiKey, [node.pid], false) },
     close: async () => void (await node.stop()),
   };
 }
@@ -120,10 +120,10 @@ async function startWithCors(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', CORS_ORIGINS: origin };
   const node = await NodeProcess.on(join(directory, 'for-pages'), variables);
   await node.start();
-  const { apiKey } = await prepare(node, 0, documents);
+  const { apiKey } = await prepareTarget(node, 0, documents);
   const loads = readLoads(node.url, apiKey, [node.pid], false);
   return {
-    loads: { [names.page]: bySize((size) => ({ ...loads[size], origin })) },
+    loads: { [loadNames.page]: bySize((size) => ({ ...loads[size], origin })) },
     close: async () => void (await node.stop()),
   };
 }
@@ -133,12 +133,12 @@ async function startWithWorkers(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', READ_WORKERS: '2' };
   const node = await NodeProcess.on(join(directory, 'with-workers'), variables);
   await node.start();
-  const { apiKey } = await prepare(node, 0, documents);
+  const { apiKey } = await prepareTarget(node, 0, documents);
   const pids = [node.pid, ...findWorkerPids(node)];
   return {
     loads: {
-      [names.workers]: readLoads(node.url, apiKey, pids, false),
-      [names.workersLocal]: readLoads(node.url, apiKey, pids, true),
+      [loadNames.workers]: readLoads(node.url, apiKey, pids, false),
+      [loadNames.workersLocal]: readLoads(node.url, apiKey, pids, true),
     },
     close: async () => void (await node.stop()),
   };
@@ -146,16 +146,16 @@ async function startWithWorkers(directory: string): Promise<ReadServers> {
 
 async function startThreeNodes(directory: string): Promise<ReadServers> {
   const cluster = await BenchCluster.start(directory);
-  const { apiKey, authorization } = await prepare(cluster.nodes[0]!, 0, documents);
+  const { apiKey, authorization } = await prepareTarget(cluster.nodes[0]!, 0, documents);
   const leader = await cluster.leader(authorization);
   const follower = cluster.nodes.find((node) => node !== leader)!;
   const { pids } = cluster;
   return {
     loads: {
-      [names.leader]: readLoads(leader.url, apiKey, pids, false),
-      [names.leaderLocal]: readLoads(leader.url, apiKey, pids, true),
-      [names.follower]: readLoads(follower.url, apiKey, pids, false),
-      [names.followerLocal]: readLoads(follower.url, apiKey, pids, true),
+      [loadNames.leader]: readLoads(leader.url, apiKey, pids, false),
+      [loadNames.leaderLocal]: readLoads(leader.url, apiKey, pids, true),
+      [loadNames.follower]: readLoads(follower.url, apiKey, pids, false),
+      [loadNames.followerLocal]: readLoads(follower.url, apiKey, pids, true),
     },
     close: () => cluster.stop(),
   };
@@ -206,15 +206,15 @@ async function startEtcd(members: 1 | 3, directory: string): Promise<ReadServers
 const etcdNames = (label: string): readonly string[] => etcdReads.map((read) => `${label}: ${read}`);
 
 /** The loads that each server group provides, so that only the groups needed are started. */
-export const groups: readonly {
+export const serverGroups: readonly {
   readonly names: readonly string[];
   readonly start: (directory: string) => Promise<ReadServers>;
 }[] = [
-  { names: [names.raw, names.bare, names.linearizable, names.secret, names.local, 'open loop'], start: startOneNode },
-  { names: [names.limited], start: startWithRateLimit },
-  { names: [names.page], start: startWithCors },
-  { names: [names.workers, names.workersLocal], start: startWithWorkers },
-  { names: [names.leader, names.leaderLocal, names.follower, names.followerLocal], start: startThreeNodes },
+  { names: [loadNames.raw, loadNames.bare, loadNames.linearizable, loadNames.secret, loadNames.local, 'open loop'], start: startOneNode },
+  { names: [loadNames.limited], start: startWithRateLimit },
+  { names: [loadNames.page], start: startWithCors },
+  { names: [loadNames.workers, loadNames.workersLocal], start: startWithWorkers },
+  { names: [loadNames.leader, loadNames.leaderLocal, loadNames.follower, loadNames.followerLocal], start: startThreeNodes },
   ...(EtcdCluster.isInstalled()
     ? [
         { names: etcdNames('etcd, one'), start: (directory: string) => startEtcd(1, directory) },

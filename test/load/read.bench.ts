@@ -8,7 +8,7 @@ import { openLoop } from './open-loop';
 import type { ReadStats, ReadLoad } from './read-load';
 import { closedLoop, generator } from './read-load';
 import type { ReadServers, Size } from './read-servers';
-import { groups, names, sizes } from './read-servers';
+import { serverGroups, loadNames, sizes } from './read-servers';
 
 /**
  * Benchmarks HTTP reads with everything enabled, interleaved in one run: this server on one and on three nodes, raw
@@ -58,8 +58,8 @@ function buildRows(loads: ReadServers['loads']): Row[] {
     load ? row(name, '400 B', 64, () => openLoop(load, { perSecond: rate, connections: 64, seconds })) : [];
   return [
     ...closed,
-    ...open(openLoopName, loads[names.linearizable]?.['400 B']),
-    ...open(rawOpenLoopName, loads[names.raw]?.['400 B']),
+    ...open(openLoopName, loads[loadNames.linearizable]?.['400 B']),
+    ...open(rawOpenLoopName, loads[loadNames.raw]?.['400 B']),
   ];
 }
 
@@ -112,17 +112,17 @@ function reportCoreUsage(rows: readonly Row[], name: string): void {
 
 function reportTargets(rows: readonly Row[]) {
   const ratios = [
-    ...reportRatio(rows, names.linearizable, names.raw, '0.90 and above'),
-    ...reportRatio(rows, names.linearizable, names.bare, '0.75 and above'),
-    ...reportRatio(rows, names.linearizable, names.etcd, 'above 3'),
-    ...reportRatio(rows, names.secret, names.linearizable, '0.95 and above'),
-    ...reportRatio(rows, names.limited, names.linearizable, 'none'),
-    ...reportRatio(rows, names.page, names.linearizable, '0.90 and above'),
-    ...reportRatio(rows, names.workers, names.linearizable, '1.20 and above on four cores'),
-    ...reportRatio(rows, names.workersLocal, names.local, 'none'),
-    ...reportRatio(rows, names.follower, names.linearizable, '0.50 and above'),
+    ...reportRatio(rows, loadNames.linearizable, loadNames.raw, '0.90 and above'),
+    ...reportRatio(rows, loadNames.linearizable, loadNames.bare, '0.75 and above'),
+    ...reportRatio(rows, loadNames.linearizable, loadNames.etcd, 'above 3'),
+    ...reportRatio(rows, loadNames.secret, loadNames.linearizable, '0.95 and above'),
+    ...reportRatio(rows, loadNames.limited, loadNames.linearizable, 'none'),
+    ...reportRatio(rows, loadNames.page, loadNames.linearizable, '0.90 and above'),
+    ...reportRatio(rows, loadNames.workers, loadNames.linearizable, '1.20 and above on four cores'),
+    ...reportRatio(rows, loadNames.workersLocal, loadNames.local, 'none'),
+    ...reportRatio(rows, loadNames.follower, loadNames.linearizable, '0.50 and above'),
   ];
-  for (const name of [names.linearizable, names.workers]) reportCoreUsage(rows, name);
+  for (const name of [loadNames.linearizable, loadNames.workers]) reportCoreUsage(rows, name);
   const open = rows.find(({ name }) => name === openLoopName);
   if (open) print(`${openLoopName}: p95 ${medians(open.rounds).p95.toFixed(2)} ms (target below 20)`);
   return ratios;
@@ -153,7 +153,7 @@ async function startServers(directory: string): Promise<ReadServers[]> {
   if (missing.length > 0)
     print(`Skipping ${missing.join(' and ')}: not installed (Debian: apt-get install ${missing.join(' ')}).`);
   const servers: ReadServers[] = [];
-  for (const { names: groupNames, start } of groups)
+  for (const { names: groupNames, start } of serverGroups)
     if (groupNames.some(isSelected)) servers.push(await start(directory));
   return servers;
 }

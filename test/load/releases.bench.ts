@@ -7,7 +7,7 @@ import { buildRelease } from '../cluster/builds/released-build';
 import { NodeProcess } from '../support/node-process';
 import { connections, HttpLoads } from './http-loads';
 import type { Target } from './http-target';
-import { json, password, prepare } from './http-target';
+import { json, password, prepareTarget } from './http-target';
 import type { LoadStats } from './load-run';
 import { printTable, quantilesOf } from './load-run';
 
@@ -28,7 +28,7 @@ async function startNode(directory: string, script?: string): Promise<{ node: No
   const variables = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', LOG_LEVEL: 'info' };
   const node = await NodeProcess.on(directory, { ...variables, WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' }, script);
   await node.start();
-  return { node, target: await prepare(node, connections) };
+  return { node, target: await prepareTarget(node, connections) };
 }
 
 /** Starts a local webhook receiver that subscribes to every change in the project. */

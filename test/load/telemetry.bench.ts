@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { NodeProcess } from '../support/node-process';
 import { OtlpReceiver } from '../support/otlp-receiver';
 import { connections, HttpLoads } from './http-loads';
-import { password, prepare } from './http-target';
+import { password, prepareTarget } from './http-target';
 import type { LoadStats } from './load-run';
 import { printStats, quantilesOf } from './load-run';
 
@@ -23,7 +23,7 @@ async function aNode(directory: string, name: string, variables: Readonly<Record
   const merged = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', LOG_LEVEL: 'info', ...variables };
   const node = await NodeProcess.on(join(directory, name), merged);
   await node.start();
-  const target = await prepare(node, connections);
+  const target = await prepareTarget(node, connections);
   return { node, loads: new HttpLoads(target, Number(seconds)), read: `/v1/read/${target.apiKey}/config-1` };
 }
 

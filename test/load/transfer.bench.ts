@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { forceGc, forcedGcOptions, residentKb } from '../support/forced-gc';
 import { NodeProcess } from '../support/node-process';
-import { HealthWatch } from './health-watch';
+import { HealthProbe } from './health-watch';
 import { password } from './http-target';
 import { LargeProject } from './large-project';
 import { printTable } from './load-run';
@@ -82,8 +82,8 @@ async function main(): Promise<void> {
         await run();
         return ((peakKb(node.pid) - idle) / 1024).toFixed(0);
       };
-      const health = await HealthWatch.of(node);
-      const slowest = await health.during(work).finally(() => health.close());
+      const health = await HealthProbe.of(node);
+      const slowest = await health.maxLatencyDuring(work).finally(() => health.close());
       let seconds = 0;
       const withGarbage = await peakAboveIdle(async () => {
         const startedAt = performance.now();

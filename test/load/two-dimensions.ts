@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { contentShapes } from '../support/limits/large-contents';
-import { floodsOf, largeRequests, pathOf } from '../support/limits/large-requests';
+import { oversizedBodiesFor, largeRequests, pathOf } from '../support/limits/large-requests';
 import { createLargeState } from '../support/limits/large-state';
 import { RawClient } from '../support/limits/raw-client';
 import { parse } from 'yaml';
 import { NodeProcess } from '../support/node-process';
-import { HealthWatch } from './health-watch';
+import { HealthProbe } from './health-watch';
 import { password } from './http-target';
 
 const maxWaitMs = 100;
@@ -16,7 +16,7 @@ const maxWaitMs = 100;
  * many values under a long field name. Yields one row per content shape, and fails the run if /health is blocked for
  * too long.
  */
-export async function* waitsInTwoDimensions(
+export async function* measureLargeRequests(
   directory: string,
   variables: Readonly<Record<string, string>>,
   filter: string,
@@ -38,19 +38,19 @@ export async function* waitsInTwoDimensions(
     try {
       const client = await RawClient.logIn(node.url, password);
       const state = await createLargeState(client, shape, { nameLength: 30_000, fill: 1 });
-      const floods = floodsOf(['title', 'items', 'authors'], state).map(
+      const floods = oversizedBodiesFor(['title', 'items', 'authors'], state).map(
         (body) => ['openRequest', { body: body() }] as const,
       );
       const inputs = Object.entries(largeRequests).flatMap(([id, generate]) =>
         generate(state).map((input) => [id, input] as const),
       );
-      const health = await HealthWatch.of(node);
+      const health = await HealthProbe.of(node);
       const startedAt = performance.now();
       let slowest = { ms: 0, operationId: '' };
       for (const [operationId, input] of [...floods, ...inputs]) {
         const route = routes.get(operationId);
         if (!route) throw new Error(`openapi.yaml has no operation ${operationId}`);
-        const ms = await health.during(() =>
+        const ms = await health.maxLatencyDuring(() =>
           client.send({ ...input, ...route, path: pathOf(route.path, state, input) }),
         );
         if (ms > maxWaitMs) {

@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
-import { HealthWatch } from './health-watch';
+import { HealthProbe } from './health-watch';
 import { password } from './http-target';
 import { LargeProject } from './large-project';
 import { printTable } from './load-run';
-import { waitsInTwoDimensions } from './two-dimensions';
+import { measureLargeRequests } from './two-dimensions';
 
 /**
  * Measures how long the largest possible requests block other requests: the slowest response from /health, which does
@@ -162,9 +162,9 @@ async function measurePurge(directory: string): Promise<readonly string[]> {
     clockAheadScript,
   );
   await node.start();
-  const health = await HealthWatch.of(node);
+  const health = await HealthProbe.of(node);
   const startedAt = performance.now();
-  const slowest = await health.during(() => waitUntilPurged(node.url));
+  const slowest = await health.maxLatencyDuring(() => waitUntilPurged(node.url));
   await health.close();
   await node.stop();
   return [`its ${projectSize} configs are purged a day later`, ...formatResult(startedAt, slowest)];
@@ -192,9 +192,9 @@ async function measure(directory: string, { configs, prepare }: Case): Promise<r
   try {
     const work = await prepare(await LargeProject.create(node.url, configs), node);
     await wait(pauseMs);
-    const health = await HealthWatch.of(node);
+    const health = await HealthProbe.of(node);
     const startedAt = performance.now();
-    const slowest = await health.during(work);
+    const slowest = await health.maxLatencyDuring(work);
     await health.close();
     return formatResult(startedAt, slowest);
   } finally {
@@ -213,7 +213,7 @@ async function main(): Promise<void> {
     for (const [index, benchCase] of cases.entries())
       if (benchCase.name.includes(filter))
         add([benchCase.name, ...(await measure(join(directory, String(index)), benchCase))]);
-    for await (const row of waitsInTwoDimensions(directory, variables, filter)) add(row);
+    for await (const row of measureLargeRequests(directory, variables, filter)) add(row);
     if ('purged'.includes(filter)) add(await measurePurge(join(directory, 'removed')));
     printTable(
       ['While', 'seconds', 'slowest /health, ms'],

@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { forceGc, forcedGcOptions, residentKb } from '../support/forced-gc';
 import { NodeProcess } from '../support/node-process';
 import type { Target } from './http-target';
-import { document, json, password, prepare } from './http-target';
+import { sampleConfig, json, password, prepareTarget } from './http-target';
 import { printTable, quantilesOf } from './load-run';
 import { BenchCluster } from './bench-cluster';
 
@@ -157,7 +157,7 @@ async function measurePropagation(
   const { url, authorization, configs } = target;
   const [all, slowest]: [number[], number[]] = [[], []];
   for (let n = 1; n <= Number(writes); n += 1) {
-    const body = JSON.stringify({ content: document(n) });
+    const body = JSON.stringify({ content: sampleConfig(n) });
     const sentAt = performance.now();
     const headers = { ...json, authorization, 'if-match': '*' };
     const response = await fetch(`${url}${configs}/config-0`, { method: 'PUT', headers, body });
@@ -186,7 +186,7 @@ async function main(): Promise<void> {
   const rows: (readonly string[])[] = [];
   try {
     await node.start();
-    const target = await prepare(node, 2);
+    const target = await prepareTarget(node, 2);
     await measureMemory(target);
     rows.push(
       await withHighPriority(() => measurePropagation(`${watcherCount} watchers on one node`, [node.url], target)),
@@ -195,7 +195,7 @@ async function main(): Promise<void> {
     const cluster = await BenchCluster.start(directory, { READ_WORKERS: readWorkers });
     try {
       const [first] = cluster.nodes as [NodeProcess];
-      const prepared = await prepare(first, 1);
+      const prepared = await prepareTarget(first, 1);
       const name = `${watcherCount} watchers on three nodes (the two that did not get the write)`;
       const isOther = (nodeUrl: string): boolean => nodeUrl !== prepared.url;
       rows.push(await withHighPriority(() => measurePropagation(name, cluster.urls, prepared, isOther)));

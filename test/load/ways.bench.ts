@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { PostgresPair } from '../support/postgres-pair';
 import { descendantsOf } from './cpu-time';
 import { connections, HttpLoads } from './http-loads';
-import { prepare } from './http-target';
+import { prepareTarget } from './http-target';
 import type { LoadStats } from './load-run';
 import { printStats, printTable, quantilesOf } from './load-run';
 import { BenchCluster } from './bench-cluster';
@@ -40,7 +40,7 @@ const medianRun = (all: readonly LoadStats[]): LoadStats =>
   [...all].sort((a, b) => a.perSecond - b.perSecond)[Math.floor(all.length / 2)]!;
 
 async function prepareCluster(cluster: BenchCluster, servers: readonly number[]): Promise<RunningCluster> {
-  const target = await prepare(cluster.nodes[0]!, connections);
+  const target = await prepareTarget(cluster.nodes[0]!, connections);
   const pids = [...cluster.pids, ...servers];
   return { loads: new HttpLoads(target, Number(seconds), cluster.urls, pids), pids };
 }

@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { NodeProcess } from '../support/node-process';
 import { WebhookReceiver } from '../support/webhook-receiver';
 import type { Target } from './http-target';
-import { document, json, password, prepare } from './http-target';
+import { sampleConfig, json, password, prepareTarget } from './http-target';
 import { printTable, quantilesOf } from './load-run';
 
 /**
@@ -28,13 +28,13 @@ async function measureDelays(target: Target, receivers: readonly WebhookReceiver
   const respondedAt = new Map<number, number>();
   const deliveries: { readonly index: number; readonly at: number }[] = [];
   for (const receiver of receivers)
-    receiver.answer = (response, { event }) => {
+    receiver.respond = (response, { event }) => {
       deliveries.push({ index: event.data.index, at: performance.now() });
       response.writeHead(204).end();
     };
   const change = async (n: number): Promise<void> => {
     const headers = { ...json, authorization, 'if-match': '*' };
-    const body = JSON.stringify({ content: document(n) });
+    const body = JSON.stringify({ content: sampleConfig(n) });
     const response = await fetch(`${url}${path}/config-${n % configs}`, { method: 'PUT', headers, body });
     respondedAt.set(((await response.json()) as { modIndex: number }).modIndex, performance.now());
   };
@@ -59,7 +59,7 @@ async function main(): Promise<void> {
   const hanging = await WebhookReceiver.start(() => undefined);
   try {
     await node.start();
-    const target = await prepare(node, configs);
+    const target = await prepareTarget(node, configs);
     for (const receiver of receivers) await addWebhook(target, receiver);
     const baseline = quantilesOf(await measureDelays(target, receivers));
     await addWebhook(target, hanging);

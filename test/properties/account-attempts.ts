@@ -77,7 +77,7 @@ const rowConsumingGenerators: readonly ProposalGenerator[] = [
   generatorFor(revokeGroupRole, aGroupRole),
 ];
 
-export const accounts: readonly ProposalGenerator[] = [
+export const accountGenerators: readonly ProposalGenerator[] = [
   generatorFor(signIn, (context) => ({
     ...anAccount(context),
     email: text(context.pick, 'mail'),
@@ -124,4 +124,4 @@ export const accounts: readonly ProposalGenerator[] = [
 ];
 
 /** Weighted higher, because the rows that these commands need are short-lived. */
-export const frequentAccounts: readonly ProposalGenerator[] = [...rowConsumingGenerators, ...rowConsumingGenerators];
+export const frequentAccountGenerators: readonly ProposalGenerator[] = [...rowConsumingGenerators, ...rowConsumingGenerators];

@@ -37,17 +37,17 @@ import { hardDeleteUser } from '../../apps/server/src/users/commands/hard-delete
 import { resetPassword } from '../../apps/server/src/users/commands/reset-password.command';
 import { restoreUser } from '../../apps/server/src/users/commands/restore-user.command';
 import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
-import { accounts, frequentAccounts } from './account-attempts';
+import { accountGenerators, frequentAccountGenerators } from './account-attempts';
 import type { ProposalGenerator, Proposal } from './attempt';
 import { generatorFor } from './attempt';
-import { cluster } from './cluster-attempts';
-import { frequentRemovals, removals } from './removal-attempts';
+import { clusterGenerators } from './cluster-attempts';
+import { frequentRemovalGenerators, removalGenerators } from './removal-attempts';
 import { frequentChangeRequestGenerators, changeRequestGenerators } from './request-attempts';
-import { secretReferenceFields, secrets } from './secret-attempts';
+import { secretReferenceFields, secretGenerators } from './secret-attempts';
 import { text } from './texts';
 import type { GeneratorContext } from './generator-context';
-import { frequentTokens, tokens } from './token-attempts';
-import { frequentWebhooks, webhooks } from './webhook-attempts';
+import { frequentTokenGenerators, tokenGenerators } from './token-attempts';
+import { frequentWebhookGenerators, webhookGenerators } from './webhook-attempts';
 
 const apiKeyFields = (context: GeneratorContext) => ({ apiKeyHash: context.newId('key'), apiKeyHint: 'hint' });
 
@@ -317,13 +317,13 @@ export const generators: readonly ProposalGenerator[] = [
   ...schemaCycles,
   ...holds,
   ...configs,
-  ...webhooks,
-  ...tokens,
-  ...accounts,
+  ...webhookGenerators,
+  ...tokenGenerators,
+  ...accountGenerators,
   ...changeRequestGenerators,
-  ...secrets,
-  ...cluster,
-  ...removals,
+  ...secretGenerators,
+  ...clusterGenerators,
+  ...removalGenerators,
   ...changesets,
   ...withNotes(schemas),
   ...withNotes(configs),
@@ -336,20 +336,20 @@ export const generators: readonly ProposalGenerator[] = [
 export const weightedGenerators: readonly ProposalGenerator[] = [
   ...generators,
   ...generators,
-  ...frequentWebhooks,
-  ...frequentTokens,
-  ...frequentAccounts,
-  ...secrets,
+  ...frequentWebhookGenerators,
+  ...frequentTokenGenerators,
+  ...frequentAccountGenerators,
+  ...secretGenerators,
   ...Array.from({ length: 4 }, () => frequentChangeRequestGenerators).flat(),
   ...Array.from({ length: 4 }, () => [
     ...userDeletions,
     ...projectRestores,
     ...projectRestores,
     ...schemaRestores,
-    ...frequentRemovals,
+    ...frequentRemovalGenerators,
   ]).flat(),
-  ...webhooks,
-  ...webhooks,
+  ...webhookGenerators,
+  ...webhookGenerators,
   ...configs,
   ...configs,
   ...configs,

@@ -21,7 +21,7 @@ const node = (context: GeneratorContext) => ({
   clusterVersion: context.pick.chance(0.05) ? 1 : newestClusterVersion,
 });
 
-export const cluster: readonly ProposalGenerator[] = [
+export const clusterGenerators: readonly ProposalGenerator[] = [
   generatorFor(announceMember, node),
   generatorFor(addMember, node),
   generatorFor(promoteMember, (context) => ({ nodeId: context.nodeId() })),

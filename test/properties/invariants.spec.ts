@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
-import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import type { VersionedRow } from '../../apps/server/src/consensus/state/table-definition';
 import { bytesOf, goldenPath, isEntry, linesOf } from '../golden/golden-log';
 import { createRegistry } from '../support/every-feature';
 import type { MachineHistory } from './invariants';
-import { invariants, violations } from './invariants';
+import { invariants, findViolations } from './invariants';
 
 /** Replays the golden log, which covers every table, and returns the machine with its history. */
-function goldenHistory(): { machine: StateMachine; applied: Applied[] } {
+function goldenHistory(): { machine: StateMachine; applied: AppliedEntry[] } {
   const machine = new StateMachine(createRegistry());
   const entries = linesOf(readFileSync(goldenPath, 'utf8')).filter(isEntry);
   return { machine, applied: entries.map((entry) => machine.apply({ ...entry, data: bytesOf(entry) })) };
@@ -25,7 +25,7 @@ function alter({ machine }: MachineHistory, table: string, change: object): void
   rows.set({ ...row, ...change });
 }
 
-const withoutHistory = (applied: readonly Applied[], table: string, index: number): Applied[] =>
+const withoutHistory = (applied: readonly AppliedEntry[], table: string, index: number): AppliedEntry[] =>
   applied.map((entry) =>
     entry.index === index
       ? { ...entry, changes: entry.changes.filter((change) => change.table.name !== table) }
@@ -34,7 +34,7 @@ const withoutHistory = (applied: readonly Applied[], table: string, index: numbe
 
 describe('the invariants', () => {
   it('hold for the golden log', () => {
-    expect(violations(goldenHistory())).toEqual([]);
+    expect(findViolations(goldenHistory())).toEqual([]);
   });
 
   const faults: readonly (readonly [
@@ -95,7 +95,7 @@ describe('the invariants', () => {
     [
       'a command that was executed twice',
       'each command has one outcome',
-      ({ machine, applied }) => ({ machine, applied: [...applied, applied[3] as Applied] }),
+      ({ machine, applied }) => ({ machine, applied: [...applied, applied[3] as AppliedEntry] }),
     ],
     [
       'a partially applied changeset',

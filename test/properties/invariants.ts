@@ -5,7 +5,7 @@ import type { ConfigRevisionEntity } from '../../apps/server/src/configs/config-
 import { auditHash, firstAuditHead } from '../../apps/server/src/consensus/audit-chain';
 import type { AuditRecordEntity } from '../../apps/server/src/consensus/audit-record.entity';
 import type { Outcome } from '../../apps/server/src/consensus/outcome-window';
-import type { Applied, StateMachine } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry, StateMachine } from '../../apps/server/src/consensus/state-machine';
 import { RowHash } from '../../apps/server/src/consensus/state/row-hash';
 import { hasNull, keyOf } from '../../apps/server/src/consensus/state/table-definition';
 import { schemas } from '../../apps/server/src/schemas/schemas.table';
@@ -15,7 +15,7 @@ import { environments, projects } from '../../apps/server/src/projects/projects.
 /** A state machine and the result of every entry applied to it. */
 export interface MachineHistory {
   readonly machine: StateMachine;
-  readonly applied: readonly Applied[];
+  readonly applied: readonly AppliedEntry[];
 }
 
 export function historyOf<Row>({ applied }: MachineHistory, table: string): readonly Row[] {
@@ -158,7 +158,7 @@ function checkAuditChain(history: MachineHistory): string[] {
 }
 
 /** Returns the outcome stored for retries, which may have fewer fields than the original result. */
-function storedOutcomeOf(changes: Applied['changes']): Outcome | undefined {
+function storedOutcomeOf(changes: AppliedEntry['changes']): Outcome | undefined {
   const outcomeRow = changes.find(({ table }) => table.name === 'command_outcomes')?.after as
     | { outcome: string }
     | undefined;
@@ -258,5 +258,5 @@ export const invariants: Readonly<Record<string, (history: MachineHistory) => re
   'every row names the entry that last changed it': checkModIndexes,
 };
 
-export const violations = (history: MachineHistory): readonly string[] =>
+export const findViolations = (history: MachineHistory): readonly string[] =>
   Object.entries(invariants).flatMap(([name, check]) => check(history).map((violation) => `${name}: ${violation}`));

@@ -12,7 +12,7 @@ import { ConsensusService } from '../../apps/server/src/consensus/consensus.serv
 import { Persister } from '../../apps/server/src/consensus/persister/persister';
 import { restoreState } from '../../apps/server/src/consensus/restore-state';
 import { LogClock } from '../../apps/server/src/consensus/log-clock';
-import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
@@ -25,7 +25,7 @@ const keptEntries = 5;
 
 export const clients = ['a', 'b', 'c', 'd'] as const;
 
-export interface Acknowledged {
+export interface AcknowledgedWrite {
   readonly index: number;
   readonly commandId: string;
   readonly key: string;
@@ -37,15 +37,15 @@ export interface Acknowledged {
  * persister.
  */
 export class NodeIncarnation {
-  readonly acknowledged: Acknowledged[] = [];
+  readonly acknowledged: AcknowledgedWrite[] = [];
   /** The entries applied in this incarnation. Without a database, that is the whole log. */
-  readonly applied: Applied[] = [];
+  readonly applied: AppliedEntry[] = [];
   readonly #fatal: Error[];
   readonly #service: ConsensusService;
 
   private constructor(
     readonly machine: StateMachine,
-    readonly log: RaftLog<Applied>,
+    readonly log: RaftLog<AppliedEntry>,
     readonly persister: Persister | undefined,
     fatal: Error[],
   ) {
@@ -64,7 +64,7 @@ export class NodeIncarnation {
     const fatal: Error[] = [];
     const onFatal = (error: Error): number => fatal.push(error);
     const limits = { segmentBytes: 32 << 10, keptEntries };
-    const log = await openRaftLog<Applied>({
+    const log = await openRaftLog<AppliedEntry>({
       directory: '/log',
       nodeId: 'node-1',
       begin: { ...singleNodeLog('node-1'), startIndex: 0 },
@@ -101,7 +101,7 @@ export class NodeIncarnation {
     return incarnation;
   }
 
-  #apply(entries: readonly CommittedEntry[]): readonly Applied[] {
+  #apply(entries: readonly CommittedEntry[]): readonly AppliedEntry[] {
     const applied = entries.map((entry) => this.machine.apply(entry));
     this.applied.push(...applied);
     this.persister?.enqueue(applied, this.machine.position, this.machine.membership);

@@ -5,7 +5,7 @@ import type { DataSource } from 'typeorm';
 import { Persister } from '../../apps/server/src/consensus/persister/persister';
 import { PendingRows } from '../../apps/server/src/consensus/persister/pending';
 import { restoreState } from '../../apps/server/src/consensus/restore-state';
-import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import { cases } from '../support/cases';
 import { createRegistry } from '../support/every-feature';
@@ -61,7 +61,7 @@ async function feed(
   }
 }
 
-const storedOutcomes = (machine: StateMachine, applied: readonly Applied[]) =>
+const storedOutcomes = (machine: StateMachine, applied: readonly AppliedEntry[]) =>
   applied.map(({ commandId }) => (commandId === null ? null : (machine.window.find(commandId) ?? null)));
 
 /** Rows of these tables may lack a note, as in the first release, although the column exists. */
@@ -134,7 +134,7 @@ describe('random runs against PostgreSQL', () => {
       await dataSource.destroy();
       await database.drop();
     }
-    const { applied, rejected, refused: unstorable, repeated } = tally;
+    const { applied, rejected, unstorable, repeated } = tally;
     console.log(
       `${applied} applied, ${rejected} rejected, ${repeated} repeated, ${unstorable} refused before the log; ${restarts} restarts, ${replayed} entries replayed after them`,
     );

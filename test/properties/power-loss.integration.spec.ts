@@ -4,7 +4,7 @@ import { SimulatedDisk } from '@config-guardian/raft-node/testing';
 import { cases } from '../support/cases';
 import { aMigratedDatabase, openedDataSource } from '../support/persisted-node';
 import { databaseRows, stateRows } from '../support/state-rows';
-import type { Acknowledged } from './node-incarnation';
+import type { AcknowledgedWrite } from './node-incarnation';
 import { NodeIncarnation } from './node-incarnation';
 import { Pick } from './pick';
 
@@ -21,7 +21,7 @@ async function revisions(dataSource: DataSource): Promise<readonly string[]> {
   return rows.map(formatRevision);
 }
 
-const expectedRevision = ({ index, key, version, commandId }: Acknowledged): string =>
+const expectedRevision = ({ index, key, version, commandId }: AcknowledgedWrite): string =>
   formatRevision({ index, key, version, content: JSON.stringify(commandId) });
 
 describe('a node that loses power while it persists and compacts its log', () => {
@@ -33,7 +33,7 @@ describe('a node that loses power while it persists and compacts its log', () =>
       const dataSource = await openedDataSource(database.url);
       const pick = new Pick(seed);
       const disk = new SimulatedDisk({ seed });
-      const acknowledgedWrites: Acknowledged[] = [];
+      const acknowledgedWrites: AcknowledgedWrite[] = [];
       let node = await NodeIncarnation.begin(disk, dataSource);
       await node.prepare();
       for (let number = 1; number <= crashesPerRun; number += 1) {

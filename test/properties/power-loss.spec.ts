@@ -2,9 +2,9 @@ import 'reflect-metadata';
 import type { ConfigRevisionEntity } from '../../apps/server/src/configs/config-revision.entity';
 import { SimulatedDisk } from '@config-guardian/raft-node/testing';
 import { cases } from '../support/cases';
-import type { Acknowledged } from './node-incarnation';
+import type { AcknowledgedWrite } from './node-incarnation';
 import { NodeIncarnation } from './node-incarnation';
-import { historyOf, violations } from './invariants';
+import { historyOf, findViolations } from './invariants';
 import { Pick } from './pick';
 
 const seeds = cases(20);
@@ -16,7 +16,7 @@ interface RunResult {
 }
 
 /** Describes an acknowledged command that the restarted node has lost, or returns undefined. */
-function findLoss(node: NodeIncarnation, acknowledged: readonly Acknowledged[]): string | undefined {
+function findLoss(node: NodeIncarnation, acknowledged: readonly AcknowledgedWrite[]): string | undefined {
   const byCommand = new Map(node.applied.map((applied) => [applied.commandId, applied]));
   const revisions = new Map(
     historyOf<ConfigRevisionEntity>(node, 'config_revisions').map((row) => [`${row.key} ${row.version}`, row]),
@@ -26,14 +26,14 @@ function findLoss(node: NodeIncarnation, acknowledged: readonly Acknowledged[]):
     const exists = byCommand.get(commandId)?.index === index && revision?.modIndex === index;
     return !exists || revision.content !== JSON.stringify(commandId);
   });
-  return lost ? `command ${lost.commandId} was acknowledged at ${lost.index} and is lost` : violations(node)[0];
+  return lost ? `command ${lost.commandId} was acknowledged at ${lost.index} and is lost` : findViolations(node)[0];
 }
 
 /** Repeatedly crashes a node in the middle of writing. Only its simulated disk survives each crash. */
 async function crashRun(seed: number, ignoreSyncs = false): Promise<RunResult> {
   const pick = new Pick(seed);
   const disk = new SimulatedDisk({ seed });
-  const acknowledged: Acknowledged[] = [];
+  const acknowledged: AcknowledgedWrite[] = [];
   const toResult = (violation?: string): RunResult => ({ acknowledged: acknowledged.length, violation });
   let node = await NodeIncarnation.begin(disk);
   await node.prepare();

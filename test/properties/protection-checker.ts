@@ -1,7 +1,7 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import type { Envelope } from '../../apps/server/src/consensus/envelope';
 import { decodeEnvelope } from '../../apps/server/src/consensus/envelope';
-import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import type { RowChange } from '../../apps/server/src/consensus/state/transaction';
 
 /**
@@ -82,7 +82,7 @@ export class ProtectionChecker {
   #checkedCount = 0;
 
   /** Checks the entries that were applied since the last call. */
-  follow(log: readonly Pick<CommittedEntry, 'at' | 'data'>[], applied: readonly Applied[]): readonly string[] {
+  follow(log: readonly Pick<CommittedEntry, 'at' | 'data'>[], applied: readonly AppliedEntry[]): readonly string[] {
     for (; this.#checkedCount < applied.length; this.#checkedCount++) {
       const [entry, result] = [log[this.#checkedCount], applied[this.#checkedCount]];
       if (entry?.data && result) this.#checkCommand({ ...decodeEnvelope(entry.data), at: entry.at } as Command, result);
@@ -90,7 +90,7 @@ export class ProtectionChecker {
     return this.faults;
   }
 
-  #checkCommand(command: Command, { index, outcome, duplicate, changes }: Applied): void {
+  #checkCommand(command: Command, { index, outcome, duplicate, changes }: AppliedEntry): void {
     if (duplicate || outcome?.status !== 'applied') return;
     // Rotating a secret needs no approval, as long as the content and schema of each config stay the same.
     const isRotation = ({ before, after }: RowChange): boolean =>

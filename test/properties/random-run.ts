@@ -28,7 +28,7 @@ export interface Tally {
   rejected: number;
   repeated: number;
   /** Rejected before reaching the log, because the database could not store it. */
-  refused: number;
+  unstorable: number;
   readonly commands: Map<string, number>;
   readonly codes: Set<string>;
 }
@@ -37,7 +37,7 @@ export const emptyTally = (): Tally => ({
   applied: 0,
   rejected: 0,
   repeated: 0,
-  refused: 0,
+  unstorable: 0,
   commands: new Map(),
   codes: new Set(),
 });
@@ -48,7 +48,7 @@ const preflightErrors =
 /** Drives the node with commands generated from the seeds, and calls `after` once each burst is applied. */
 export class RandomRun {
   readonly #generatedIds = new Map<string, string[]>();
-  readonly #history: (Attempt & { readonly madeAt: number })[] = [];
+  readonly #history: (Attempt & { readonly proposedAtIndex: number })[] = [];
   #attemptCount = 0;
 
   constructor(
@@ -87,7 +87,7 @@ export class RandomRun {
     // Retry only recent commands. Once an outcome has left the deduplication window, a retry is prepared again with new
     // IDs, so it is not a duplicate.
     const recent = this.#history.filter(
-      ({ madeAt: proposedAtIndex }) => proposedAtIndex > index - machine.window.length / 2,
+      ({ proposedAtIndex }) => proposedAtIndex > index - machine.window.length / 2,
     );
     if (recent.length > 0 && pick.chance(0.08)) {
       const retry = pick.of(recent);
@@ -103,7 +103,7 @@ export class RandomRun {
   #attempt({ command, payload, isSystem = false, actor }: Proposal, context: GeneratorContext, name: string): Attempt {
     const identity = { commandId: `command ${name}`, fingerprint: `request ${name}` };
     const attempt = { command, payload, isSystem, ...pickCaller(command, context, isSystem, actor), ...identity };
-    if (!isSystem) this.#history.push({ ...attempt, madeAt: this.node.machine.position.index });
+    if (!isSystem) this.#history.push({ ...attempt, proposedAtIndex: this.node.machine.position.index });
     return attempt;
   }
 
@@ -133,7 +133,7 @@ export class RandomRun {
       if (error instanceof Rejected) {
         tally.rejected += 1;
         tally.codes.add(error.code);
-      } else if (error instanceof Error && preflightErrors.test(error.message)) tally.refused += 1;
+      } else if (error instanceof Error && preflightErrors.test(error.message)) tally.unstorable += 1;
       else throw error;
     }
   }

@@ -23,7 +23,7 @@ const projectRemovals: readonly ProposalGenerator[] = [
 ];
 
 /** Rarely accepted, because the one-day restore period has to pass first. */
-export const removals: readonly ProposalGenerator[] = [
+export const removalGenerators: readonly ProposalGenerator[] = [
   ...projectRemovals,
   generatorFor(removeSchema, (context) => ({ schemaId: pickExpiredId(context, 'schemas') })),
   generatorFor(removeUser, (context) => ({ userId: pickExpiredId(context, 'users') })),
@@ -31,8 +31,8 @@ export const removals: readonly ProposalGenerator[] = [
 ];
 
 /** Extra weight for projects: they are rarely deleted, and a run may end soon after the restore period. */
-export const frequentRemovals: readonly ProposalGenerator[] = [
-  ...removals,
+export const frequentRemovalGenerators: readonly ProposalGenerator[] = [
+  ...removalGenerators,
   ...projectRemovals,
   ...projectRemovals,
   ...projectRemovals,

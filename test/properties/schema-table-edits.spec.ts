@@ -17,7 +17,7 @@ import {
   setRequired,
 } from '../../apps/console/src/schema-table/rule-edits';
 import { cases } from '../support/cases';
-import { storedSchemas } from '../support/schemas-to-try';
+import { schemaStoreSchemas } from '../support/schemas-to-try';
 
 /** A table row and its parent group. */
 interface Row extends ChildRule {
@@ -39,25 +39,25 @@ interface Edit {
 function editsOf({ rule, name, group, isRequired }: Row): readonly Edit[] {
   const edits: Edit[] = [
     { change: setKeyword(rule.path, 'description', '"Why \\u00e9"'), within: rule.path },
-    { change: setKeyword(rule.corePath, 'default', '1.0'), within: rule.corePath },
+    { change: setKeyword(rule.constraintsPath, 'default', '1.0'), within: rule.constraintsPath },
     ...(Object.keys(kindNames) as readonly (keyof typeof kindNames)[]).map((kind) => ({
       change: changeKind(rule, kind),
-      within: rule.corePath,
+      within: rule.constraintsPath,
     })),
   ];
   const inner = childRulesOf(rule).flatMap((each) => each.name ?? []);
-  if (rule.kind === 'group') edits.push({ change: addRule(rule.corePath, unusedName(inner)), within: rule.corePath });
-  if (inner.length > 1) edits.push({ change: moveRule(rule.corePath, [0, 1]), within: rule.corePath });
+  if (rule.kind === 'group') edits.push({ change: addRule(rule.constraintsPath, unusedName(inner)), within: rule.constraintsPath });
+  if (inner.length > 1) edits.push({ change: moveRule(rule.constraintsPath, [0, 1]), within: rule.constraintsPath });
   if (!group || name === undefined) return edits;
   const changes = [
-    renameRule(group.corePath, name, `${name} of ours`),
-    setRequired(group.corePath, name, !isRequired),
-    removeRule(group.corePath, name),
+    renameRule(group.constraintsPath, name, `${name} of ours`),
+    setRequired(group.constraintsPath, name, !isRequired),
+    removeRule(group.constraintsPath, name),
   ];
-  return [...edits, ...changes.map((change) => ({ change, within: group.corePath }))];
+  return [...edits, ...changes.map((change) => ({ change, within: group.constraintsPath }))];
 }
 
-const schemas = storedSchemas().map(({ name, text }) => {
+const schemas = schemaStoreSchemas().map(({ name, text }) => {
   const { root } = parseJson(text);
   if (!root) throw new Error(`${name} is not JSON`);
   const rootRow: Row = { rule: ruleAt(root, []), isRequired: false };

@@ -25,7 +25,7 @@ export function secretReferenceFields(context: GeneratorContext, projectId: stri
   return { content: `{"password":{"$secret":"${name}"}}`, secrets: JSON.stringify({ [name]: version }) };
 }
 
-export const secrets: readonly ProposalGenerator[] = [
+export const secretGenerators: readonly ProposalGenerator[] = [
   generatorFor(putSecret, (context) => {
     const secret = pickSecret(context);
     const version = versionOf(context, secret) + (context.pick.chance(0.9) ? 1 : 0);

@@ -14,7 +14,7 @@ import { anUnconnectedDataSource } from '../support/unconnected-data-source';
 import { ProtectionChecker } from './protection-checker';
 import type { ProposalGenerator } from './attempt';
 import { generators, weightedGenerators } from './attempts';
-import { violations } from './invariants';
+import { findViolations } from './invariants';
 import { Pick } from './pick';
 import { setUpProtectedProject } from './protected-project';
 import { bursts, emptyTally, RandomRun } from './random-run';
@@ -66,7 +66,7 @@ describe('the state machine under random commands', () => {
       await new RandomRun(node, tally, choices).play(list, () => {
         // Each check scans the whole history, so long runs only check every tenth burst.
         if (++burstCount % 10 === 0 || burstCount < 10 || burstCount === list.length)
-          expect(violations(node)).toEqual([]);
+          expect(findViolations(node)).toEqual([]);
         expect(checker.follow(node.log, node.applied)).toEqual([]);
       });
       expect(() => rows.of(node.applied)).not.toThrow();
@@ -85,7 +85,7 @@ describe('the state machine under random commands', () => {
       await fc.assert(fc.asyncProperty(bursts(150), run), { numRuns, seed: seed + rounds });
       choices = favorUnaccepted(commands);
     }
-    const { applied, rejected, repeated, refused: unstorable } = tally;
+    const { applied, rejected, repeated, unstorable } = tally;
     console.log(
       `${applied} applied, ${rejected} rejected (${[...codes].sort().join(' ')}), ${repeated} duplicates, ` +
         `${unstorable} rejected before the log`,

@@ -35,11 +35,11 @@ const aToken: ProposalGenerator = (context) => {
   return { ...proposal, ...(context.pick.chance(0.9) && { actor: userId }) };
 };
 
-export const tokens: readonly ProposalGenerator[] = [
+export const tokenGenerators: readonly ProposalGenerator[] = [
   aToken,
   generatorFor(revokeToken, pickToken),
   generatorFor(recordTokenUse, (context) => ({ tokenIds: [pickToken(context).tokenId, pickToken(context).tokenId] })),
 ];
 
 /** Extra weight, because token callers need an existing token and a cluster version that supports tokens. */
-export const frequentTokens: readonly ProposalGenerator[] = Array.from({ length: 8 }, () => aToken);
+export const frequentTokenGenerators: readonly ProposalGenerator[] = Array.from({ length: 8 }, () => aToken);

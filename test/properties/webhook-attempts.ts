@@ -86,7 +86,7 @@ const aRedelivery = generatorFor(redeliverWebhook, (context) => {
   return { projectId: enabled(webhookId)?.projectId ?? 'nothing', webhookId, index: at };
 });
 
-export const webhooks: readonly ProposalGenerator[] = [
+export const webhookGenerators: readonly ProposalGenerator[] = [
   aWebhook,
   generatorFor(createWebhook, (context) => ({ ...creation(context), ...newerSettings(context) })),
   generatorFor(updateWebhookV1, change),
@@ -128,6 +128,6 @@ export const webhooks: readonly ProposalGenerator[] = [
 /**
  * Extra weight for what the other commands depend on: a webhook, a cluster version that supports it, and a delivery.
  */
-export const frequentWebhooks: readonly ProposalGenerator[] = [aWebhook, aTest, aRedelivery, aRedelivery].flatMap(
+export const frequentWebhookGenerators: readonly ProposalGenerator[] = [aWebhook, aTest, aRedelivery, aRedelivery].flatMap(
   (generator) => Array.from({ length: 5 }, () => generator),
 );

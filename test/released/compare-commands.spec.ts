@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { commandBreaks, commandsOf } from './compare-commands';
+import { findCommandBreaks, commandsOf } from './compare-commands';
 
 /** Builds a program with one command, modified by `change`. */
 function program(change: (command: Command) => Command = (command) => command): Command {
@@ -9,16 +9,16 @@ function program(change: (command: Command) => Command = (command) => command): 
 }
 
 const breaks = (change: (command: Command) => Command): readonly string[] =>
-  commandBreaks(commandsOf(program()), commandsOf(program(change)));
+  findCommandBreaks(commandsOf(program()), commandsOf(program(change)));
 
 describe('comparing the current CLI with a released one', () => {
   it('allows new options and commands', () => {
     expect(breaks((get) => get.option('--new'))).toEqual([]);
-    expect(commandBreaks(commandsOf(program()), commandsOf(program().addCommand(new Command('set'))))).toEqual([]);
+    expect(findCommandBreaks(commandsOf(program()), commandsOf(program().addCommand(new Command('set'))))).toEqual([]);
   });
 
   it('reports a removed command', () => {
-    expect(commandBreaks(commandsOf(program()), commandsOf(new Command('cg')))).toEqual(['cg get was removed']);
+    expect(findCommandBreaks(commandsOf(program()), commandsOf(new Command('cg')))).toEqual(['cg get was removed']);
   });
 
   const get = (): Command => new Command('get').argument('<key>').argument('[more...]');
@@ -60,13 +60,13 @@ describe('comparing the current CLI with a released one', () => {
   it('reports newly required or narrowed options and arguments', () => {
     expect(breaks((command) => command.requiredOption('--why <text>'))).toEqual(['cg get: --why is now required']);
     const withArgument = (text: string): Command => new Command('cg').argument(text);
-    expect(commandBreaks(commandsOf(withArgument('[key]')), commandsOf(withArgument('<key>')))).toEqual([
+    expect(findCommandBreaks(commandsOf(withArgument('[key]')), commandsOf(withArgument('<key>')))).toEqual([
       'cg: <key> is now required',
     ]);
-    expect(commandBreaks(commandsOf(withArgument('<key...>')), commandsOf(withArgument('<key>')))).toEqual([
+    expect(findCommandBreaks(commandsOf(withArgument('<key...>')), commandsOf(withArgument('<key>')))).toEqual([
       'cg: <key> is no longer repeatable',
     ]);
-    expect(commandBreaks(commandsOf(new Command('cg')), commandsOf(withArgument('<key>')))).toEqual([
+    expect(findCommandBreaks(commandsOf(new Command('cg')), commandsOf(withArgument('<key>')))).toEqual([
       'cg: <key> is now required',
     ]);
   });

@@ -1,7 +1,7 @@
 import type { Command, Option } from 'commander';
 
 /** A command's arguments and options, with the allowed values of each. */
-export interface KnownCommand {
+export interface CommandSignature {
   readonly arguments: readonly { readonly name: string; readonly isRequired: boolean; readonly isRepeated: boolean }[];
   readonly options: readonly OptionSignature[];
 }
@@ -15,12 +15,12 @@ interface OptionSignature {
 }
 
 /** Keyed by the full command name, such as `cg env create`. */
-export type KnownCommands = Readonly<Record<string, KnownCommand>>;
+export type CommandSignatures = Readonly<Record<string, CommandSignature>>;
 
 /** Describes a command and all its subcommands. */
-export function commandsOf(command: Command, prefix = ''): KnownCommands {
+export function commandsOf(command: Command, prefix = ''): CommandSignatures {
   const name = `${prefix}${command.name()}`;
-  const signature: KnownCommand = {
+  const signature: CommandSignature = {
     arguments: command.registeredArguments.map((argument) => ({
       name: argument.name(),
       isRequired: argument.required,
@@ -42,7 +42,7 @@ const optionOf = ({ short, long, required, optional, argChoices, mandatory }: Op
 });
 
 /** Returns one line for each invocation that worked in a release but is now rejected or means something else. */
-export function commandBreaks(released: KnownCommands, current: KnownCommands): readonly string[] {
+export function findCommandBreaks(released: CommandSignatures, current: CommandSignatures): readonly string[] {
   return Object.entries(released).flatMap(([name, before]) => {
     const now = current[name];
     return now
@@ -51,7 +51,7 @@ export function commandBreaks(released: KnownCommands, current: KnownCommands): 
   });
 }
 
-function argumentBreaks(before: KnownCommand, now: KnownCommand): readonly string[] {
+function argumentBreaks(before: CommandSignature, now: CommandSignature): readonly string[] {
   const lost = before.arguments.flatMap(({ name, isRequired, isRepeated }, position) => {
     const argument = now.arguments[position];
     if (!argument) return [`<${name}> was removed`];
@@ -62,7 +62,7 @@ function argumentBreaks(before: KnownCommand, now: KnownCommand): readonly strin
   return [...lost, ...added.map(({ name }) => `<${name}> is now required`)];
 }
 
-function optionBreaks(before: KnownCommand, now: KnownCommand): readonly string[] {
+function optionBreaks(before: CommandSignature, now: CommandSignature): readonly string[] {
   const find = (name: string): OptionSignature | undefined => now.options.find(({ names }) => names.includes(name));
   const lost = before.options.flatMap(({ names, value, choices }) =>
     names.flatMap((name) => {

@@ -1,5 +1,5 @@
 import type { ApiDocument, Schema } from './compare-documents';
-import { apiBreaks } from './compare-documents';
+import { findApiBreaks } from './compare-documents';
 
 const parameters = [
   { name: 'id', in: 'path', required: true, schema: { type: 'string' } },
@@ -46,7 +46,7 @@ function aDocument({ config: changed, members: fields = {}, role, operation }: C
   };
 }
 
-const breaksOf = (changes: Changes): readonly string[] => apiBreaks(aDocument(), aDocument(changes));
+const breaksOf = (changes: Changes): readonly string[] => findApiBreaks(aDocument(), aDocument(changes));
 const body = (schema: Schema) => ({ 'application/json': { schema } });
 
 describe('comparing the current OpenAPI document with a released one', () => {
@@ -152,6 +152,6 @@ describe('comparing the current OpenAPI document with a released one', () => {
   });
 
   it('reports a removed operation', () => {
-    expect(apiBreaks(aDocument(), { ...aDocument(), paths: {} })).toEqual(['PUT /configs/{id} was removed']);
+    expect(findApiBreaks(aDocument(), { ...aDocument(), paths: {} })).toEqual(['PUT /configs/{id} was removed']);
   });
 });

@@ -41,7 +41,7 @@ export interface ApiDocument {
  * Returns one line for each breaking change to a client written against `released`: something was removed, is newly
  * required or is more restrictive, or a response changed its type. Additions are allowed.
  */
-export function apiBreaks(released: ApiDocument, current: ApiDocument): readonly string[] {
+export function findApiBreaks(released: ApiDocument, current: ApiDocument): readonly string[] {
   return Object.entries(released.paths).flatMap(([path, operations]) =>
     Object.entries(operations).flatMap(([method, operation]) => {
       const name = `${method.toUpperCase()} ${path}`;

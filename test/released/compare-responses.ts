@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import type { RecordedResponse, RecordedExchange } from './recorded-requests';
 
-export const chatWebhook = /"format":"slack"/;
+export const chatWebhookPattern = /"format":"slack"/;
 
 /** Response fields whose values are not compared, and why. Fields are matched by their path, without array indexes. */
 const ignoredFields: readonly {
@@ -13,7 +13,7 @@ const ignoredFields: readonly {
 }[] = [
   {
     path: /\/webhooks\b/,
-    text: chatWebhook,
+    text: chatWebhookPattern,
     fields: /^(items\.)?modIndex$/,
     reason: 'the URL of a chat webhook is encrypted after the upgrade',
   },

@@ -1,16 +1,16 @@
 /** The users in the recorded data. The recorded requests are sent as them. */
-export const people = {
+export const recordedUsers = {
   admin: { email: 'admin@example.com', password: 'the first administrator' },
   olga: { email: 'olga@example.com', password: 'Пароль Ольги, длинный' },
 } as const;
-export type Person = keyof typeof people;
+export type RecordedUser = keyof typeof recordedUsers;
 
 /** Logs in and returns the Authorization header value. */
-export async function logIn(url: string, person: Person): Promise<string> {
+export async function logIn(url: string, person: RecordedUser): Promise<string> {
   const response = await fetch(`${url}/v1/auth/login`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(people[person]),
+    body: JSON.stringify(recordedUsers[person]),
   });
   if (!response.ok) throw new Error(`${person} cannot log in: ${await response.text()}`);
   return `Bearer ${((await response.json()) as { accessToken: string }).accessToken}`;

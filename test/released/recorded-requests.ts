@@ -1,6 +1,6 @@
 import { waitTimeoutMs } from '../support/eventually';
-import type { Person } from './people';
-import { logIn, people } from './people';
+import type { RecordedUser } from './people';
+import { logIn, recordedUsers } from './people';
 import type { Scenario } from './story';
 import type { PendingChange } from './story/change-requests';
 import { changeRequestStates } from './story/change-requests';
@@ -14,7 +14,7 @@ export interface RecordedRequest {
   /** If set, the request is a POST: a validation, a dry run or an idempotent retry. It writes nothing. */
   readonly body?: unknown;
   /** The user to log in as. Undefined if the credential is in the path or in `headers`. */
-  readonly as?: Person;
+  readonly as?: RecordedUser;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -41,12 +41,12 @@ export interface Recording {
   readonly sso?: SsoCredentials;
 }
 
-export type Tokens = Readonly<Record<Person, string>>;
+export type Tokens = Readonly<Record<RecordedUser, string>>;
 
 /** Yields requests for every read route. `until` is the end of the scenario, and excludes later audit records. */
 export function* requestsFor(scenario: Scenario, until: string): Generator<RecordedRequest> {
   for (const path of ['/health', '/ready', '/metrics', '/problems', '/problems/version-conflict']) yield { path };
-  for (const as of Object.keys(people) as Person[]) {
+  for (const as of Object.keys(recordedUsers) as RecordedUser[]) {
     for (const request of requestsForEveryUser(scenario, until)) yield { ...request, as };
     // All of these need the same permission, so they are requested as only one user.
     if (as === 'admin') for (const request of requestsForAdmin(scenario, until)) yield { ...request, as };

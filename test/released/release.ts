@@ -5,7 +5,7 @@ import { decompress, unpackDirectory } from './archive';
 import { responseDifferences } from './compare-responses';
 import type { RecordedResponse, RecordedExchange, Recording, Tokens } from './recorded-requests';
 import { sendRequest, logInAll } from './recorded-requests';
-import { logIn, people } from './people';
+import { logIn, recordedUsers } from './people';
 import type { PendingChange } from './story/change-requests';
 import type { SsoCredentials } from './story/sso';
 import type { SeededWebhook } from './story/webhooks';
@@ -22,7 +22,7 @@ const whenReady = (send: () => Promise<RecordedResponse>): Promise<RecordedRespo
 
 /** The environment for a node whose clock starts at this time, for recording or replaying. */
 export const variablesAt = (time: string, secretsKeys?: string): Readonly<Record<string, string>> => ({
-  ADMIN_PASSWORD: people.admin.password,
+  ADMIN_PASSWORD: recordedUsers.admin.password,
   ...(secretsKeys !== undefined && { SECRETS_KEYS: secretsKeys }),
   NODE_OPTIONS: `--require=${join(__dirname, 'clock.cjs')}`,
   CLOCK_STARTS_AT: time,

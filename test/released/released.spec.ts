@@ -5,10 +5,10 @@ import { settingDefinitions } from '../../apps/server/src/common/settings/settin
 import type { Setting } from '../../apps/server/src/common/settings/setting';
 import { readSetting } from '../../apps/server/src/common/settings/setting';
 import { releasedBuilds } from '../cluster/builds/released-build';
-import type { KnownCommands } from './compare-commands';
-import { commandBreaks } from './compare-commands';
+import type { CommandSignatures } from './compare-commands';
+import { findCommandBreaks } from './compare-commands';
 import type { ApiDocument } from './compare-documents';
-import { apiBreaks } from './compare-documents';
+import { findApiBreaks } from './compare-documents';
 import { currentCommands } from './current-commands';
 import { releaseNames } from './release-names';
 
@@ -29,7 +29,7 @@ describe.each(releaseNames)('compatibility with release %s', (release) => {
   it('has no breaking API changes', () => {
     const document = (...path: readonly string[]) => parse(textOf(...path)) as ApiDocument;
     const released = document(__dirname, release, 'openapi.yaml');
-    expect(apiBreaks(released, document(root, 'openapi', 'openapi.yaml'))).toEqual([]);
+    expect(findApiBreaks(released, document(root, 'openapi', 'openapi.yaml'))).toEqual([]);
   });
 
   it('still accepts every environment variable with its example value', () => {
@@ -49,7 +49,7 @@ describe.each(releaseNames)('compatibility with release %s', (release) => {
   const commands = join(__dirname, release, 'commands.json');
   if (existsSync(commands))
     it('still accepts every command with its options', () => {
-      expect(commandBreaks(JSON.parse(textOf(commands)) as KnownCommands, currentCommands())).toEqual([]);
+      expect(findCommandBreaks(JSON.parse(textOf(commands)) as CommandSignatures, currentCommands())).toEqual([]);
       const { bin } = JSON.parse(textOf(root, 'package.json')) as { bin: object };
       expect(Object.keys(bin)).toEqual(expect.arrayContaining(['config-guardian', 'cg']));
     });

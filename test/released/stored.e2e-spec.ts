@@ -4,7 +4,7 @@ import type { StreamEvent } from '../support/event-stream';
 import { EventStream } from '../support/event-stream';
 import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
-import { chatWebhook } from './compare-responses';
+import { chatWebhookPattern } from './compare-responses';
 import { sendRequest, logInAll } from './recorded-requests';
 import { Release } from './release';
 import { releaseNames } from './release-names';
@@ -45,7 +45,7 @@ describe.each(releaseNames)('the data stored by release %s', (name) => {
       }
       // In release 0.1.0, ETags did not reflect the caller's role or schema references, so those responses are sent in
       // full once. Encrypting the URL of a chat webhook changes its ETag too.
-      const others = tagged.filter((exchange) => !configReads.includes(exchange) && !chatWebhook.test(exchange.text));
+      const others = tagged.filter((exchange) => !configReads.includes(exchange) && !chatWebhookPattern.test(exchange.text));
       expect(others.length).toBeGreaterThan(5);
       for (const exchange of others) {
         const conditional = { 'if-none-match': String(exchange.etag), 'cache-control': 'max-age=0' };

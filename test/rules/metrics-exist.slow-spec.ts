@@ -1,11 +1,11 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import { dashboards, queriesOf } from '../compose/dashboards';
 import { freePort } from '../support/free-port';
 import { NodeProcess } from '../support/node-process';
-import { recorded, rules } from './rules';
+import { recordedSeries, rules } from './rules';
 import { parseMetrics, selectorsOf } from './selectors';
 
 /** Labels that Prometheus adds to every series of a target. */
@@ -18,7 +18,7 @@ describe('a running node', () => {
   let metrics: ReturnType<typeof parseMetrics>;
 
   beforeAll(async () => {
-    const { cert, key, ca } = anAuthority('the cluster').issue('127.0.0.1');
+    const { cert, key, ca } = aCertificateAuthority('the cluster').issue('127.0.0.1');
     const peer = `127.0.0.1:${await freePort()}`;
     node = await NodeProcess.on(join(directory, 'data'), {
       RAFT_LISTEN: peer,
@@ -56,7 +56,7 @@ describe('a running node', () => {
     ...rules.map(({ record, alert: title = record, expr }) => ({ title, expr })),
     ...dashboards.flatMap(({ dashboard }) => queriesOf(dashboard)),
   ])('exports every metric and label that $title uses', ({ expr }) => {
-    const selectors = selectorsOf(expr).filter(({ metric }) => !recorded.has(metric));
+    const selectors = selectorsOf(expr).filter(({ metric }) => !recordedSeries.has(metric));
     const missing = selectors.flatMap(({ metric, matchers }) => {
       const labels = metrics.get(metric);
       if (!labels) return [metric];

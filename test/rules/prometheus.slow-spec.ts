@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { stringify } from 'yaml';
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import { dashboards, queriesOf } from '../compose/dashboards';
 import { eventually } from '../support/eventually';
 import { describeUnless, requiredInCi, withoutTools } from '../support/skip-reasons';
@@ -23,7 +23,7 @@ const skipReason = requiredInCi(missing && `${missing} (apt-get install promethe
 
 /** Starts real nodes that export every metric the rules use, with peer TLS and an unreachable Redis. */
 async function threeNodes(directory: string): Promise<readonly NodeProcess[]> {
-  const { cert, key, ca } = anAuthority('the cluster').issue('127.0.0.1');
+  const { cert, key, ca } = aCertificateAuthority('the cluster').issue('127.0.0.1');
   const ids = ['node-1', 'node-2', 'node-3'];
   const peers = await Promise.all(ids.map(async (id) => ({ id, address: `127.0.0.1:${await freePort()}` })));
   const shared = {

@@ -22,4 +22,4 @@ export const rules: readonly Rule[] = readdirSync(rulesDirectory).flatMap((name)
 );
 export const alerts = rules.filter(({ alert }) => alert !== undefined);
 /** The series that recording rules define. */
-export const recorded: ReadonlySet<string> = new Set(rules.flatMap(({ record }) => record ?? []));
+export const recordedSeries: ReadonlySet<string> = new Set(rules.flatMap(({ record }) => record ?? []));

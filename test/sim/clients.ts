@@ -15,7 +15,7 @@ export class Clients {
     private readonly cluster: Cluster,
     private readonly meanWaitMs: number,
   ) {
-    this.random = cluster.world.chance.fork();
+    this.random = cluster.world.random.fork();
     this.next(() => this.propose());
     this.next(() => this.read());
   }
@@ -64,7 +64,7 @@ export class Clients {
   }
 
   private next(act: () => void): void {
-    this.cluster.world.later(this.random.wait(this.meanWaitMs), () => {
+    this.cluster.world.later(this.random.exponentialDelay(this.meanWaitMs), () => {
       if (!this.isRunning) return;
       // Sometimes send several at once, so that they share a batch.
       for (let times = this.random.happens(0.2) ? this.random.between(2, 6) : 1; times > 0; times--) act();

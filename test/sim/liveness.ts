@@ -41,7 +41,7 @@ export function checkLiveness(cluster: Cluster, clients: Clients): number {
 }
 
 function shutDownMinority(cluster: Cluster): void {
-  const { chance: random } = cluster.world;
+  const { random } = cluster.world;
   const down = new Set<Machine>();
   const possible = cluster.possibleConfigurations();
   for (const machine of random.shuffle(cluster.machines)) {

@@ -30,9 +30,9 @@ export class Machine implements MemberHost {
   view: MemberView;
   database: Database;
   disk: WatchedDisk;
-  tickPeriod = TICK_MS;
+  tickPeriodMs = TICK_MS;
   /** The maximum duration of a sync, in milliseconds. */
-  diskDelay = 0;
+  diskDelayMs = 0;
   /** A bit on the disk was flipped, so the log must fail to open. */
   damaged = false;
   paused = false;
@@ -50,7 +50,7 @@ export class Machine implements MemberHost {
     private readonly network: () => Network,
     initialConfiguration: Configuration | null,
   ) {
-    this.random = world.chance.fork();
+    this.random = world.random.fork();
     this.replace(initialConfiguration ?? EMPTY_CONFIGURATION);
   }
 
@@ -154,7 +154,7 @@ export class Machine implements MemberHost {
   }
 
   delay(device: 'disk' | 'database'): number {
-    return device === 'disk' ? this.random.between(0, this.diskDelay) : this.random.between(0, 5);
+    return device === 'disk' ? this.random.between(0, this.diskDelayMs) : this.random.between(0, 5);
   }
 
   aboutToWrite(installs: boolean): void {
@@ -188,7 +188,7 @@ export class Machine implements MemberHost {
       this.id,
       `starts: log ${log.firstIndex} to ${log.lastIndex}, applied ${this.database.position().index}`,
     );
-    this.tick(this.random.between(1, this.tickPeriod));
+    this.tick(this.random.between(1, this.tickPeriodMs));
     this.run(() => undefined);
   }
 
@@ -198,7 +198,7 @@ export class Machine implements MemberHost {
       if (this.generation !== generation) return;
       // A paused process gets no ticks.
       if (!this.paused) this.run((member) => member.node.tick());
-      if (this.generation === generation) this.tick(this.tickPeriod);
+      if (this.generation === generation) this.tick(this.tickPeriodMs);
     });
   }
 

@@ -3,7 +3,7 @@ import type { Configuration, Entry, Snapshot } from '@config-guardian/raft';
 import { SimulatedDisk } from '../../libs/raft-node/src/disk/simulated-disk';
 import { fromLogEntry, toLogEntry } from '../../libs/raft-node/src/entry-codec';
 import { WriteAheadLog } from '../../libs/raft-node/src/wal/write-ahead-log';
-import { DIRECTORY, IDENTITY, SMALL } from '../../libs/raft-node/test/a-log';
+import { DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS } from '../../libs/raft-node/test/a-log';
 import { logStorageContract } from '../../libs/raft/test/log-storage.contract';
 import { MemberStorage } from './member-storage';
 import type { AppliedState } from './member-storage';
@@ -37,10 +37,10 @@ const initialConfiguration = configuration(['n1#a', 'n2#a']);
 function aStorage(from: Configuration = initialConfiguration) {
   const disk = new SimulatedDisk({ seed: 1 });
   const state = new FakeState({ index: 0, term: 0, configuration: from, data });
-  const storage = MemberStorage.open(WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL), state);
+  const storage = MemberStorage.open(WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS), state);
   const reopen = () => {
     disk.losePower();
-    return MemberStorage.open(WriteAheadLog.open(disk, DIRECTORY, SMALL), state);
+    return MemberStorage.open(WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS), state);
   };
   return { disk, state, storage, reopen };
 }

@@ -75,7 +75,7 @@ export class MemberStorage extends LogCache {
   release(index: number): void {
     if (index < this.firstIndex()) return;
     this.compact(index, this.state.position());
-    this.log.cutPrefix(index);
+    this.log.compact(index);
   }
 
   /** Writes the marker first. Without it, a state machine ahead of its log would look like a lost log. */

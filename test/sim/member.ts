@@ -44,7 +44,7 @@ export class Member {
     const storage = MemberStorage.open(log, database);
     this.storage = storage;
     const applied = database.position().index;
-    this.node = new RawNode({ ...world.core, id, storage, random: world.chance.fork().next, applied });
+    this.node = new RawNode({ ...world.core, id, storage, random: world.random.fork().next, applied });
     const { hardState, configuration } = storage.initialState();
     const base = storage.firstIndex() - 1;
     const entries = storage.entries(base + 1, storage.lastIndex() + 1, Infinity);

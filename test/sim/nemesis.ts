@@ -19,9 +19,9 @@ export class Nemesis {
     private readonly cluster: Cluster,
     private readonly meanWaitMs: number,
   ) {
-    this.random = cluster.world.chance.fork();
+    this.random = cluster.world.random.fork();
     for (const machine of cluster.machines) {
-      machine.diskDelay = this.random.pick([0, 4, 15])!;
+      machine.diskDelayMs = this.random.pick([0, 4, 15])!;
       this.scheduleMaintenance(machine);
     }
     this.changeConditions();
@@ -34,8 +34,8 @@ export class Nemesis {
     this.cluster.network.conditions = RELIABLE;
     this.cluster.network.heal();
     for (const machine of this.cluster.machines) {
-      machine.tickPeriod = TICK_MS;
-      machine.diskDelay = 4;
+      machine.tickPeriodMs = TICK_MS;
+      machine.diskDelayMs = 4;
       machine.disk.dieAfter(Infinity);
       machine.resume();
       machine.restart();
@@ -49,7 +49,7 @@ export class Nemesis {
   }
 
   private next(): void {
-    this.schedule(this.random.wait(this.meanWaitMs), () => {
+    this.schedule(this.random.exponentialDelay(this.meanWaitMs), () => {
       this.injectFault();
       this.next();
     });
@@ -142,8 +142,8 @@ export class Nemesis {
 
   private skew(victim: Machine): void {
     this.cluster.world.counts.skew++;
-    victim.tickPeriod = this.random.pick([4, 7, 13, 20, 35])!;
-    this.schedule(this.random.between(300, 2000), () => (victim.tickPeriod = TICK_MS));
+    victim.tickPeriodMs = this.random.pick([4, 7, 13, 20, 35])!;
+    this.schedule(this.random.between(300, 2000), () => (victim.tickPeriodMs = TICK_MS));
   }
 
   private powerLoss(victim: Machine): void {
@@ -188,13 +188,13 @@ export class Nemesis {
 
   private slowDisk(victim: Machine): void {
     this.cluster.world.counts['slow-disk']++;
-    victim.diskDelay = this.random.between(30, 300);
-    this.schedule(this.random.between(200, 1500), () => (victim.diskDelay = 4));
+    victim.diskDelayMs = this.random.between(30, 300);
+    this.schedule(this.random.between(200, 1500), () => (victim.diskDelayMs = 4));
   }
 
   /** Routine maintenance, not a fault: checkpoints the database and compacts the log. */
   private scheduleMaintenance(machine: Machine): void {
-    this.cluster.world.later(this.random.wait(150), () => {
+    this.cluster.world.later(this.random.exponentialDelay(150), () => {
       if (this.random.happens(0.6)) machine.database.checkpoint();
       const keep = this.random.pick([0, 5, 40, 200])!;
       machine.run((member) => {

@@ -27,7 +27,7 @@ export class Network {
     private readonly world: World,
     private readonly deliver: (message: Message) => void,
   ) {
-    this.random = world.chance.fork();
+    this.random = world.random.fork();
   }
 
   /** Calls `done` once the message has arrived or is known to be lost. */

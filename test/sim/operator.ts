@@ -13,7 +13,7 @@ export class Operator {
     private readonly cluster: Cluster,
     private readonly meanWaitMs: number,
   ) {
-    this.random = cluster.world.chance.fork();
+    this.random = cluster.world.random.fork();
     this.next();
   }
 
@@ -22,7 +22,7 @@ export class Operator {
   }
 
   private next(): void {
-    this.cluster.world.later(this.random.wait(this.meanWaitMs), () => {
+    this.cluster.world.later(this.random.exponentialDelay(this.meanWaitMs), () => {
       if (!this.isRunning) return;
       this.act();
       this.next();

@@ -23,7 +23,7 @@ export class Random {
   }
 
   /** An exponentially distributed delay with the given mean. At least 1. */
-  wait(mean: number): number {
+  exponentialDelay(mean: number): number {
     return 1 + Math.floor(-Math.log(1 - this.next()) * mean);
   }
 

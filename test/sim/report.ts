@@ -17,7 +17,7 @@ export class Totals {
   seeds = 0;
   events = 0;
   milliseconds = 0;
-  longestRecovery = 0;
+  maxRecoveryMs = 0;
   /** The seeds without a violation. A violation ends its seed early. */
   private readonly passed: Outcome[] = [];
 
@@ -28,7 +28,7 @@ export class Totals {
     addCounts(this.counts, outcome.counts);
     if (outcome.failure !== null) return void this.failed.push(outcome);
     this.passed.push(outcome);
-    this.longestRecovery = Math.max(this.longestRecovery, outcome.recovery);
+    this.maxRecoveryMs = Math.max(this.maxRecoveryMs, outcome.recovery);
   }
 
   /** The outcome for which `valueOf` is lowest. */
@@ -76,7 +76,7 @@ function perSeedSummary(totals: Totals): string[] {
   const [events, elections] = [totals.minBy(eventsOf)?.events, totals.minBy(electionsOf)?.counts.elections];
   if (events === undefined) return [];
   return [
-    `each seed: at least ${events} events and ${elections} elections; recovery took at most ${totals.longestRecovery} ms`,
+    `each seed: at least ${events} events and ${elections} elections; recovery took at most ${totals.maxRecoveryMs} ms`,
   ];
 }
 

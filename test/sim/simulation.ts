@@ -30,9 +30,9 @@ export function simulate(options: WorldOptions): Outcome {
   let recoveryMs = 0;
   let failure: Outcome['failure'] = null;
   try {
-    const clients = new Clients(cluster, world.chance.between(8, 30));
-    const operator = new Operator(cluster, world.chance.between(150, 600));
-    const nemesis = new Nemesis(cluster, world.chance.between(60, 220));
+    const clients = new Clients(cluster, world.random.between(8, 30));
+    const operator = new Operator(cluster, world.random.between(150, 600));
+    const nemesis = new Nemesis(cluster, world.random.between(60, 220));
     while (world.events < options.steps || needsMoreElections(cluster)) {
       world.step();
       if (world.events % INSPECT_EVERY === 0) inspect(cluster);

@@ -32,7 +32,7 @@ export class World {
   events = 0;
   exceptions = 0;
   readonly counts: Counts = emptyCounts();
-  readonly chance: Random;
+  readonly random: Random;
   readonly queue = new EventQueue();
   readonly checker: Checker;
   readonly core: CoreOptions;
@@ -43,10 +43,10 @@ export class World {
     readonly options: WorldOptions,
     readonly initialConfiguration: Configuration,
   ) {
-    this.chance = new Random(options.seed);
+    this.random = new Random(options.seed);
     this.checker = new Checker(initialConfiguration);
     this.enabled = new Set(options.faults ?? FAULTS);
-    this.core = randomOptions(this.chance.fork());
+    this.core = randomOptions(this.random.fork());
   }
 
   get tracing(): boolean {

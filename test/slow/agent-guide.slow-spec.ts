@@ -1,15 +1,15 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sessionOf } from '../support/documented-session';
+import { parseSessionSteps } from '../support/documented-session';
 import { freePort } from '../support/free-port';
 import { GuideReader, readGuide, shellStep } from '../support/guide-reader';
 import { describeUnless, withoutTools } from '../support/skip-reasons';
 import { NodeProcess } from '../support/node-process';
 
 const guide = 'docs/clients/agent.md';
-const steps = sessionOf(readGuide(guide));
-const login = sessionOf(readGuide('docs/quickstart.md')).slice(0, 1);
+const steps = parseSessionSteps(readGuide(guide));
+const login = parseSessionSteps(readGuide('docs/quickstart.md')).slice(0, 1);
 
 const languages = new Set(steps.flatMap(({ needs }) => needs ?? []).filter((tag) => tag !== 'setup'));
 const missingTools = [...languages].filter((tool) => withoutTools(tool) !== undefined);

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import { CommandLine, waitForExit, like } from '../support/command-line';
 import { eventually } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
@@ -10,7 +10,7 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
 /** The node's certificate is from one private CA, and it requires client certificates from another. */
-const [serverCa, userCa] = [anAuthority('servers'), anAuthority('people')];
+const [serverCa, userCa] = [aCertificateAuthority('servers'), aCertificateAuthority('people')];
 const clientCertificate = userCa.issue('laptop');
 const directory = temporaryDirectory();
 const shell = new CommandLine();

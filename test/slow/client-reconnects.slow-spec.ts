@@ -4,7 +4,7 @@ import { ClientFixture } from '../../libs/client/test/client-fixture';
 import { eventually } from '../support/eventually';
 
 const fixture = new ClientFixture();
-afterAll(() => fixture.end());
+afterAll(() => fixture.close());
 
 const secondMs = 1_000;
 
@@ -16,7 +16,7 @@ describe('ten thousand reconnects', () => {
       collect();
       return process.memoryUsage().heapUsed / 1024 ** 2;
     };
-    const node = await fixture.node({ a: 1 });
+    const node = await fixture.startNode({ a: 1 });
     const config = await fixture.connect();
     await eventually('a stream', () => node.streams.size === 1);
     const [heaps, timers]: [number[], number[]] = [[], []];
@@ -30,12 +30,12 @@ describe('ten thousand reconnects', () => {
       node.requests.length = 0;
       if (round % 2_000 === 0) {
         heaps.push(heapMb());
-        timers.push(fixture.clock.waiting);
+        timers.push(fixture.clock.pendingTimerCount);
       }
     }
     node.change({ a: 2 });
     await eventually('the change arrives', () => config.get('a') === 2);
-    expect(fixture.sent.maxOpen).toBe(1);
+    expect(fixture.sentRequests.maxOpen).toBe(1);
     expect(Math.max(...timers)).toBeLessThan(10);
     expect((heaps.at(-1) ?? 0) - (heaps[0] ?? 0)).toBeLessThan(2);
   });

@@ -38,7 +38,7 @@ describeConsole('console SSO', () => {
     await sso?.close();
   });
   beforeEach(async () => {
-    sso.provider.failure = null;
+    sso.provider.failureStatus = null;
     user = await ConsoleUser.with(browser, sso.url);
     page = user.page;
     await blockExternalRequests(page);
@@ -59,7 +59,7 @@ describeConsole('console SSO', () => {
   }
 
   it('explains an identity provider outage, during which administrators can use their password', async () => {
-    sso.provider.failure = 503;
+    sso.provider.failureStatus = 503;
     await user.open('/cluster');
     await ssoLink().click();
     await page.getByText('Example is not responding').waitFor();

@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { ConsoleUser, field, publish } from '../support/console-page';
 import { describeConsole } from '../support/console-suite';
 import { launchChromium } from '../support/documentation-page';
-import { storedSchemas } from '../support/schemas-to-try';
+import { schemaStoreSchemas } from '../support/schemas-to-try';
 import type { TestProject, World } from '../support/world';
 import { accessTokenMs, aWorld, unique } from '../support/world';
 
@@ -204,7 +204,7 @@ describeConsole("the console's editor", () => {
   });
 
   it('opens a document for every schemastore.org schema without changing it', async () => {
-    for (const { name, text, documents } of storedSchemas()) {
+    for (const { name, text, documents } of schemaStoreSchemas()) {
       const { body: schema } = await world
         .asAdmin('post', '/v1/schemas')
         .type('application/json')

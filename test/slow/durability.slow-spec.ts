@@ -92,7 +92,7 @@ describe('kill -9 at random moments under write load', () => {
   async function compareWithReplay(): Promise<void> {
     await replay.catchUp(dataDir);
     const [meta] = await server.query('SELECT applied_index, row_hash, audit_head_hash FROM raft_meta');
-    const stored = Replay.text(meta?.['row_hash'], meta?.['audit_head_hash']);
+    const stored = Replay.formatHashes(meta?.['row_hash'], meta?.['audit_head_hash']);
     expect(stored).toBe(replay.hashAt(Number(meta?.['applied_index'])));
   }
 

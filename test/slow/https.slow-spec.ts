@@ -8,14 +8,14 @@ import { connect } from 'node:tls';
 import type { TLSSocket } from 'node:tls';
 import { promisify } from 'node:util';
 import { connect as connectClient } from '../../libs/client/src';
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import { eventually, waitTimeoutMs } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { readResponse } from '../support/raw-http';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
-const authority = anAuthority('clients');
+const authority = aCertificateAuthority('clients');
 
 /** Mimics how the kubelet mounts a Secret: symlinks into a directory that is swapped by renaming one symlink. */
 class MountedSecret {

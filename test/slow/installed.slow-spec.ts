@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { servedConsole } from '../support/console-files';
-import { normalised, runSession, sessionOf } from '../support/documented-session';
+import { fetchConsoleStatuses } from '../support/console-files';
+import { normalizeOutputs, runSession, parseSessionSteps } from '../support/documented-session';
 import { InstalledPackage } from '../support/installed-package';
 import { describeUnless, withoutTools } from '../support/skip-reasons';
 
@@ -72,13 +72,13 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
 
     it('starts a node on which the HTTP tutorial works', async () => {
       await installed.start(start);
-      const steps = sessionOf(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
+      const steps = parseSessionSteps(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
       const outputs = await runSession(steps, { cwd: installed.folder, url: installed.url });
-      expect(normalised(outputs)).toEqual(normalised(steps.map(({ output }) => output)));
+      expect(normalizeOutputs(outputs)).toEqual(normalizeOutputs(steps.map(({ output }) => output)));
     });
 
     it('serves the web console', async () => {
-      const served = await servedConsole(installed.url);
+      const served = await fetchConsoleStatuses(installed.url);
       expect([served.length > 2, ...new Set(served)]).toEqual([true, 200]);
     });
 

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { cases } from '../support/cases';
 import { contentShapes, repeated } from '../support/limits/large-contents';
 import type { LargeInput } from '../support/limits/large-requests';
-import { contentFreeOperations, floodsOf, largeRequests, pathOf } from '../support/limits/large-requests';
+import { contentFreeOperations, oversizedBodiesFor, largeRequests, pathOf } from '../support/limits/large-requests';
 import type { LargeState, SecretProject } from '../support/limits/large-state';
 import { createLargeState, createProject, longSecret } from '../support/limits/large-state';
 import type { RawResponse } from '../support/limits/raw-client';
@@ -257,7 +257,7 @@ describe('every operation, with inputs and stored state that are large in two di
 
   /** Builds an oversized body for an operation that takes one, or an oversized query for a read. */
   function floodOf({ method, members, query }: Operation, state: LargeState, choice: number): LargeInput {
-    const floods = floodsOf(members, state);
+    const floods = oversizedBodiesFor(members, state);
     if (method !== 'get')
       return method === 'delete' ? { query: 'unknown=1' } : { body: floods[choice % floods.length]?.() ?? '' };
     return { query: query.map((name) => `${name}=${'a,'.repeat(4_000 / query.length)}`).join('&') };

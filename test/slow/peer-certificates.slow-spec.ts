@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import { eventually } from '../support/eventually';
 import { freePort } from '../support/free-port';
 import { NodeProcess } from '../support/node-process';
@@ -9,7 +9,7 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { adminPassword } from '../support/remote-world';
 
 const host = '127.0.0.1';
-const authority = anAuthority('peers');
+const authority = aCertificateAuthority('peers');
 
 /** Replaces a running node's peer certificate, as `https.slow-spec.ts` does with the API certificate. */
 describe('a node with a peer certificate', () => {
@@ -73,7 +73,7 @@ describe('a node with a peer certificate', () => {
     ['does not match its key', { cert: authority.issue(host).cert }],
     ['has an empty key', { key: '' }],
     ['is half written', { cert: authority.issue(host).cert.slice(0, 300) }],
-    ['comes with a truncated CA', { ca: authority.ca + anAuthority('another').ca.slice(0, 300) }],
+    ['comes with a truncated CA', { ca: authority.ca + aCertificateAuthority('another').ca.slice(0, 300) }],
   ])(
     'keeps the current certificate, with an error and a metric, if the new one %s, and accepts the next',
     async (_what, bad) => {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { ApiClient } from '../support/api-client';
-import { setDefaults } from '../support/database-defaults';
+import { setUnusualDefaults } from '../support/database-defaults';
 import { describeUnless } from '../support/skip-reasons';
 import { NodeProcess } from '../support/node-process';
 import { PgBouncer, withoutPgBouncer } from '../support/pgbouncer';
@@ -14,9 +14,9 @@ describeUnless(withoutPgBouncer, 'a node behind PgBouncer in transaction mode', 
 
   it("writes, reads history and searches, with both reused sessions and new ones that have the database's defaults", async () => {
     const database = await createTestDatabase();
-    await setDefaults(database);
-    const reusingPooler = await PgBouncer.before(database.url, 'transaction');
-    const reconnectingPooler = await PgBouncer.before(database.url, 'transaction', { opensSessionEachTime: true });
+    await setUnusualDefaults(database);
+    const reusingPooler = await PgBouncer.inFrontOf(database.url, 'transaction');
+    const reconnectingPooler = await PgBouncer.inFrontOf(database.url, 'transaction', { opensSessionEachTime: true });
     const [first, second] = (await Promise.all(
       [reusingPooler, reconnectingPooler].map(({ url }) =>
         NodeProcess.on(join(directory.path, 'data'), { DATABASE_URL: url, ADMIN_PASSWORD: adminPassword }),

@@ -10,7 +10,7 @@ import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres-direc
 import { HostProcess, compiledHost } from '../support/postgres-host-process';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import { postgresProcessesOf, runningProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
+import { postgresProcessesOf, inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
 
 const host = compiledHost();
 const directory = temporaryDirectory();
@@ -40,7 +40,7 @@ describe('when the node is killed', () => {
     const dataDirectory = freshDataDirectory();
     const node = new HostProcess(host.program, [dataDirectory]);
     const { postgres } = await node.until('started');
-    expect(runningProcess(postgres)?.zombie).toBe(false);
+    expect(inspectProcess(postgres)?.zombie).toBe(false);
     node.kill('SIGKILL');
     await eventually('postgres has exited', () => !isAlive(postgres));
     expect(readFileSync(join(dataDirectory, 'postgres.log'), 'utf8')).toMatch(/database system is shut down\s*$/);
@@ -173,7 +173,7 @@ describe('when the node receives a stop signal', () => {
 });
 
 function isAlive(processId: number): boolean {
-  return runningProcess(processId)?.zombie === false;
+  return inspectProcess(processId)?.zombie === false;
 }
 
 /** Returns all of the server's processes: postgres, its backends and the watchdog. */
@@ -218,6 +218,6 @@ async function createZombie(user: ServerUser): Promise<{ processId: number; pare
   const processId = Number(line);
   await eventually("the shell has exec'd", () => !isShell(parent.pid ?? 0));
   process.kill(processId, 'SIGKILL');
-  await eventually('the child is a zombie', () => runningProcess(processId)?.zombie === true);
+  await eventually('the child is a zombie', () => inspectProcess(processId)?.zombie === true);
   return { processId, parent };
 }

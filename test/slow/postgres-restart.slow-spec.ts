@@ -4,7 +4,7 @@ import { eventually } from '../support/eventually';
 import { queryOnce, temporaryDirectory } from '../support/postgres-directory';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
-import { runningProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
+import { inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
 
 const directory = temporaryDirectory();
 const messages: string[] = [];
@@ -82,7 +82,7 @@ describe('a postmaster that is killed while the node is running', () => {
     });
     await waitForRestart(killPostmaster());
     expect(await longQuery).toHaveProperty('message');
-    expect(runningProcess(backend?.id ?? 0)?.zombie ?? true).toBe(true);
+    expect(inspectProcess(backend?.id ?? 0)?.zombie ?? true).toBe(true);
   });
 
   it('stays down if the node stops it during the restart backoff', async () => {

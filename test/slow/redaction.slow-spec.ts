@@ -187,12 +187,12 @@ describe('every operation of the API', () => {
   ])('is called with %s in every wrong place', async (_what, secretOf, shard) => {
     const secret = secretOf();
     const from = {
-      usual: { ...validParameters, userId: fixture.guest.userId },
+      validParameters: { ...validParameters, userId: fixture.guest.userId },
       accessToken: fixture.tokens.stranger ?? '',
       secret,
     };
     const all = operations.flatMap((operation) =>
-      wrongRequests(operation, { ...from, isOfKnownForm: shard !== undefined }).map(
+      wrongRequests(operation, { ...from, hasKnownFormat: shard !== undefined }).map(
         (wrongRequest) => [operation.operationId, wrongRequest] as const,
       ),
     );

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { Circuits } from '../../apps/server/src/common/resilience/circuits';
 import { RedisConnections } from '../../apps/server/src/redis/redis-connections';
-import { anAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
 import { eventually } from '../support/eventually';
 import { describeUnless } from '../support/skip-reasons';
 import { freePort } from '../support/free-port';
@@ -27,7 +27,7 @@ function documentedRule(user: string, secret: string, projectId = exampleProject
 
 describeUnless(withoutRedis, 'Redis with TLS and the documented ACL users', () => {
   const directory = temporaryDirectory();
-  const authority = anAuthority('of Redis');
+  const authority = aCertificateAuthority('of Redis');
   let redis: RedisServer;
   let receiver: OtlpReceiver;
   let node: NodeProcess;
@@ -133,7 +133,7 @@ describeUnless(withoutRedis, 'Redis with TLS and the documented ACL users', () =
   });
 
   it.each([
-    ['a certificate from an unknown CA', () => ({ redisTlsCa: anAuthority('another').ca })],
+    ['a certificate from an unknown CA', () => ({ redisTlsCa: aCertificateAuthority('another').ca })],
     ['a wrong password', () => ({ redisUrl: url('config-guardian', 'wrong') })],
     ['a disabled user', () => ({ redisUrl: url('nobody', password) })],
   ])('fails to connect with %s, and does not log the password', async (_, wrong) => {

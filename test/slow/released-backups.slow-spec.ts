@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { people } from '../released/people';
+import { recordedUsers } from '../released/people';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import { restoreOwnBackup } from '../released/story';
@@ -31,7 +31,7 @@ describe.each(releaseNames)('the backup of release %s', (name) => {
       node = await NodeProcess.on(join(directory.path, 'restored'), variables);
       await node.start(timeoutMs);
       const admin = new ApiClient(node.url);
-      await admin.logIn(people.admin.email, people.admin.password);
+      await admin.logIn(recordedUsers.admin.email, recordedUsers.admin.password);
       await restoreOwnBackup(admin);
       await release.restoreInto(node.url);
       expect(await release.changedResponses(node.url, release.exchangesAfterRestore)).toEqual({});

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { people } from '../released/people';
+import { recordedUsers } from '../released/people';
 import { Release, variablesAt } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import { ApiClient } from '../support/api-client';
@@ -26,7 +26,7 @@ describe.each(releases)('scheduled and temporary changes stored by release $name
 
   async function expectChangesMade(url: string): Promise<void> {
     const admin = new ApiClient(url);
-    await admin.logIn(people.admin.email, people.admin.password);
+    await admin.logIn(recordedUsers.admin.email, recordedUsers.admin.password);
     for (const { requestId, projectId, key, state, content } of release.pendingChanges) {
       await eventually(
         `the change request for ${key} is ${state}`,

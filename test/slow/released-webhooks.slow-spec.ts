@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { Webhook } from 'standardwebhooks';
-import { people } from '../released/people';
+import { recordedUsers } from '../released/people';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import { ApiClient } from '../support/api-client';
@@ -37,7 +37,7 @@ describe.each(withWebhooks)('a webhook stored by release $name', (release) => {
     node = await NodeProcess.on(dataDir, { ...release.variables, WEBHOOK_ALLOWED_HOSTS: 'localhost' });
     await node.start();
     const admin = new ApiClient(node.url);
-    await admin.logIn(people.admin.email, people.admin.password);
+    await admin.logIn(recordedUsers.admin.email, recordedUsers.admin.password);
     const [webhook] = release.webhooks;
     if (!webhook) throw new Error('the release stored no webhook');
     const path = `/v1/projects/${webhook.projectId}/webhooks/${webhook.id}`;

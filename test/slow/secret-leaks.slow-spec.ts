@@ -81,7 +81,7 @@ beforeAll(async () => {
   const hook = { url: hooks.url, events: ['config.changed'], includeEnvironments: true };
   await admin.request('post', `/v1/projects/${shop.id}/webhooks`, hook);
   const approver = new RecordingClient(node.url, (await world.aUser({ isAdmin: true })).accessToken);
-  live = await writeEverywhere({ admin, shop, approver, hidden: secretCanary, publicCanary });
+  live = await writeEverywhere({ admin, shop, approver, secretCanary, publicCanary });
 
   const fixture = await createMatrixFixture(world);
   await admin.request('put', `/v1/projects/${fixture.project.id}/secrets/db`, { value: secretCanary.value('cast') });
@@ -235,7 +235,7 @@ describe('secret values do not appear', () => {
   it('in PostgreSQL, the Raft log, or any file of the first or a joined node', async () => {
     const second = await cluster.join('node-2');
     await second.start();
-    await cluster.converged();
+    await cluster.waitForConvergence();
     for (const member of [node, second]) {
       const rows = await dumpRows(member);
       expect(publicCanary.foundIn(rows)).not.toEqual([]);

@@ -1,6 +1,6 @@
 import type { Response, Test } from 'supertest';
 import { Changesets } from './changesets';
-import type { Item } from './changesets';
+import type { ChangesetItemBody } from './changesets';
 import type { Session, TestProject } from './world';
 
 /** A client for the change request API of one node. */
@@ -9,7 +9,7 @@ export class ChangeRequests extends Changesets {
     return this.world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1, ...overrides });
   }
 
-  open(session: Pick<Session, 'accessToken'>, items: readonly Item[], overrides: object = {}): Test {
+  open(session: Pick<Session, 'accessToken'>, items: readonly ChangesetItemBody[], overrides: object = {}): Test {
     return this.world.as(session, 'post', '/v1/requests').send({ title: 'Raise the port', items, ...overrides });
   }
 

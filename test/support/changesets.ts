@@ -6,7 +6,7 @@ import type { RequestContext } from '../../apps/server/src/common/http/request-c
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import type { Session, TestProject, TestSchema, World } from './world';
 
-export type Item = Readonly<Record<string, unknown>>;
+export type ChangesetItemBody = Readonly<Record<string, unknown>>;
 
 /** A changeset API client for one node. */
 export class Changesets {
@@ -15,7 +15,7 @@ export class Changesets {
     readonly schema: TestSchema,
   ) {}
 
-  post(items: readonly Item[], overrides: object = {}, session: Pick<Session, 'accessToken'> = this.world.admin): Test {
+  post(items: readonly ChangesetItemBody[], overrides: object = {}, session: Pick<Session, 'accessToken'> = this.world.admin): Test {
     return this.world.as(session, 'post', '/v1/changesets').send({ title: 'Move the port', items, ...overrides });
   }
 
@@ -23,7 +23,7 @@ export class Changesets {
     return this.world.as(session, 'post', `/v1/changesets/${id}/revert`).send(body);
   }
 
-  create(project: TestProject, key: string, port: unknown = 1): Item {
+  create(project: TestProject, key: string, port: unknown = 1): ChangesetItemBody {
     return { projectId: project.id, key, operation: 'create', schemaId: this.schema.id, content: { port } };
   }
 
@@ -56,7 +56,7 @@ export class Changesets {
   }
 }
 
-export const update = (project: TestProject, key: string, port: unknown, expectedVersion = 1): Item => ({
+export const update = (project: TestProject, key: string, port: unknown, expectedVersion = 1): ChangesetItemBody => ({
   projectId: project.id,
   key,
   operation: 'update',
@@ -64,7 +64,7 @@ export const update = (project: TestProject, key: string, port: unknown, expecte
   expectedVersion,
 });
 
-export const remove = (project: TestProject, key: string): Item => ({
+export const remove = (project: TestProject, key: string): ChangesetItemBody => ({
   projectId: project.id,
   key,
   operation: 'delete',

@@ -31,7 +31,7 @@ const settings = parseSettings({ MAX_CONTENT_BYTES: '1KiB' });
  * Builds the schema and config services on one state machine. `beforeApply` runs between validating a proposal and
  * applying it. The services under `direct` skip that hook.
  */
-export function services(
+export function createServices(
   machine: MachineWithLog,
   beforeApply: (round: number) => Promise<unknown> | undefined = () => undefined,
 ) {
@@ -45,7 +45,7 @@ export function services(
     return {
       schemas: new SchemasService(consensus, {} as History, checks, settings),
       changes: new SchemaChangesService(consensus, checks, impact, schemaLocks),
-      configs: new ConfigsService(consensus, new ChangeValidator(consensus, checks, history, secrets.checked), history),
+      configs: new ConfigsService(consensus, new ChangeValidator(consensus, checks, history, secrets.validation), history),
     };
   };
   const directConsensus = consensusOf(machine);
@@ -57,11 +57,11 @@ export function services(
       },
     },
   }) as typeof directConsensus;
-  return { ...build(intercepted), consensus: intercepted, quiet: build(directConsensus), rounds: () => round };
+  return { ...build(intercepted), consensus: intercepted, direct: build(directConsensus), rounds: () => round };
 }
 
-export const maximum = (limit: number): JsonValue => ({ type: 'integer', maximum: limit });
-export const named = (name: string, content: JsonValue) => ({ name, content });
+export const integerSchemaUpTo = (limit: number): JsonValue => ({ type: 'integer', maximum: limit });
+export const namedSchema = (name: string, content: JsonValue) => ({ name, content });
 /** Resolves with the problem code if the promise rejects, and with `done` otherwise. */
 export const codeOf = (promise: Promise<unknown>) =>
   promise.then(
@@ -69,11 +69,11 @@ export const codeOf = (promise: Promise<unknown>) =>
     (error: { code?: string }) => error.code ?? error,
   );
 
-export async function aMachineWithSchema(content: JsonValue = maximum(10)) {
+export async function aMachineWithSchema(content: JsonValue = integerSchemaUpTo(10)) {
   const machine = aConfigMachine();
-  const { id } = await services(machine).schemas.create(named('s', content), aContext());
+  const { id } = await createServices(machine).schemas.create(namedSchema('s', content), aContext());
   return { machine, schemaId: id };
 }
 
-export const put = (machine: MachineWithLog, schemaId: string, content: JsonValue) =>
-  services(machine).changes.update(schemaId, { content }, {}, aContext('root', { ifMatch: '*' }));
+export const updateSchemaContent = (machine: MachineWithLog, schemaId: string, content: JsonValue) =>
+  createServices(machine).changes.update(schemaId, { content }, {}, aContext('root', { ifMatch: '*' }));

@@ -3,7 +3,7 @@ import { changesetItems } from '../../apps/server/src/changesets/changesets.tabl
 import { configs } from '../../apps/server/src/configs/configs.table';
 import { deletions } from '../../apps/server/src/consensus/deletions/deletions.table';
 import type { Envelope } from '../../apps/server/src/consensus/envelope';
-import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { projects } from '../../apps/server/src/projects/projects.table';
 import { roles } from '../../apps/server/src/roles/roles.table';
 import { refreshFamilies } from '../../apps/server/src/users/refresh-families.table';
@@ -11,7 +11,7 @@ import { users } from '../../apps/server/src/users/users.table';
 
 type Result = Readonly<Record<string, unknown>>;
 /** The events that a command must emit, in order, or a function that derives them from what it changed. */
-type ExpectedEvents = readonly string[] | ((result: Result, applied: Applied) => readonly string[]);
+type ExpectedEvents = readonly string[] | ((result: Result, applied: AppliedEntry) => readonly string[]);
 
 const projectOf = (item: object | undefined): string => (item as ChangesetItemEntity).projectId;
 const createdVersion = (item: object | undefined): boolean => {
@@ -20,15 +20,15 @@ const createdVersion = (item: object | undefined): boolean => {
 };
 const repeatEvent = (count: unknown, type: string): string[] => Array.from({ length: Number(count) }, () => type);
 /** The number of roles that a command removed, in a project and its environments. */
-const revokedRoles = ({ changes }: Applied): number =>
+const revokedRoles = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, after }) => table.name === roles.name && after === undefined).length;
 /** The number of projects that were removed, soft-deleted or restored. */
-const affectedProjects = ({ changes }: Applied): number =>
+const affectedProjects = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, after }) => table.name === deletions.name || (table.name === projects.name && !after))
     .length;
-const createdUsers = ({ changes }: Applied): number =>
+const createdUsers = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, before, after }) => table.name === users.name && !before && after).length;
-const endedSessions = ({ changes }: Applied): number =>
+const endedSessions = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, after }) => table.name === refreshFamilies.name && after === undefined).length;
 
 /**
@@ -148,7 +148,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
 };
 
 /** The events that the entry must emit. Rejected and duplicate commands emit none. */
-function expectedEvents({ type, actor }: Envelope, applied: Applied): readonly object[] {
+function expectedEvents({ type, actor }: Envelope, applied: AppliedEntry): readonly object[] {
   const { index, outcome, duplicate } = applied;
   if (duplicate || outcome?.status !== 'applied' || commandsWithoutEvents.includes(type)) return [];
   const definition = eventsOfCommands[type] ?? [`no expected events are defined for ${type}`];
@@ -157,7 +157,7 @@ function expectedEvents({ type, actor }: Envelope, applied: Applied): readonly o
 }
 
 /** Returns the events that are missing, unexpected, or have the wrong index or actor. */
-export function eventDifferences(envelope: Envelope, applied: Applied): readonly string[] {
+export function eventDifferences(envelope: Envelope, applied: AppliedEntry): readonly string[] {
   const actual = JSON.stringify(applied.events.map(({ type, index, actorId }) => ({ type, index, actorId })));
   const expected = JSON.stringify(expectedEvents(envelope, applied));
   return actual === expected ? [] : [`${envelope.type} at ${applied.index}: ${actual} instead of ${expected}`];

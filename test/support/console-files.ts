@@ -28,7 +28,7 @@ export function consoleBundleSize(): BundleSize {
 export const maxBundleSize: BundleSize = { firstScreen: 250_000, everything: 600_000 };
 
 /** The status codes of /console and of each asset that it loads. */
-export async function servedConsole(url: string): Promise<readonly number[]> {
+export async function fetchConsoleStatuses(url: string): Promise<readonly number[]> {
   const page = await fetch(`${url}/console`);
   const files = await Promise.all(
     assetsLoadedBy(await page.text()).map((name) => fetch(`${url}/console/assets/${name}`)),

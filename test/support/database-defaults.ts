@@ -18,7 +18,7 @@ const defaults: Readonly<Record<string, string>> = {
  * Sets unusual database defaults that an administrator might have chosen. The server's statements must not depend on
  * them.
  */
-export async function setDefaults({ url, name }: TestDatabase): Promise<void> {
+export async function setUnusualDefaults({ url, name }: TestDatabase): Promise<void> {
   await queryOnce(url, 'CREATE SCHEMA team');
   const settings = Object.entries(defaults).map(
     ([setting, value]) => `ALTER DATABASE ${name} SET ${setting} = ${value}`,

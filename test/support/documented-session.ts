@@ -19,7 +19,7 @@ export const documentedUrl = 'http://127.0.0.1:8080';
 const stepPattern = /^```sh session(?: (\w+))?\n(.*?)^```\n(?:(\n```(?:json|text)\n)(.*?)^```\n)?/gms;
 
 /** Parses the blocks marked `sh session` in a document. They are meant to run in order, in one shell. */
-export function sessionOf(markdown: string): readonly DocumentedStep[] {
+export function parseSessionSteps(markdown: string): readonly DocumentedStep[] {
   return [...markdown.matchAll(stepPattern)].map((match) => {
     const [whole, needs, commands = '', opening, output = ''] = match;
     const end = match.index + whole.length - (opening === undefined ? 0 : '```\n'.length);
@@ -76,7 +76,7 @@ const volatilePatterns: Readonly<Record<string, RegExp>> = {
 const heartbeat = /^: still here\nage: \d+\nid: \d+\n\n/gm;
 
 /** Replaces values that vary between runs with numbered placeholders, so that equal IDs stay equal. */
-export function normalised(outputs: readonly string[]): readonly string[] {
+export function normalizeOutputs(outputs: readonly string[]): readonly string[] {
   const names = new Map<string, string>();
   const counts = new Map<string, number>();
   const nameOf = (kind: string, value: string): string => {

@@ -4,12 +4,12 @@ import { Readiness } from '../../apps/server/src/common/readiness';
 import { configs } from '../../apps/server/src/configs/configs.table';
 import type { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
 import { DomainEvents } from '../../apps/server/src/consensus/domain-events';
-import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { IssuedIndexes } from '../../apps/server/src/consensus/succession/issued-indexes';
 import { hashApiKey } from '../../apps/server/src/projects/api-key';
 import { apiKeys, projects } from '../../apps/server/src/projects/projects.table';
 import { FrameReader } from '../../apps/server/src/read/workers/frames';
-import type { FromNode } from '../../apps/server/src/read/workers/messages';
+import type { NodeMessage } from '../../apps/server/src/read/workers/messages';
 import { ReadFeed } from '../../apps/server/src/read/workers/read-feed';
 import type { ServedConfigs } from '../../apps/server/src/read/served-configs';
 import { Replica } from '../../apps/server/src/read/workers/replica';
@@ -44,17 +44,17 @@ interface PendingBarrier {
 const noSecrets = { tryResolve: (row: object) => row } as unknown as ServedConfigs;
 
 /** A node with an in-memory log, and the read workers that it feeds. */
-export class FedWorkers {
+export class ReadFeedFixture {
   readonly replicas: Replica[] = [];
-  readonly gate = new Readiness();
+  readonly readiness = new Readiness();
   /** Read barriers that have not been sent yet, with the index that each must reflect. */
-  readonly questions = new Set<PendingBarrier>();
+  readonly pendingBarriers = new Set<PendingBarrier>();
   /** Changes to apply just before a read barrier is confirmed, in the same event loop turn. */
   readonly beforeConfirmed: (() => void)[] = [];
   /** The number of configs in each message. */
-  readonly sentTogether: number[] = [];
+  readonly configsPerMessage: number[] = [];
   readonly #events = new DomainEvents();
-  readonly #listeners: ((applied: Applied) => void)[] = [];
+  readonly #listeners: ((applied: AppliedEntry) => void)[] = [];
   /** The configs at each index, serialized. */
   readonly #states = new Map<number, string>();
   /** The indexes at which the project was deleted. */
@@ -67,7 +67,7 @@ export class FedWorkers {
     readonly machine: MachineWithLog,
     servedConfigs = noSecrets,
   ) {
-    this.gate.open();
+    this.readiness.open();
     this.#appliedIndex = machine.index;
     const getAppliedIndex = () => this.#appliedIndex;
     const node = {
@@ -81,9 +81,9 @@ export class FedWorkers {
       issuedIndexes: new IssuedIndexes('cluster-1', () => machine.machine),
       observed: { onBarrier: () => undefined },
       barrier: { wasConfirmed: true, ageMs: 0, confirm: () => Promise.resolve(this.beforeConfirmed.shift()?.()) },
-      onApplied: (listener: (applied: Applied) => void) => this.#listeners.push(listener),
+      onApplied: (listener: (applied: AppliedEntry) => void) => this.#listeners.push(listener),
     };
-    this.#feed = new ReadFeed(node as unknown as ConsensusNode, this.gate, this.#events, servedConfigs);
+    this.#feed = new ReadFeed(node as unknown as ConsensusNode, this.readiness, this.#events, servedConfigs);
     this.#states.set(machine.index, this.#serializeState());
   }
 
@@ -91,18 +91,18 @@ export class FedWorkers {
   join(): void {
     const replica: Replica = new Replica((requestId, level) => {
       this.#feed.confirm(channel, requestId, level);
-      for (const pending of this.questions)
-        if (pending.replica === replica && this.questions.delete(pending)) pending.minIndex = this.#appliedIndex;
+      for (const pending of this.pendingBarriers)
+        if (pending.replica === replica && this.pendingBarriers.delete(pending)) pending.minIndex = this.#appliedIndex;
     });
     const reader = new FrameReader((received) => {
-      const message = received as FromNode;
-      if (message.type === 'changes') this.sentTogether.push(message.configs.length);
+      const message = received as NodeMessage;
+      if (message.type === 'changes') this.configsPerMessage.push(message.configs.length);
       replica.receive(message);
     });
     const wire = new SlowConnection((chunk) => reader.push(chunk));
     const channel = new WorkerChannel(wire as unknown as Socket, {
       onMessage: () => undefined,
-      onBehind: () => undefined,
+      onBacklogExceeded: () => undefined,
     });
     this.#feed.add(channel);
     this.#channels.push(channel);
@@ -116,7 +116,7 @@ export class FedWorkers {
   }
 
   /** Applies a batch as the node does: all entries first, then the listeners. */
-  apply(writes: readonly (() => Applied)[]): void {
+  apply(writes: readonly (() => AppliedEntry)[]): void {
     const batch = writes.map((write) => write());
     for (const applied of batch) for (const listener of this.#listeners) listener(applied);
     this.#appliedIndex = this.machine.index;

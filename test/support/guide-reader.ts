@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DocumentedStep } from './documented-session';
-import { documentedUrl, normalised, runSession, sessionOf, withOutputs } from './documented-session';
+import { documentedUrl, normalizeOutputs, runSession, parseSessionSteps, withOutputs } from './documented-session';
 
 const root = join(__dirname, '..', '..');
 
@@ -83,7 +83,7 @@ export class GuideReader {
     const markdown = readGuide(path);
     const portPairs = Object.entries(ports).map(([fixed, free]) => [fixed, String(free)] as const);
     const useFreePorts = (text: string): string => replaceWords(text, portPairs);
-    const stepsOf = (text: string) => sessionOf(text).filter(({ needs = '' }) => !missingTools.includes(needs));
+    const stepsOf = (text: string) => parseSessionSteps(text).filter(({ needs = '' }) => !missingTools.includes(needs));
 
     for (const [, name = '', content = ''] of markdown.matchAll(fileBlock))
       // oxlint-disable-next-line react/rules-of-hooks -- `useFreePorts` replaces text; it is not a React hook.
@@ -108,8 +108,8 @@ export class GuideReader {
       writeFileSync(join(root, path), withOutputs(markdown, steps, actual));
     const documented = stepsOf(readGuide(path)).map(({ output }) => output);
     return {
-      actual: normalised(actual),
-      documented: normalised(documented),
+      actual: normalizeOutputs(actual),
+      documented: normalizeOutputs(documented),
       afterOutput: outputs.slice(2 * steps.length),
     };
   }

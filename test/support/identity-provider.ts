@@ -35,7 +35,7 @@ export class IdentityProvider {
   /** The number of requests received. */
   requestCount = 0;
   /** If set, every request gets this status code, to simulate an outage. */
-  failure: number | null = null;
+  failureStatus: number | null = null;
 
   private constructor(
     private readonly server: Server,
@@ -86,8 +86,8 @@ export class IdentityProvider {
     const handle = provider.callback();
     server.on('request', (request, response) => {
       instance.requestCount++;
-      if (instance.failure === null) void handle(request, response);
-      else response.writeHead(instance.failure).end();
+      if (instance.failureStatus === null) void handle(request, response);
+      else response.writeHead(instance.failureStatus).end();
     });
     return instance;
   }

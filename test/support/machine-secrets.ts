@@ -12,9 +12,9 @@ export function secretsOf(
   consensus: ConsensusService,
   events: DomainEvents,
   keys = secretsKeys,
-): { readonly values: SecretValues; readonly checked: SecretValidation; readonly keyring: Keyring } {
+): { readonly values: SecretValues; readonly validation: SecretValidation; readonly keyring: Keyring } {
   const settings = parseSettings({ SECRETS_KEYS: keys });
   const keyring = new Keyring(settings);
   const values = new SecretValues(consensus, events, keyring, settings);
-  return { values, keyring, checked: new SecretValidation(consensus, values) };
+  return { values, keyring, validation: new SecretValidation(consensus, values) };
 }

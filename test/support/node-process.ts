@@ -24,7 +24,7 @@ export interface NodeExit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   /** The time from the signal until the process exited. */
-  readonly ms: number;
+  readonly elapsedMs: number;
 }
 
 /** The built server in its own process, which can be killed and restarted on the same data directory. */
@@ -138,12 +138,12 @@ export class NodeProcess {
 
   async #terminate(signal: NodeJS.Signals): Promise<NodeExit> {
     const child = this.#child;
-    if (!child || !this.isRunning) return { code: child?.exitCode ?? null, signal: child?.signalCode ?? null, ms: 0 };
+    if (!child || !this.isRunning) return { code: child?.exitCode ?? null, signal: child?.signalCode ?? null, elapsedMs: 0 };
     this.#child = undefined;
     const startedAt = performance.now();
     const exited = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
     child.kill(signal);
     const [code, exitSignal] = await exited;
-    return { code, signal: exitSignal, ms: performance.now() - startedAt };
+    return { code, signal: exitSignal, elapsedMs: performance.now() - startedAt };
   }
 }

@@ -43,12 +43,12 @@ const compiled = new Map<string, ValidateFunction>();
 const paths = Object.keys(document.paths).map((path) => ({
   path,
   pattern: new RegExp(`^${path.replace(/[.*+?^$()|[\]\\]/g, '\\$&').replace(/\{[^}]+\}/g, '[^/]+')}$`),
-  places: (path.match(/\{/g) ?? []).length,
+  parameterCount: (path.match(/\{/g) ?? []).length,
 }));
 
 function operationOf(method: string, url: string): { name: string; definition: DocumentedOperation } | undefined {
   const path = url.replace(/\?.*$/s, '');
-  const [bestMatch] = paths.filter(({ pattern }) => pattern.test(path)).sort((a, b) => a.places - b.places);
+  const [bestMatch] = paths.filter(({ pattern }) => pattern.test(path)).sort((a, b) => a.parameterCount - b.parameterCount);
   const definition = bestMatch && document.paths[bestMatch.path]?.[method === 'head' ? 'get' : method];
   return definition && { name: `${method.toUpperCase()} ${bestMatch.path}`, definition };
 }

@@ -53,7 +53,7 @@ export interface ReceivedSpan {
   readonly id: string;
   readonly parent: string | undefined;
   readonly name: string;
-  readonly ms: number;
+  readonly durationMs: number;
   readonly attributes: Readonly<Record<string, unknown>>;
 }
 
@@ -149,7 +149,7 @@ function toReceivedSpan(node: string, span: OtlpSpan): ReceivedSpan {
     id: span.spanId,
     parent: span.parentSpanId || undefined,
     name: span.name,
-    ms: Number(BigInt(span.endTimeUnixNano) - BigInt(span.startTimeUnixNano)) / 1e6,
+    durationMs: Number(BigInt(span.endTimeUnixNano) - BigInt(span.startTimeUnixNano)) / 1e6,
     attributes: valuesOf(span.attributes),
   };
 }

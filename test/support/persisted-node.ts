@@ -33,7 +33,7 @@ export async function aMigratedDatabase(): Promise<TestDatabase> {
 /** A state machine and its persister on a log that never fails: a node without network, disk or features. */
 export class PersistedNode {
   readonly warnings: string[] = [];
-  readonly durable: number[] = [];
+  readonly durableIndexes: number[] = [];
   readonly fatal: Promise<Error>;
   machine!: StateMachine;
   persister!: Persister;
@@ -58,10 +58,10 @@ export class PersistedNode {
     node.persister = new Persister(dataSource, aRowRegistry().tables, {
       windowLength: node.machine.window.length,
       syncIntervalMs: 20,
-      firstPauseMs: 5,
-      longestPauseMs: 100,
+      initialBackoffMs: 5,
+      maxBackoffMs: 100,
       onFatal: node.#onFatal,
-      onDurable: (index) => node.durable.push(index),
+      onDurable: (index) => node.durableIndexes.push(index),
       log: { warn: (message) => node.warnings.push(message), error: (message) => node.warnings.push(message) },
       ...options,
     });

@@ -33,7 +33,7 @@ export class PgBouncer {
     private readonly directory: string,
   ) {}
 
-  static async before(databaseUrl: string, mode: PoolMode, options: PoolerOptions = {}): Promise<PgBouncer> {
+  static async inFrontOf(databaseUrl: string, mode: PoolMode, options: PoolerOptions = {}): Promise<PgBouncer> {
     const { tls, opensSessionEachTime = false } = options;
     // The test server's socket accepts only its own OS user, so the pooler connects through a proxy.
     const proxy = await TcpProxy.inFrontOf(databaseUrl);

@@ -15,7 +15,7 @@ export class PlainBrowser {
   }
 
   /** Deletes the site's cookies, as if the user signed out there. */
-  forget(url: string): void {
+  clearCookies(url: string): void {
     this.#cookies.delete(new URL(url).host);
   }
 

@@ -3,7 +3,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from 'pg';
-import { runningProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
+import { inspectProcess } from '../../apps/server/src/database/embedded-postgres/running-process';
 
 export const isRoot = process.geteuid?.() === 0;
 
@@ -47,7 +47,7 @@ export function temporaryDirectory(parent = fastDirectory()): { readonly path: s
 export async function removeAbandoned(parent: string, prefix: string): Promise<void> {
   for (const name of await readdir(parent)) {
     const [, owner] = name.startsWith(prefix) ? (/^(\d+)(?:-|$)/.exec(name.slice(prefix.length)) ?? []) : [];
-    if (owner === undefined || runningProcess(Number(owner)) !== undefined) continue;
+    if (owner === undefined || inspectProcess(Number(owner)) !== undefined) continue;
     await rm(join(parent, name), { recursive: true, force: true }).catch((error: unknown) => {
       console.error(`${join(parent, name)} was left by an earlier test run and cannot be removed: ${String(error)}`);
     });

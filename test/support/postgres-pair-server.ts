@@ -129,14 +129,14 @@ export class PairServer {
     };
     this.#postmaster = Postmaster.spawn(runnable, this.#cluster, settings, this.#log);
     if (!(await this.#postmaster.ready(waitTimeoutMs, new AbortController().signal)))
-      throw new Error(`${this.name} did not start:\n${await this.#log.since(0)}`);
+      throw new Error(`${this.name} did not start:\n${await this.#log.readFrom(0)}`);
   }
 
   /**
    * Turns synchronous replication on or off. The checkpointer passes the setting on to sessions, so a later checkpoint
    * proves that it has taken effect.
    */
-  async waitForStandby(isEnabled: boolean): Promise<void> {
+  async setSynchronousReplication(isEnabled: boolean): Promise<void> {
     const names = isEnabled ? '*' : '';
     await this.query(`ALTER SYSTEM SET synchronous_standby_names = '${names}'`);
     await this.query('SELECT pg_reload_conf()');
@@ -151,7 +151,7 @@ export class PairServer {
    * Releases all commits that are waiting for an unresponsive standby, as an administrator might. Their changes become
    * visible although no other disk has them. Resolves with the number of such commits.
    */
-  async endWaits(signalFunction: 'pg_cancel_backend' | 'pg_terminate_backend'): Promise<number> {
+  async releaseWaitingCommits(signalFunction: 'pg_cancel_backend' | 'pg_terminate_backend'): Promise<number> {
     const rows = await this.query(`SELECT ${signalFunction}(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'`);
     return rows.length;
   }

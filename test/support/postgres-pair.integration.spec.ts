@@ -36,7 +36,7 @@ describe('a pair of PostgreSQL servers', () => {
   });
   // Each test leaves a complete pair and an empty table.
   afterEach(async () => {
-    await pair.complete();
+    await pair.rebuildStandby();
     await queryOnce(pair.urlOf(), 'DELETE FROM note');
   });
   afterAll(async () => {
@@ -52,7 +52,7 @@ describe('a pair of PostgreSQL servers', () => {
       await pair.failOver();
       expect(pair.primary).not.toBe(old);
       expect(old.isRunning).toBe(false);
-      if (text === 'one') await pair.complete();
+      if (text === 'one') await pair.rebuildStandby();
     }
     expect(await readNotes(pair.urlOf(link))).toEqual(['one', 'two']);
   });
@@ -65,7 +65,7 @@ describe('a pair of PostgreSQL servers', () => {
     const written = writer.query("INSERT INTO note VALUES ('alone')");
     await waitForBlockedCommit(pair.primary);
     expect(await readNotes(pair.urlOf())).toEqual([]);
-    expect(await pair.primary.endWaits('pg_cancel_backend')).toBe(1);
+    expect(await pair.primary.releaseWaitingCommits('pg_cancel_backend')).toBe(1);
     await written;
     expect(notices.join()).toMatch(/canceling wait for synchronous replication/);
     expect(await readNotes(pair.urlOf())).toEqual(['alone']);
@@ -83,7 +83,7 @@ describe('a pair of PostgreSQL servers', () => {
     await queryOnce(pair.urlOf(link), "INSERT INTO note VALUES ('after')");
     expect(hasSettled).toBe(false);
     const ended = expect(pending).rejects.toThrow();
-    await pair.complete();
+    await pair.rebuildStandby();
     await ended;
   });
 
@@ -97,7 +97,7 @@ describe('a pair of PostgreSQL servers', () => {
     expect((await deposed.query('SELECT text FROM note')).rows).toEqual([{ text: 'before' }]);
     const ended = expect(deposed.query("INSERT INTO note VALUES ('lost')")).rejects.toThrow();
     await waitForBlockedCommit(old);
-    await pair.complete();
+    await pair.rebuildStandby();
     await ended;
     expect(await readNotes(pair.urlOf(link))).toEqual(['after', 'before']);
   });

@@ -60,7 +60,7 @@ export class PostgresPair {
       await pair.#primary.start();
       await pair.#primary.query(`CREATE ROLE ${service} LOGIN`);
       await pair.#primary.query(`CREATE DATABASE ${service} OWNER ${service}`);
-      await pair.complete();
+      await pair.rebuildStandby();
     } catch (error) {
       await pair.close();
       throw error;
@@ -117,14 +117,14 @@ export class PostgresPair {
   }
 
   /** Rebuilds the other server as a standby and turns on synchronous replication. */
-  async complete(): Promise<void> {
+  async rebuildStandby(): Promise<void> {
     await this.#standby.copy(this.#primary);
     await this.#standby.start();
     await eventually('the standby streams', async () => {
       const [row] = await this.#primary.query("SELECT 1 FROM pg_stat_replication WHERE state = 'streaming'");
       return row && true;
     });
-    await this.#primary.waitForStandby(true);
+    await this.#primary.setSynchronousReplication(true);
   }
 
   async close(): Promise<void> {

@@ -8,7 +8,7 @@ import { fastDirectory, removeAbandoned } from './postgres-directory';
 interface TestServer {
   readonly server: EmbeddedPostgres;
   readonly directory: string;
-  users: number;
+  referenceCount: number;
 }
 
 /** A global, because setup and teardown are loaded separately and run once for each project that lists them. */
@@ -22,13 +22,13 @@ const settings = { fsync: 'off', full_page_writes: 'off', synchronous_commit: 'o
 export async function useTestServer(): Promise<void> {
   shared.configGuardianTestServer ??= startTestServer();
   const running = await shared.configGuardianTestServer;
-  running.users += 1;
+  running.referenceCount += 1;
   process.env[serverUrlVariable] = running.server.connectionUrl;
 }
 
 export async function releaseTestServer(): Promise<void> {
   const running = await shared.configGuardianTestServer;
-  if (running === undefined || --running.users > 0) return;
+  if (running === undefined || --running.referenceCount > 0) return;
   shared.configGuardianTestServer = undefined;
   await running.server.stop();
   await rm(running.directory, { recursive: true, force: true });
@@ -44,5 +44,5 @@ async function startTestServer(): Promise<TestServer> {
     if (level !== 'info') console.error(message);
   };
   const server = await startEmbeddedPostgres({ dataDirectory: join(directory, 'postgres'), settings, log });
-  return { server, directory, users: 0 };
+  return { server, directory, referenceCount: 0 };
 }

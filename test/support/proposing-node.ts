@@ -9,7 +9,7 @@ import { LogClock } from '../../apps/server/src/consensus/log-clock';
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import type { Outcome } from '../../apps/server/src/consensus/outcome-window';
 import type { RowChange } from '../../apps/server/src/consensus/state/transaction';
-import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import { createRegistry } from './every-feature';
 
@@ -30,7 +30,7 @@ type Result = Promise<Executed<object | null>>;
 
 interface PendingProposal {
   readonly data: Uint8Array;
-  resolve(value: { index: number; term: number; result: Applied }): void;
+  resolve(value: { index: number; term: number; result: AppliedEntry }): void;
   reject(error: unknown): void;
 }
 
@@ -40,7 +40,7 @@ interface PendingProposal {
  */
 export class ProposingNode {
   readonly log: CommittedEntry[] = [];
-  readonly applied: Applied[] = [];
+  readonly applied: AppliedEntry[] = [];
   readonly service: ConsensusService;
   #pending: PendingProposal[] = [];
   #atMs = Date.UTC(2026, 0, 1);

@@ -13,7 +13,7 @@ export interface ProviderProfile {
   /** Returns whether the provider issues a refresh token for an authorization request with these parameters. */
   readonly issuesRefreshToken: (request: URLSearchParams) => boolean;
   /** Whether each refresh invalidates the refresh token that it used. */
-  readonly rotates: boolean;
+  readonly rotatesRefreshTokens: boolean;
   readonly groupsIn: readonly ('id_token' | 'userinfo')[];
   /** Whether a user without groups gets no groups claim, rather than an empty list. */
   readonly omitsEmptyGroups: boolean;
@@ -21,9 +21,9 @@ export interface ProviderProfile {
   readonly maxGroups?: number;
   readonly emailVerified?: boolean;
   /** The response to a refresh for a user who was removed. */
-  readonly removed: OAuthError;
+  readonly removedUserError: OAuthError;
   /** The response to a refresh token that expired, was revoked or was already used. */
-  readonly expired: OAuthError;
+  readonly expiredTokenError: OAuthError;
 }
 
 const standardScopes = ['openid', 'email', 'profile'];
@@ -34,81 +34,81 @@ const invalidGrant = (description: string): OAuthError => ({ status: 400, error:
 const entra: ProviderProfile = {
   scopes: [...standardScopes, 'offline_access'],
   issuesRefreshToken: withOfflineAccess,
-  rotates: false,
+  rotatesRefreshTokens: false,
   groupsIn: ['id_token'],
   omitsEmptyGroups: true,
   maxGroups: 200,
-  removed: invalidGrant('AADSTS50057: The user account is disabled.'),
-  expired: invalidGrant('AADSTS70043: The refresh token has expired due to sign-in frequency checks.'),
+  removedUserError: invalidGrant('AADSTS50057: The user account is disabled.'),
+  expiredTokenError: invalidGrant('AADSTS70043: The refresh token has expired due to sign-in frequency checks.'),
 };
 
 const okta: ProviderProfile = {
   scopes: [...standardScopes, 'offline_access', 'groups'],
   issuesRefreshToken: withOfflineAccess,
-  rotates: false,
+  rotatesRefreshTokens: false,
   // The org authorization server issues a "thin" ID token in the authorization code flow.
   groupsIn: ['userinfo'],
   omitsEmptyGroups: true,
   emailVerified: true,
-  removed: invalidGrant('The refresh token is invalid or expired.'),
-  expired: invalidGrant('The refresh token is invalid or expired.'),
+  removedUserError: invalidGrant('The refresh token is invalid or expired.'),
+  expiredTokenError: invalidGrant('The refresh token is invalid or expired.'),
 };
 
 const google: ProviderProfile = {
   scopes: standardScopes,
   // Without `prompt=consent`, only a user's very first authorization yields a refresh token.
   issuesRefreshToken: (request) => request.get('access_type') === 'offline' && request.get('prompt') === 'consent',
-  rotates: false,
+  rotatesRefreshTokens: false,
   groupsIn: [],
   omitsEmptyGroups: true,
   emailVerified: true,
-  removed: invalidGrant('Account has been deleted'),
-  expired: invalidGrant('Token has been expired or revoked.'),
+  removedUserError: invalidGrant('Account has been deleted'),
+  expiredTokenError: invalidGrant('Token has been expired or revoked.'),
 };
 
 const keycloak: ProviderProfile = {
   scopes: [...standardScopes, 'offline_access'],
   issuesRefreshToken: () => true,
-  rotates: false,
+  rotatesRefreshTokens: false,
   groupsIn: ['id_token', 'userinfo'],
   omitsEmptyGroups: true,
   emailVerified: false,
-  removed: invalidGrant('User disabled'),
-  expired: invalidGrant('Offline user session not found'),
+  removedUserError: invalidGrant('User disabled'),
+  expiredTokenError: invalidGrant('Offline user session not found'),
 };
 
 const dex: ProviderProfile = {
   scopes: [...standardScopes, 'offline_access', 'groups'],
   issuesRefreshToken: withOfflineAccess,
-  rotates: true,
+  rotatesRefreshTokens: true,
   groupsIn: ['id_token', 'userinfo'],
   omitsEmptyGroups: true,
   emailVerified: true,
   // server/refreshhandlers.go reports every failure of the upstream connector like this.
-  removed: { status: 500, error: 'invalid_request' },
-  expired: { status: 400, error: 'invalid_request', description: 'Refresh token expired.' },
+  removedUserError: { status: 500, error: 'invalid_request' },
+  expiredTokenError: { status: 400, error: 'invalid_request', description: 'Refresh token expired.' },
 };
 
 const authentik: ProviderProfile = {
   scopes: [...standardScopes, 'offline_access'],
   issuesRefreshToken: withOfflineAccess,
-  rotates: true,
+  rotatesRefreshTokens: true,
   groupsIn: ['id_token', 'userinfo'],
   omitsEmptyGroups: false,
   emailVerified: false,
-  removed: invalidGrant('The provided authorization grant or refresh token is invalid.'),
-  expired: invalidGrant('The provided authorization grant or refresh token is invalid.'),
+  removedUserError: invalidGrant('The provided authorization grant or refresh token is invalid.'),
+  expiredTokenError: invalidGrant('The provided authorization grant or refresh token is invalid.'),
 };
 
 const gitlab: ProviderProfile = {
   scopes: [...standardScopes, 'api', 'read_user'],
   issuesRefreshToken: () => true,
-  rotates: true,
+  rotatesRefreshTokens: true,
   groupsIn: ['userinfo'],
   omitsEmptyGroups: false,
   emailVerified: true,
-  removed: invalidGrant('The provided authorization grant is invalid, expired or revoked.'),
-  expired: invalidGrant('The provided authorization grant is invalid, expired or revoked.'),
+  removedUserError: invalidGrant('The provided authorization grant is invalid, expired or revoked.'),
+  expiredTokenError: invalidGrant('The provided authorization grant is invalid, expired or revoked.'),
 };
 
 /** Modelled on each provider's documentation or source code. Only Keycloak's was compared with the real server. */

@@ -10,7 +10,7 @@ import { everyKeyword } from './every-keyword';
 const store = join(__dirname, '..', 'schemastore');
 
 /** The schemas from schemastore.org. */
-export const storedSchemas = (): readonly SampleSchema[] =>
+export const schemaStoreSchemas = (): readonly SampleSchema[] =>
   readdirSync(store, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => ({
@@ -25,10 +25,10 @@ const readDocuments = (folder: string): SampleSchema['documents'] =>
     : [];
 
 /** The schemastore.org schemas, plus one schema per draft that uses every keyword. */
-export const triedSchemas = (): readonly SampleSchema[] => [...storedSchemas(), ...drafts.map(everyKeyword)];
+export const sampleSchemas = (): readonly SampleSchema[] => [...schemaStoreSchemas(), ...drafts.map(everyKeyword)];
 
 /** Validates config contents the same way as the node. */
-export class Judge {
+export class ContentValidator {
   readonly #validator = new SchemaValidator();
   readonly #bundles = new Map<string, Parameters<SchemaValidator['validateMany']>[0]>();
 

@@ -5,7 +5,7 @@ import { DomainEvents } from '../../apps/server/src/consensus/domain-events';
 import type { Envelope } from '../../apps/server/src/consensus/envelope';
 import { encodeEnvelope } from '../../apps/server/src/consensus/envelope';
 import type { Outcome } from '../../apps/server/src/consensus/outcome-window';
-import type { Applied } from '../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import type { CommittedEntry } from '../../libs/raft-node/src';
 
@@ -48,7 +48,7 @@ export class MachineWithLog {
       fingerprint = id,
       birthIndex = this.index,
     }: RunOptions = {},
-  ): Applied {
+  ): AppliedEntry {
     const { type, version } = command;
     const envelope: Envelope = {
       id,

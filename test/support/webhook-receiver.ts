@@ -36,7 +36,7 @@ export class WebhookReceiver {
 
   private constructor(
     private readonly server: Server,
-    public answer: Responder,
+    public respond: Responder,
   ) {}
 
   static async start(respond: Responder = respondWith(204)): Promise<WebhookReceiver> {
@@ -56,7 +56,7 @@ export class WebhookReceiver {
           event,
         };
         receiver.received.push(received);
-        receiver.answer(response, received);
+        receiver.respond(response, received);
       });
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

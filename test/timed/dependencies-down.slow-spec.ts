@@ -84,7 +84,7 @@ describe.each(kinds)('a node whose external services are all %s', (kind) => {
   }
   const deadDatabaseUrl = (): string => `postgresql://nobody@127.0.0.1:${endpoint.port}/nothing`;
 
-  function expectCleanShutdown({ code, signal, ms }: NodeExit, { output }: NodeProcess): void {
+  function expectCleanShutdown({ code, signal, elapsedMs: ms }: NodeExit, { output }: NodeProcess): void {
     console.log(`${expect.getState().currentTestName}: exited with ${code} after ${Math.round(ms)} ms`);
     expect({ code, signal, output }).toEqual({ code: 0, signal: null, output });
     expect(ms).toBeLessThan(maxShutdownMs);

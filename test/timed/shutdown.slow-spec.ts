@@ -63,11 +63,11 @@ describe('a node that receives SIGTERM', () => {
   async function stopNode(): Promise<NodeExit & { readonly logged: string }> {
     const end = await node.stop();
     const logged = node.output.slice(loggedBefore);
-    console.log(`${expect.getState().currentTestName}: exited with ${end.code} after ${Math.round(end.ms)} ms`);
+    console.log(`${expect.getState().currentTestName}: exited with ${end.code} after ${Math.round(end.elapsedMs)} ms`);
     return { ...end, logged };
   }
 
-  function expectCleanShutdown({ code, ms, logged }: NodeExit & { readonly logged: string }): void {
+  function expectCleanShutdown({ code, elapsedMs: ms, logged }: NodeExit & { readonly logged: string }): void {
     expect({ code, logged }).toEqual({ code: 0, logged });
     expect(ms).toBeLessThan(maxShutdownMs);
     expect(logged).toMatch(/received SIGTERM; shutting down/);
@@ -162,7 +162,7 @@ describe('a node that receives SIGTERM', () => {
       const before = starting.output.length;
       starting.launch();
       await eventually(`${stageMarker} exists`, findMarker);
-      const { code, ms } = await starting.stop();
+      const { code, elapsedMs: ms } = await starting.stop();
       const output = starting.output.slice(before);
       console.log(`stopped at ${stageMarker}: exited with ${code} after ${Math.round(ms)} ms`);
       expect({ stageMarker, code, output, late: ms >= maxShutdownMs }).toEqual({

@@ -19,7 +19,7 @@ import { ConsoleModule } from './console/console.module';
 import { ConsensusModule } from './consensus/consensus.module';
 import type { ConsensusOptions } from './consensus/consensus.options';
 import { ConsensusService } from './consensus/consensus.service';
-import { databaseFault } from './database/database-fault';
+import { describeDatabaseFailure } from './database/database-fault';
 import { EncryptionModule } from './encryption/encryption.module';
 import { createRegistry, loadFeatureModules } from './features';
 import { HealthModule } from './health/health.module';
@@ -91,7 +91,7 @@ export class AppModule {
       providers: [
         {
           provide: APP_FILTER,
-          useFactory: (logger: PinoLogger) => new ProblemDetailsFilter(logger, databaseFault),
+          useFactory: (logger: PinoLogger) => new ProblemDetailsFilter(logger, describeDatabaseFailure),
           inject: [PinoLogger],
         },
         { provide: APP_GUARD, useClass: AccessGuard },

@@ -21,7 +21,7 @@ import {
   requireReadiness,
 } from './common/http/middleware/request-gates.middleware';
 import { httpsOptions, closeOnTlsError, setCertificate } from './common/http/https-server';
-import { slowReaders } from './common/http/middleware/slow-readers.middleware';
+import { slowReaderTimeout } from './common/http/middleware/slow-readers.middleware';
 import { AddressLimit } from './limits/address-limit';
 import { Readiness } from './common/readiness';
 import type { Settings } from './common/settings/settings';
@@ -59,8 +59,8 @@ export async function createApp(options: AppOptions): Promise<NestExpressApplica
   await setUpTracing(options, app.get(Circuits, { strict: false }), logger);
   const requests = OpenRequests.of(server).delegateToHandlers();
   const routes = requests.track(tracing()?.routes(express) ?? express);
-  const watches = requests.track(app.get(FastWatches, { strict: false }).before(routes, slowReaderTimeoutMs));
-  const reads = app.get(FastReads, { strict: false }).before(watches, slowReaderTimeoutMs, requests);
+  const watches = requests.track(app.get(FastWatches, { strict: false }).wrap(routes, slowReaderTimeoutMs));
+  const reads = app.get(FastReads, { strict: false }).wrap(watches, slowReaderTimeoutMs, requests);
   const handler = app.get(AddressLimit, { strict: false }).before(reads, routes);
   server.off('request', express).on('request', tracing()?.requests(handler) ?? handler);
   handleUnreadableRequests(server, logger);
@@ -95,7 +95,7 @@ function configureApp(app: NestExpressApplication, { settings }: AppOptions, log
   app.set('etag', false);
   app.set('trust proxy', typeof settings.trustProxy === 'object' ? [...settings.trustProxy] : settings.trustProxy);
   app.use(securityHeaders());
-  const { marks } = app.get(AccessTokenSecrets, { strict: false });
+  const { fingerprinter: marks } = app.get(AccessTokenSecrets, { strict: false });
   app.use(contextMiddleware(settings.requestTimeoutMs, marks), accessLog(logger));
   if (settings.corsOrigins) app.enableCors(corsOptions(settings.corsOrigins));
   // After CORS, so that pages from allowed origins can read the error and Retry-After.
@@ -105,7 +105,7 @@ function configureApp(app: NestExpressApplication, { settings }: AppOptions, log
   app.use(requireReadiness(app.get(Readiness)), pacedRequests());
   // After CORS, because browsers send no client certificate with a preflight.
   if (settings.adminTlsCa) app.use(requireClientCertificate());
-  app.use(slowReaders(slowReaderTimeoutMs), compressionMiddleware());
+  app.use(slowReaderTimeout(slowReaderTimeoutMs), compressionMiddleware());
   const authentication = app.get(AdminAuthentication, { strict: false });
   app.use(...jsonBodyMiddleware({ ...settings, maxChangesetBytes }, (request) => authentication.admit(request)));
   app.useGlobalPipes(new StrictValidationPipe());

@@ -18,7 +18,7 @@ export class ApiKey {
   }
 
   /** Reloads the key. Resolves with true if it has changed. */
-  async renew(): Promise<boolean> {
+  async reload(): Promise<boolean> {
     const before = this.#currentKey;
     try {
       this.#currentKey = await this.loadKey();
@@ -29,7 +29,7 @@ export class ApiKey {
   }
 
   /** Records that a node has accepted the key. Returns true the first time for each key. */
-  accept(): boolean {
+  markAccepted(): boolean {
     const isFirst = this.#lastAcceptedKey !== this.#currentKey;
     this.#lastAcceptedKey = this.#currentKey;
     return isFirst;
@@ -47,7 +47,7 @@ export class ApiKey {
   }
 
   /** Records the project that a node, or this key's cache file, reports. */
-  learnProject(project: string): void {
+  recordProject(project: string): void {
     this.#reportedProject = { apiKey: this.#currentKey, project };
   }
 

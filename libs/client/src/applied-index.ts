@@ -15,7 +15,7 @@ export class AppliedIndex {
   ) {}
 
   get value(): number {
-    const { index, changedAt, history } = this.values;
+    const { index, lastChangeIndex: changedAt, generation: history } = this.values;
     if (!this.isManual) return index;
     const confirmed = this.#confirmedGeneration === history ? this.#confirmedIndex : 0;
     // If no value has changed since the confirmed index, later indexes need no confirmation.
@@ -29,6 +29,6 @@ export class AppliedIndex {
   confirm(index: number): void {
     if (index > this.values.index) return;
     this.#confirmedIndex = index;
-    this.#confirmedGeneration = this.values.history;
+    this.#confirmedGeneration = this.values.generation;
   }
 }

@@ -55,7 +55,7 @@ export class AppliedReports {
     this.#abort.abort();
     this.#cancelTimer();
     const { signal } = new AbortController();
-    await this.#post({ leaving: true }, { timeoutMs: leaveTimeoutMs, signal, holds: true }).catch(() => undefined);
+    await this.#post({ leaving: true }, { timeoutMs: leaveTimeoutMs, signal, keepsProcessAlive: true }).catch(() => undefined);
   }
 
   #schedule(ms: number): void {
@@ -79,7 +79,7 @@ export class AppliedReports {
 
   async #post(
     extraFields: object,
-    options: { timeoutMs: number; signal: AbortSignal; holds?: boolean },
+    options: { timeoutMs: number; signal: AbortSignal; keepsProcessAlive?: boolean },
   ): Promise<void> {
     const { app, instance } = this.settings;
     const report = { app, instance, client: this.#clientId, index: this.applied.value, ...extraFields };

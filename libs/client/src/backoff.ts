@@ -7,7 +7,7 @@ export class Backoff {
   constructor(private readonly random: () => number) {}
 
   /** Returns a random delay of at least one second. The upper bound grows through 2, 4, 8 and 10 seconds. */
-  next(): number {
+  nextDelayMs(): number {
     this.#failures += 1;
     const limitMs = Math.min(maxDelayMs, minDelayMs * 2 ** this.#failures);
     return minDelayMs + this.random() * (limitMs - minDelayMs);

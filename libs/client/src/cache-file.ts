@@ -76,7 +76,7 @@ export class CacheFile {
     if (!header || header.hash !== hashOf(body)) throw new Error('it is corrupt or was not written by this library');
     // The API key may have been rotated since, so another key of the same project is accepted too.
     if (header.apiKey === (await this.apiKey.hash())) {
-      if (header.project !== undefined) this.apiKey.learnProject(header.project);
+      if (header.project !== undefined) this.apiKey.recordProject(header.project);
     } else if (header.project !== (await this.apiKey.project()))
       throw new Error('it was written with another API key, which may belong to a different project');
     const missingKeys =

@@ -82,7 +82,7 @@ export class ChangeStream {
   /** Returns the project that the node reports. Older nodes report none, so it is then derived from the API key. */
   #projectOf({ headers }: IncomingMessage): Promise<string> {
     const [reported = ''] = String(headers['x-config-scope'] ?? '').split('-');
-    if (reported !== '') this.apiKey.learnProject(reported);
+    if (reported !== '') this.apiKey.recordProject(reported);
     return this.apiKey.project();
   }
 
@@ -91,15 +91,15 @@ export class ChangeStream {
     if (id !== undefined && !Number.isSafeInteger(index)) throw new SyntaxError(`not a log index: ${id}`);
     if (data !== undefined) this.#handleEvent(index, event, data, project);
     else if (id !== undefined) this.values.advanceTo(index);
-    if (age !== undefined) this.values.confirm(Number(age));
+    if (age !== undefined) this.values.markCurrent(Number(age));
   }
 
   #handleEvent(index: number, event: string | undefined, data: string, project: string): void {
     switch (event) {
       case 'change':
-        return this.values.change(index, [parseConfig(data)]);
+        return this.values.applyChange(index, [parseConfig(data)]);
       case 'changes':
-        return this.values.change(index, parseChanges(data));
+        return this.values.applyChange(index, parseChanges(data));
       case 'resync':
         return this.values.replace({ index, configs: parseProject(data), ageMs: 0, project });
       default:

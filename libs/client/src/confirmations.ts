@@ -32,12 +32,12 @@ export class Confirmations {
   }
 
   async #confirmAt(node: URL, key: string): Promise<void> {
-    const request: ReadRequest = { consistency: 'linearizable', timeoutMs, signal: this.signal, holds: true };
-    const latest = await this.reads.one(node, key, request).catch(ignoreNotFound);
+    const request: ReadRequest = { consistency: 'linearizable', timeoutMs, signal: this.signal, keepsProcessAlive: true };
+    const latest = await this.reads.readOne(node, key, request).catch(ignoreNotFound);
     if (this.#isCurrent(key, latest)) return;
     // Read all values, because updating only one could expose half of a changeset.
     const indexBeforeRead = this.values.index;
-    applyRead(this.values, await this.reads.all(node, request), indexBeforeRead);
+    applyRead(this.values, await this.reads.readAll(node, request), indexBeforeRead);
   }
 
   #isCurrent(key: string, latest: ReceivedConfig | undefined): boolean {

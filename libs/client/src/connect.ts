@@ -89,7 +89,7 @@ class Session implements ConfigSession {
       values,
       nodes,
       apiKey,
-      backOff: backoff,
+      backoff,
       clock,
       random,
       warn,
@@ -110,7 +110,7 @@ class Session implements ConfigSession {
       waitController.signal.addEventListener('abort', () => resolve(undefined)),
     );
     const cached = await Promise.race([this.#cache?.read(), timedOut]);
-    if (cached) this.values.load(cached);
+    if (cached) this.values.loadCached(cached);
     const initialValues = await Promise.race([this.#initialRead.run(waitMs, waitController.signal), timedOut]);
     cancel();
     waitController.abort();
@@ -153,7 +153,7 @@ class Session implements ConfigSession {
     const { keys, defaults, warn, waitMs } = this.settings;
     const { source } = this.values;
     const reasons =
-      [...this.#initialRead.problems.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
+      [...this.#initialRead.errorsByNode.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
     const detail = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
     const { partial } = this.#initialRead;
     // With a cache, start from the cached values instead of the partial read. The connection catches up right after

@@ -3,7 +3,7 @@ import type { Backoff } from './backoff';
 import type { ChangeStream } from './change-stream';
 import type { Clock } from './clock';
 import type { LiveValues, ProjectValues } from './live-values';
-import { isKeyMissing, NodeResponseError, idleTimeoutMs } from './node-requests';
+import { isSecretsKeyMissing, NodeResponseError, idleTimeoutMs } from './node-requests';
 import type { Nodes } from './nodes';
 import { sleep } from './sleep';
 import type { ProjectReads } from './project-reads';
@@ -26,7 +26,7 @@ export interface ConnectionDependencies {
   readonly values: LiveValues;
   readonly nodes: Nodes;
   readonly apiKey: ApiKey;
-  readonly backOff: Backoff;
+  readonly backoff: Backoff;
   readonly clock: Clock;
   readonly random: () => number;
   readonly warn: (message: string) => void;
@@ -79,7 +79,7 @@ export class Connection {
   }
 
   async #stream(signal: AbortSignal): Promise<number> {
-    const { stream, nodes, apiKey, backOff: backoff, clock, onNewKey } = this.deps;
+    const { stream, nodes, apiKey, backoff, clock, onNewKey } = this.deps;
     const startedAt = clock.now();
     const end = await stream.watch(nodes.current, signal, () => {
       this.#lastStreamActivityAt = clock.now();
@@ -87,7 +87,7 @@ export class Connection {
       this.#lastWarning = undefined;
       this.#decryptionFailure = undefined;
       this.#rejectingNodes.clear();
-      if (apiKey.accept()) onNewKey();
+      if (apiKey.markAccepted()) onNewKey();
     });
     const wasStable = clock.now() - startedAt >= minStableStreamMs;
     if (wasStable) {
@@ -95,13 +95,13 @@ export class Connection {
       nodes.beginRound();
     }
     if (end !== 'ended' || !wasStable) nodes.advance();
-    return backoff.next();
+    return backoff.nextDelayMs();
   }
 
   async #poll(signal: AbortSignal): Promise<number> {
-    const { reads, nodes, values, apiKey, backOff: backoff, random, onPoll, onNewKey } = this.deps;
+    const { reads, nodes, values, apiKey, backoff, random, onPoll, onNewKey } = this.deps;
     const indexBeforeRead = values.index;
-    const update = await reads.ifChanged(nodes.current, {
+    const update = await reads.readIfChanged(nodes.current, {
       consistency: 'linearizable',
       timeoutMs: idleTimeoutMs,
       signal,
@@ -112,7 +112,7 @@ export class Connection {
     this.#decryptionFailure = undefined;
     applyRead(values, update, indexBeforeRead);
     onPoll();
-    if (apiKey.accept()) onNewKey();
+    if (apiKey.markAccepted()) onNewKey();
     if (this.#wasDisconnected) this.#nextStreamAttemptAt = 0;
     else
       this.#warn(
@@ -124,10 +124,10 @@ export class Connection {
 
   async #handleFailure(error: unknown, signal: AbortSignal): Promise<number> {
     if (signal.aborted) return 0;
-    const { nodes, apiKey, backOff: backoff, values } = this.deps;
+    const { nodes, apiKey, backoff, values } = this.deps;
     const message = error instanceof Error ? error.message : String(error);
     if (error instanceof NodeResponseError && error.status === 401) {
-      if (await apiKey.renew()) return backoff.next();
+      if (await apiKey.reload()) return backoff.nextDelayMs();
       this.#rejectingNodes.add(nodes.current);
     } else this.#rejectingNodes.delete(nodes.current);
     if (this.#rejectingNodes.size === nodes.count) {
@@ -135,19 +135,19 @@ export class Connection {
       this.#warn(`The API key was rejected, so the values are no longer updated: ${message}`);
       return rejectedKeyDelayMs * (1 + this.deps.random());
     }
-    if (isKeyMissing(error)) this.#decryptionFailure = { node: nodes.current, reason: message };
-    this.#wasDisconnected ||= !(error instanceof NodeResponseError) || isKeyMissing(error);
+    if (isSecretsKeyMissing(error)) this.#decryptionFailure = { node: nodes.current, reason: message };
+    this.#wasDisconnected ||= !(error instanceof NodeResponseError) || isSecretsKeyMissing(error);
     nodes.advance();
     if (values.ageMs > fallBackAfterMs && !this.#decryptionFailure)
       this.#warn(`Cannot watch any node, so the values are becoming stale: ${message}`);
-    if (error instanceof NodeResponseError && error.status === 429) return Math.max(error.retryAfterMs, backoff.next());
+    if (error instanceof NodeResponseError && error.status === 429) return Math.max(error.retryAfterMs, backoff.nextDelayMs());
     if (!nodes.allTried) return 0;
     nodes.beginRound();
     const decryptionFailure = this.#decryptionFailure;
     this.#decryptionFailure = undefined;
     return decryptionFailure
       ? this.#pollPartially(decryptionFailure.node, decryptionFailure.reason, signal)
-      : backoff.next();
+      : backoff.nextDelayMs();
   }
 
   /**
@@ -158,13 +158,13 @@ export class Connection {
     const { reads, values, random, warn } = this.deps;
     const { index, unavailable: previouslyUnavailable } = values;
     try {
-      const read = await reads.partial(node, { consistency: 'linearizable', timeoutMs: idleTimeoutMs, signal });
+      const read = await reads.readPartial(node, { consistency: 'linearizable', timeoutMs: idleTimeoutMs, signal });
       if (signal.aborted) return 0;
       if (read.unavailable.length > 0) values.replacePartial(read);
       else applyRead(values, read, index);
     } catch (error) {
       // Nodes before 0.4.0 serve all configs or none.
-      if (isKeyMissing(error) && previouslyUnavailable.length === 0) values.unavailable = values.keys;
+      if (isSecretsKeyMissing(error) && previouslyUnavailable.length === 0) values.unavailable = values.keys;
     }
     const { unavailable } = values;
     if (unavailable.length > 0 && unavailable.join() !== previouslyUnavailable.join())
@@ -199,5 +199,5 @@ export function applyRead(
   if (configs && (isDifferentHistory || index >= values.index))
     return values.replace({ configs, index, ageMs, project });
   values.advanceTo(index);
-  values.confirm(ageMs);
+  values.markCurrent(ageMs);
 }

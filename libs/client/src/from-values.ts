@@ -28,8 +28,8 @@ export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveCo
   set(values: Partial<Configs>): void;
   set(keyOrValues: string | Partial<Configs>, value?: unknown): void {
     const changed = typeof keyOrValues === 'string' ? { [keyOrValues]: value } : keyOrValues;
-    this.#liveValues.change(this.#liveValues.index + 1, this.#toReceived(changed));
-    this.#liveValues.confirm(0);
+    this.#liveValues.applyChange(this.#liveValues.index + 1, this.#toReceived(changed));
+    this.#liveValues.markCurrent(0);
   }
 
   #toReceived(values: object): readonly ReceivedConfig[] {

@@ -2,7 +2,7 @@ import type { ApiKey } from './api-key';
 import type { Backoff } from './backoff';
 import type { Clock } from './clock';
 import type { PartialValues, ProjectValues } from './live-values';
-import { isKeyMissing, NodeResponseError } from './node-requests';
+import { isSecretsKeyMissing, NodeResponseError } from './node-requests';
 import type { Nodes } from './nodes';
 import { sleep } from './sleep';
 import type { ProjectReads } from './project-reads';
@@ -16,13 +16,13 @@ export interface InitialValues extends ProjectValues {
 interface Round {
   readonly newest: InitialValues | undefined;
   /** The number of nodes that rejected the API key. */
-  readonly refusals: number;
+  readonly rejectionCount: number;
 }
 
 /** Tries the nodes in turn until one returns all values. */
 export class InitialRead {
   /** The last error of each node. */
-  readonly problems: Map<string, string> = new Map();
+  readonly errorsByNode: Map<string, string> = new Map();
   /**
    * A partial result from a node that could not decrypt every config. It is used if no node serves all configs in
    * time.
@@ -42,14 +42,14 @@ export class InitialRead {
   async run(waitMs: number, signal: AbortSignal): Promise<InitialValues | undefined> {
     const deadline = this.clock.now() + waitMs;
     for (let wasRejected = false; !signal.aborted;) {
-      const { newest, refusals: rejectionCount } = await this.#tryEachNode(deadline, signal);
+      const { newest, rejectionCount } = await this.#tryEachNode(deadline, signal);
       if (newest) return newest;
-      const hasNewKey = rejectionCount > 0 && (await this.apiKey.renew());
+      const hasNewKey = rejectionCount > 0 && (await this.apiKey.reload());
       const isRejected = rejectionCount === this.nodes.count;
       if (isRejected && (wasRejected || !hasNewKey)) return undefined;
       wasRejected = isRejected;
       // If a rejected key has just been replaced, retry immediately.
-      if (!isRejected) await sleep(this.clock, this.backoff.next(), signal);
+      if (!isRejected) await sleep(this.clock, this.backoff.nextDelayMs(), signal);
     }
     return undefined;
   }
@@ -63,31 +63,31 @@ export class InitialRead {
       // Split the remaining time, so that an unresponsive node leaves enough for the other nodes and for a local read.
       const request = { timeoutMs: Math.max(1, (deadline - this.clock.now()) / (2 * remaining)), signal };
       try {
-        const values = await this.reads.all(node, { ...request, consistency: 'linearizable' });
-        return { newest: { ...values, isConfirmed: true }, refusals: rejectionCount };
+        const values = await this.reads.readAll(node, { ...request, consistency: 'linearizable' });
+        return { newest: { ...values, isConfirmed: true }, rejectionCount };
       } catch (error) {
         if (signal.aborted) break;
         this.#recordError(node, error);
         // A node of another cluster does not know the key, so try the others too.
         if (error instanceof NodeResponseError && error.status === 401) rejectionCount += 1;
-        else if (isKeyMissing(error) && this.acceptsPartial) {
+        else if (isSecretsKeyMissing(error) && this.acceptsPartial) {
           const read = await this.reads
-            .partial(node, { ...request, consistency: 'linearizable' })
+            .readPartial(node, { ...request, consistency: 'linearizable' })
             .catch(() => undefined);
           if (read?.unavailable.length === 0)
-            return { newest: { ...read, isConfirmed: true }, refusals: rejectionCount };
+            return { newest: { ...read, isConfirmed: true }, rejectionCount };
           this.partial = read ?? this.partial;
         } else {
-          const local = await this.reads.all(node, { ...request, consistency: 'local' }).catch(() => undefined);
+          const local = await this.reads.readAll(node, { ...request, consistency: 'local' }).catch(() => undefined);
           if (local && local.index >= (newest?.index ?? 0)) newest = { ...local, isConfirmed: false };
         }
       }
       this.nodes.advance();
     }
-    return { newest, refusals: rejectionCount };
+    return { newest, rejectionCount };
   }
 
   #recordError(node: URL, error: unknown): void {
-    this.problems.set(node.origin, error instanceof Error ? error.message : String(error));
+    this.errorsByNode.set(node.origin, error instanceof Error ? error.message : String(error));
   }
 }

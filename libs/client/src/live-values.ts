@@ -37,9 +37,9 @@ export class LiveValues {
   #currentAt = -Infinity;
   #source: Source = 'defaults';
   /** The log index of the latest change to these values. Later indexes only affected other configs. */
-  changedAt = 0;
+  lastChangeIndex = 0;
   /** Incremented whenever the values are replaced by those of a different history, such as a restored backup. */
-  history = 0;
+  generation = 0;
   /** The project that the values belong to; undefined for defaults. */
   project: string | undefined;
   /** The keys of configs that exist but that no node can serve. They keep their last values. */
@@ -85,9 +85,9 @@ export class LiveValues {
   }
 
   /** Loads the cached values, before any listener is registered. */
-  load({ index, configs, ageMs, project }: ProjectValues): void {
+  loadCached({ index, configs, ageMs, project }: ProjectValues): void {
     this.#store.replace(index, configs);
-    this.changedAt = index;
+    this.lastChangeIndex = index;
     this.project = project;
     this.#source = 'cache';
     this.#currentAt = this.clock.now() - ageMs;
@@ -131,10 +131,10 @@ export class LiveValues {
   }
 
   /** Applies one log entry. */
-  change(index: number, configs: readonly ReceivedConfig[]): void {
+  applyChange(index: number, configs: readonly ReceivedConfig[]): void {
     const changes = this.#store.apply(index, configs);
     if (!changes) return;
-    this.changedAt = index;
+    this.lastChangeIndex = index;
     this.#source = 'live';
     this.#announceChanges(changes);
   }
@@ -145,15 +145,15 @@ export class LiveValues {
   }
 
   /** Records that the node's last message was current `ageMs` ago. */
-  confirm(ageMs: number): void {
+  markCurrent(ageMs: number): void {
     this.#source = 'live';
     this.#currentAt = Math.max(this.#currentAt, this.clock.now() - ageMs);
   }
 
   #replace({ index, configs, ageMs, project }: ProjectValues): StoredChanges {
-    if (index < this.index || (this.project !== undefined && this.project !== project)) this.history += 1;
+    if (index < this.index || (this.project !== undefined && this.project !== project)) this.generation += 1;
     const changes = this.#store.replace(index, configs);
-    if (changes.changes.length > 0) this.changedAt = index;
+    if (changes.changes.length > 0) this.lastChangeIndex = index;
     this.project = project;
     this.unavailable = [];
     this.#source = 'live';

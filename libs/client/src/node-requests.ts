@@ -23,7 +23,7 @@ export class NodeResponseError extends Error {
 }
 
 /** Whether a node rejected a request because it cannot decrypt a secret. */
-export const isKeyMissing = (error: unknown): error is NodeResponseError =>
+export const isSecretsKeyMissing = (error: unknown): error is NodeResponseError =>
   error instanceof NodeResponseError && error.code === 'secrets-key-missing';
 
 export interface NodeRequest {
@@ -36,7 +36,7 @@ export interface NodeRequest {
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
   /** Whether the request keeps the process alive. */
-  readonly holds?: boolean;
+  readonly keepsProcessAlive?: boolean;
 }
 
 export interface NodeResponse {
@@ -86,7 +86,7 @@ export class NodeRequests {
       body = '',
       timeoutMs,
       signal,
-      holds: keepsProcessAlive = false,
+      keepsProcessAlive = false,
     } = request;
     const proxy = this.settings.proxies.get(node);
     const controller = new AbortController();
@@ -94,7 +94,7 @@ export class NodeRequests {
     return new Promise((resolve, reject) => {
       const outgoing = beginRequest(new URL(node.pathname.replace(/\/$/, '') + path, node), {
         method,
-        holds: keepsProcessAlive,
+        keepsProcessAlive,
         proxy,
         signal: controller.signal,
         agents: this.#agents,

@@ -24,12 +24,12 @@ export interface OutgoingOptions {
   /** See `findProxy`. */
   readonly proxy: URL | undefined;
   /** Whether the request keeps the process alive. */
-  readonly holds: boolean;
+  readonly keepsProcessAlive: boolean;
 }
 
 /** Starts a request, through a proxy if one is set. The caller writes the body and ends the request. */
 export function beginRequest(target: URL, options: OutgoingOptions): ClientRequest {
-  const { method, headers, signal, agents, tls, proxy, holds: keepsProcessAlive } = options;
+  const { method, headers, signal, agents, tls, proxy, keepsProcessAlive } = options;
   const common = { method, headers, signal };
   const isSecure = target.protocol === 'https:';
   const outgoing =
@@ -61,7 +61,7 @@ function unrefSocket(socket: Socket): void {
 function createTunnel(
   target: URL,
   proxy: URL,
-  { signal, agents, tls, holds: keepsProcessAlive }: OutgoingOptions,
+  { signal, agents, tls, keepsProcessAlive }: OutgoingOptions,
 ): NonNullable<RequestOptions['createConnection']> {
   return (_options, done) => {
     const host = target.hostname.replace(/^\[(.*)\]$/, '$1');

@@ -11,7 +11,7 @@ export interface ReadRequest {
   readonly consistency: 'linearizable' | 'local';
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
-  readonly holds?: boolean;
+  readonly keepsProcessAlive?: boolean;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -31,33 +31,33 @@ export class ProjectReads {
   }
 
   /** Reads all values. */
-  async all(node: URL, request: ReadRequest): Promise<ProjectValues> {
-    const { answer: response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request);
+  async readAll(node: URL, request: ReadRequest): Promise<ProjectValues> {
+    const { response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request);
     this.#lastFullRead = { apiKey, etag: response.headers.etag };
     return { ...metadata, configs: parseResponse(node, () => parseProject(response.body)) };
   }
 
   /** Reads all values if they have changed since the last full read. Otherwise returns only their index. */
-  async ifChanged(node: URL, request: ReadRequest): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
-    const { answer: response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request, this.#lastFullRead);
+  async readIfChanged(node: URL, request: ReadRequest): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
+    const { response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request, this.#lastFullRead);
     if (response.status === 304) return metadata;
     this.#lastFullRead = { apiKey, etag: response.headers.etag };
     return { ...metadata, configs: parseResponse(node, () => parseProject(response.body)) };
   }
 
   /** Like `readAll`, but accepts a response that omits the configs that the node cannot decrypt. */
-  async partial(node: URL, request: ReadRequest): Promise<PartialValues> {
+  async readPartial(node: URL, request: ReadRequest): Promise<PartialValues> {
     // The values will no longer match the last ETag.
     this.#lastFullRead = undefined;
     const headers = { 'X-Config-Partial': 'true' };
-    const { answer: response, index, project, ageMs } = await this.#read(node, '/v1/read', { ...request, headers });
+    const { response, index, project, ageMs } = await this.#read(node, '/v1/read', { ...request, headers });
     const parse = () => ({ configs: parseProject(response.body), unavailable: parseUnavailable(response.body) });
     return { index, project, ageMs, ...parseResponse(node, parse) };
   }
 
   /** Reads one config. */
-  async one(node: URL, key: string, request: ReadRequest): Promise<ReceivedConfig> {
-    const { answer: response } = await this.#read(node, `/v1/read/${key}`, request);
+  async readOne(node: URL, key: string, request: ReadRequest): Promise<ReceivedConfig> {
+    const { response } = await this.#read(node, `/v1/read/${key}`, request);
     return parseResponse(node, () => parseConfig(response.body));
   }
 
@@ -77,7 +77,7 @@ export class ProjectReads {
     if (!Number.isSafeInteger(index))
       throw new NodeConnectionError(`${node.origin} responded, but is not a Config Guardian node`);
     const ageAtNodeMs = Number(response.headers['x-config-age'] ?? 0);
-    return { answer: response, apiKey, index, project, ageMs: this.clock.now() - sentAt + ageAtNodeMs };
+    return { response, apiKey, index, project, ageMs: this.clock.now() - sentAt + ageAtNodeMs };
   }
 }
 
@@ -86,7 +86,7 @@ interface CachedEtag {
   readonly apiKey: string;
 }
 
-type ReadResult = Omit<ProjectValues, 'configs'> & { readonly answer: NodeResponse; readonly apiKey: string };
+type ReadResult = Omit<ProjectValues, 'configs'> & { readonly response: NodeResponse; readonly apiKey: string };
 
 function parseResponse<Value>(node: URL, parse: () => Value): Value {
   try {

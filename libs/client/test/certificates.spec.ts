@@ -1,15 +1,15 @@
-import { anAuthority } from '../../raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../raft-node/test/a-certificate';
 import { ClientFixture } from './client-fixture';
 
-const [serverCa, clientCa] = [anAuthority('servers'), anAuthority('services')];
+const [serverCa, clientCa] = [aCertificateAuthority('servers'), aCertificateAuthority('services')];
 
 describe('connecting to a node or proxy that requires a client certificate', () => {
   const fixture = new ClientFixture();
   beforeAll(async () => {
     const mutualTls = { requestCert: true, rejectUnauthorized: true, ca: clientCa.ca };
-    await fixture.node({ app: 1 }, { ...serverCa.issue('127.0.0.1'), ...mutualTls });
+    await fixture.startNode({ app: 1 }, { ...serverCa.issue('127.0.0.1'), ...mutualTls });
   });
-  afterAll(() => fixture.end());
+  afterAll(() => fixture.close());
 
   it('presents the certificate from the options', async () => {
     const config = await fixture.connect({ tls: { ...clientCa.issue('checkout'), ca: serverCa.ca } });

@@ -12,12 +12,12 @@ export class ClientFixture {
   readonly warnings: string[] = [];
   readonly nodes: ScriptedNode[] = [];
   /** Records reads and streams, but not applied-index reports. */
-  readonly sent = new SentRequests(({ method }) => method === 'GET');
+  readonly sentRequests = new SentRequests(({ method }) => method === 'GET');
   /** The value that `random` returns. With 0, delays are minimal and nodes are tried in order. */
   randomValue = 0;
   readonly #clients: LiveConfigs[] = [];
 
-  async node(configs?: Readonly<Record<string, unknown>>, tls?: ServerOptions): Promise<ScriptedNode> {
+  async startNode(configs?: Readonly<Record<string, unknown>>, tls?: ServerOptions): Promise<ScriptedNode> {
     const node = await ScriptedNode.start(configs, tls);
     this.nodes.push(node);
     return node;
@@ -40,9 +40,9 @@ export class ClientFixture {
     return client;
   }
 
-  async end(): Promise<void> {
+  async close(): Promise<void> {
     await Promise.all(this.#clients.map((client) => client.close()));
     await Promise.all(this.nodes.map((node) => node.close()));
-    this.sent.stop();
+    this.sentRequests.stop();
   }
 }

@@ -4,7 +4,7 @@ import type { ScriptedNode } from './scripted-node';
 
 let fixture: ClientFixture;
 beforeEach(() => void (fixture = new ClientFixture()));
-afterEach(() => fixture.end());
+afterEach(() => fixture.close());
 
 const second = 1_000;
 const waitForStream = (node: ScriptedNode): Promise<true> => eventually('a stream', () => node.streams.size === 1);
@@ -20,7 +20,7 @@ async function advance(ms: number, onStep: () => void = () => undefined): Promis
 
 describe('watch stream', () => {
   it('delivers changes, deletions and snapshots, each exactly once', async () => {
-    const node = await fixture.node({ a: 1, b: 1 });
+    const node = await fixture.startNode({ a: 1, b: 1 });
     const config = await fixture.connect();
     await waitForStream(node);
     const notifications: unknown[] = [];
@@ -47,11 +47,11 @@ describe('watch stream', () => {
   });
 
   it('fails over after 15 s without data, and resumes from the same index', async () => {
-    const [silent, other] = [await fixture.node({ a: 1 }), await fixture.node({ a: 1 })];
+    const [silent, other] = [await fixture.startNode({ a: 1 }), await fixture.startNode({ a: 1 })];
     await fixture.connect();
     await waitForStream(silent);
     silent.change({ a: 2 });
-    await eventually('the idle timer is set', () => fixture.clock.has(15 * second));
+    await eventually('the idle timer is set', () => fixture.clock.hasTimer(15 * second));
     await advance(14 * second);
     expect(silent.streams.size).toBe(1);
     await advance(3 * second);
@@ -64,7 +64,7 @@ describe('watch stream', () => {
     ['from the same index with a rotated key of the same project', 'cfg_aaaaaaaaaaaa_new', '10'],
     ['with a full snapshot if the new key belongs to another project', 'cfg_bbbbbbbbbbbb_new', '0'],
   ])('resumes %s', async (_description, next, lastEventId) => {
-    const node = await fixture.node({ a: 'staging' });
+    const node = await fixture.startNode({ a: 'staging' });
     // The first key does not encode its project, so the node reports it.
     let apiKey = 'cfg_of_an_older_node';
     node.scope = 'aaaaaaaaaaaa-cccccccccccc';
@@ -90,7 +90,7 @@ describe('watch stream', () => {
   });
 
   it('leaves a partitioned node', async () => {
-    const [partitioned, other] = [await fixture.node({ a: 1 }), await fixture.node({ a: 1 })];
+    const [partitioned, other] = [await fixture.startNode({ a: 1 }), await fixture.startNode({ a: 1 })];
     const config = await fixture.connect();
     await waitForStream(partitioned);
     partitioned.ageMs = 15 * second;
@@ -104,7 +104,7 @@ describe('watch stream', () => {
   });
 
   it('reports the age of the values, and enforces maxAgeMs', async () => {
-    const node = await fixture.node({ stop: false });
+    const node = await fixture.startNode({ stop: false });
     const config = await fixture.connect();
     await waitForStream(node);
     await advance(10 * second);
@@ -123,7 +123,7 @@ describe('watch stream', () => {
   });
 
   it('waits between one and ten seconds after each round through all nodes', async () => {
-    const nodes = [await fixture.node({ a: 1 }), await fixture.node({ a: 1 })];
+    const nodes = [await fixture.startNode({ a: 1 }), await fixture.startNode({ a: 1 })];
     await fixture.connect();
     await waitForStream(nodes[0] as ScriptedNode);
     for (const node of nodes) node.mode = 'stopping';
@@ -141,11 +141,11 @@ describe('watch stream', () => {
     expect(Math.min(...delays)).toBeGreaterThanOrEqual(second);
     expect(Math.max(...delays)).toBeLessThanOrEqual(11 * second);
     expect(delays.at(-1)).toBeGreaterThanOrEqual(9.5 * second);
-    expect(fixture.sent.maxOpen).toBe(1);
+    expect(fixture.sentRequests.maxOpen).toBe(1);
   });
 
   it('keeps the values while the API key is rejected, and resumes with the new key', async () => {
-    const node = await fixture.node({ a: 1 });
+    const node = await fixture.startNode({ a: 1 });
     let apiKey = 'cfg_old';
     const config = await fixture.connect({ apiKey: () => apiKey });
     await waitForStream(node);
@@ -166,7 +166,7 @@ describe('watch stream', () => {
 
 describe('a freshly installed node that rejects the API key', () => {
   it('is skipped at startup and on failover', async () => {
-    const [freshNode, healthy] = [await fixture.node(), await fixture.node({ a: 1 })];
+    const [freshNode, healthy] = [await fixture.startNode(), await fixture.startNode({ a: 1 })];
     freshNode.acceptedKey = 'cfg_of_another_cluster';
     const config = await fixture.connect();
     expect(config.get('a')).toBe(1);
@@ -183,7 +183,7 @@ describe('a freshly installed node that rejects the API key', () => {
 
 describe('polling fallback', () => {
   it('polls every ten seconds after two minutes without a stream, retries streaming every five minutes, and switches back', async () => {
-    const node = await fixture.node({ a: 1 });
+    const node = await fixture.startNode({ a: 1 });
     node.mode = 'buffered';
     const config = await fixture.connect();
     await advance(118 * second);
@@ -206,11 +206,11 @@ describe('polling fallback', () => {
     node.mode = 'healthy';
     await advance(320 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);
-    expect(fixture.sent.maxOpen).toBe(1);
+    expect(fixture.sentRequests.maxOpen).toBe(1);
   });
 
   it('does not mistake a long outage for blocked streams', async () => {
-    const node = await fixture.node({ a: 1 });
+    const node = await fixture.startNode({ a: 1 });
     await fixture.connect();
     await waitForStream(node);
     node.mode = 'stopping';
@@ -224,7 +224,7 @@ describe('polling fallback', () => {
 
 describe('confirm', () => {
   it("returns the quorum's value, and applies everything that changed with it", async () => {
-    const node = await fixture.node({ a: 1, b: 1 });
+    const node = await fixture.startNode({ a: 1, b: 1 });
     const config = await fixture.connect();
     await waitForStream(node);
     node.send('id: 1');
@@ -243,7 +243,7 @@ describe('confirm', () => {
 
 describe('applied-index reports', () => {
   it('are sent within two seconds, batched, and once more on close', async () => {
-    const node = await fixture.node({ a: 1 });
+    const node = await fixture.startNode({ a: 1 });
     const config = await fixture.connect({ app: 'shop é', instance: 'one' });
     await waitForStream(node);
     // Use the maximum report delay.
@@ -258,11 +258,11 @@ describe('applied-index reports', () => {
     await config.close();
     expect(reports().at(-1)).toMatchObject({ index: 17, leaving: true });
     await eventually('the stream is closed', () => node.streams.size === 0);
-    expect(node.open).toBe(0);
+    expect(node.openRequestCount).toBe(0);
   });
 
   it('follow sayApplied if saysApplied is set', async () => {
-    const node = await fixture.node({ a: 1 });
+    const node = await fixture.startNode({ a: 1 });
     const config = await fixture.connect({ saysApplied: true });
     await waitForStream(node);
     const reported = () => node.requestsTo('/v1/watch/applied').map(({ body }) => JSON.parse(body).index);

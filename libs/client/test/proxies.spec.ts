@@ -1,6 +1,6 @@
 import dns from 'node:dns';
 import { eventually } from '../../../test/support/eventually';
-import { anAuthority } from '../../raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../raft-node/test/a-certificate';
 import { findProxy } from '../src/proxies';
 import { ClientFixture } from './client-fixture';
 import { ScriptedProxy } from './scripted-proxy';
@@ -54,7 +54,7 @@ describe('findProxy', () => {
 });
 
 describe('a client behind a proxy', () => {
-  const authority = anAuthority('servers');
+  const authority = aCertificateAuthority('servers');
   let fixture: ClientFixture;
   let proxy: ScriptedProxy;
   const environment = { ...process.env };
@@ -72,13 +72,13 @@ describe('a client behind a proxy', () => {
   afterEach(async () => {
     process.env = { ...environment };
     jest.restoreAllMocks();
-    await fixture.end();
+    await fixture.close();
     await proxy.close();
   });
 
   it.each(['http', 'https'])('reads, watches and reports over %s', async (scheme) => {
     const tls = scheme === 'https' ? { ca: authority.ca } : {};
-    const node = await fixture.node({ app: 1 }, scheme === 'https' ? authority.issue('cg.test') : undefined);
+    const node = await fixture.startNode({ app: 1 }, scheme === 'https' ? authority.issue('cg.test') : undefined);
     const config = await fixture.connect({ urls: `${scheme}://cg.test:${node.port}`, tls });
     await eventually('a stream', () => node.streams.size === 1);
     node.change({ app: 2 });
@@ -100,7 +100,7 @@ describe('a client behind a proxy', () => {
   });
 
   it('connects to loopback directly, unless the proxy option is set', async () => {
-    const node = await fixture.node({ app: 1 });
+    const node = await fixture.startNode({ app: 1 });
     await fixture.connect();
     await eventually('a stream', () => node.streams.size === 1);
     expect(proxy.requests).toEqual([]);
@@ -109,7 +109,7 @@ describe('a client behind a proxy', () => {
   });
 
   it('connects directly if the proxy option is null', async () => {
-    const node = await fixture.node({ app: 1 });
+    const node = await fixture.startNode({ app: 1 });
     const config = await fixture.connect({ urls: `http://cg.test:${node.port}`, proxy: null });
     expect([config.get('app'), proxy.requests]).toEqual([1, []]);
   });
@@ -134,7 +134,7 @@ describe('a client behind a proxy', () => {
 
   it('warns about an invalid proxy variable and connects directly', async () => {
     process.env['HTTP_PROXY'] = 'socks5://127.0.0.1:1';
-    const node = await fixture.node({ app: 1 });
+    const node = await fixture.startNode({ app: 1 });
     const config = await fixture.connect({ urls: `http://cg.test:${node.port}` });
     expect(config.get('app')).toBe(1);
     expect(fixture.warnings).toEqual([

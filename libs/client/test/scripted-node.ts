@@ -42,7 +42,7 @@ export class ScriptedNode {
   servesPartially = true;
   readonly requests: RecordedRequest[] = [];
   /** The number of open requests, excluding reports. */
-  open = 0;
+  openRequestCount = 0;
   readonly streams = new Set<ServerResponse>();
   readonly #log: { readonly index: number; readonly frame: string }[] = [];
   #onStream: (() => void) | undefined;
@@ -126,8 +126,8 @@ export class ScriptedNode {
     const { method = '', url = '', headers } = request;
     this.requests.push({ method, path: url, headers, body: Buffer.concat(chunks).toString() });
     if (method === 'POST') return void response.writeHead(204).end();
-    this.open += 1;
-    response.once('close', () => (this.open -= 1));
+    this.openRequestCount += 1;
+    response.once('close', () => (this.openRequestCount -= 1));
     const isStream = url.startsWith('/v1/watch');
     if (this.acceptedKey !== null && headers['x-api-key'] !== this.acceptedKey)
       return this.#sendProblem(response, 401, 'invalid-api-key');

@@ -31,17 +31,17 @@ export class SimulatedClock implements Clock {
   }
 
   /** The number of pending timers. */
-  get waiting(): number {
+  get pendingTimerCount(): number {
     return this.#timers.size;
   }
 
-  has(ms: number): boolean {
+  hasTimer(ms: number): boolean {
     return [...this.#timers].some((timer) => timer.ms === ms);
   }
 
   /** Resolves once a timer with exactly this duration is set. */
   async waitForTimer(ms: number): Promise<void> {
-    if (!this.has(ms)) await new Promise<void>((resolve) => (this.#awaited = { ms, resolve }));
+    if (!this.hasTimer(ms)) await new Promise<void>((resolve) => (this.#awaited = { ms, resolve }));
   }
 
   advance(ms: number): void {

@@ -20,7 +20,7 @@ import { ClientFixture } from './client-fixture';
 const folder = mkdtempSync(join(tmpdir(), 'config-client-'));
 let fixture: ClientFixture;
 beforeEach(() => void (fixture = new ClientFixture()));
-afterEach(() => fixture.end());
+afterEach(() => fixture.close());
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 let files = 0;
@@ -30,10 +30,10 @@ const newCachePath = (): string => join(folder, 'cache', `${(files += 1)}.json`)
 async function writeCacheFile(port: number, index: number, apiKey = 'cfg_test'): Promise<string> {
   const earlierFixture = new ClientFixture();
   const cacheFile = newCachePath();
-  const node = await earlierFixture.node({ app: { port } });
+  const node = await earlierFixture.startNode({ app: { port } });
   node.index = index;
   await earlierFixture.connect({ cacheFile, apiKey });
-  await earlierFixture.end();
+  await earlierFixture.close();
   return cacheFile;
 }
 
@@ -45,7 +45,7 @@ async function withFastClock<Result>(promise: Promise<Result>): Promise<Result> 
 
 describe('startup', () => {
   it('reads the values, then watches from their index', async () => {
-    const node = await fixture.node({ app: { port: 80 }, other: 1 });
+    const node = await fixture.startNode({ app: { port: 80 }, other: 1 });
     const config = await fixture.connect({ keys: ['app', 'other'] });
     expect([config.get('app'), config.status]).toEqual([{ port: 80 }, { source: 'live', index: 10, ageMs: 0 }]);
     await eventually('a stream', () => node.streams.size === 1);
@@ -58,10 +58,10 @@ describe('startup', () => {
 
   it('skips nodes that are stopping, unresponsive or down', async () => {
     const [stopping, frozen, gone, healthy] = [
-      await fixture.node(),
-      await fixture.node(),
-      await fixture.node(),
-      await fixture.node({ app: 1 }),
+      await fixture.startNode(),
+      await fixture.startNode(),
+      await fixture.startNode(),
+      await fixture.startNode({ app: 1 }),
     ];
     [stopping.mode, frozen.mode] = ['stopping', 'frozen'];
     const urls = fixture.nodes.map(({ url }) => url);
@@ -74,7 +74,7 @@ describe('startup', () => {
 
   it('uses the newest values of any node or the cache file when there is no quorum', async () => {
     const cacheFile = await writeCacheFile(2, 20);
-    const [older, newer] = [await fixture.node({ app: { port: 1 } }), await fixture.node({ app: { port: 3 } })];
+    const [older, newer] = [await fixture.startNode({ app: { port: 1 } }), await fixture.startNode({ app: { port: 3 } })];
     [older.mode, newer.mode, newer.index, newer.ageMs] = ['partitioned', 'partitioned', 30, 7_000];
     const fromNode = await withFastClock(fixture.connect({ cacheFile }));
     expect([fromNode.get('app'), fromNode.status]).toMatchObject([{ port: 3 }, { source: 'live', index: 30 }]);
@@ -109,7 +109,7 @@ describe('startup', () => {
   });
 
   it('keeps connecting after a fallback, and notifies listeners once a node responds', async () => {
-    const node = await fixture.node({ app: { port: 3 } });
+    const node = await fixture.startNode({ app: { port: 3 } });
     node.mode = 'stopping';
     const config = await withFastClock(fixture.connect({ defaults: { app: { port: 1 } } }));
     const calls: unknown[] = [];
@@ -127,7 +127,7 @@ describe('startup', () => {
   });
 
   it('reloads a rejected API key once, and fails immediately if it is unchanged', async () => {
-    const node = await fixture.node({ app: 1 });
+    const node = await fixture.startNode({ app: 1 });
     node.acceptedKey = 'cfg_new';
     await expect(fixture.connect()).rejects.toThrow('returned HTTP 401: scripted invalid-api-key');
     const keys = ['cfg_old', 'cfg_new'];
@@ -137,7 +137,7 @@ describe('startup', () => {
 
   it('replays changes since the last run to new listeners', async () => {
     const cacheFile = await writeCacheFile(2, 20);
-    const node = await fixture.node({ app: { port: 3 }, same: 1 });
+    const node = await fixture.startNode({ app: { port: 3 }, same: 1 });
     node.index = 25;
     const config = await fixture.connect({ cacheFile });
     const calls: unknown[] = [];
@@ -155,7 +155,7 @@ describe('startup', () => {
 describe('cache file', () => {
   it('preserves number literals, is readable only by its owner, and leaves no temporary file', async () => {
     const cacheFile = newCachePath();
-    const node = await fixture.node();
+    const node = await fixture.startNode();
     node.configs.set('big', { version: 3, content: '{"id":9223372036854775807}' });
     const config = await fixture.connect({ cacheFile });
     await config.close();
@@ -174,7 +174,7 @@ describe('cache file', () => {
     utimesSync(killedWhileWriting[0] ?? '', 0, 0);
     const before = readFileSync(cacheFile, 'utf8');
     const reader = openSync(cacheFile, 'r');
-    const node = await fixture.node({ app: { port: 3 } });
+    const node = await fixture.startNode({ app: { port: 3 } });
     node.index = 25;
     await (await fixture.connect({ cacheFile })).close();
     expect(readFileSync(reader, 'utf8')).toBe(before);
@@ -192,7 +192,7 @@ describe('cache file', () => {
   ])('ignores %s with a warning', async (_description, corrupt, warning) => {
     const cacheFile = await writeCacheFile(2, 20);
     writeFileSync(cacheFile, corrupt(readFileSync(cacheFile, 'utf8')));
-    await fixture.node({ app: { port: 1 } });
+    await fixture.startNode({ app: { port: 1 } });
     const config = await fixture.connect({ cacheFile });
     expect(config.get('app')).toEqual({ port: 1 });
     expect(fixture.warnings).toEqual([expect.stringMatching(warning)]);
@@ -202,7 +202,7 @@ describe('cache file', () => {
   it('ignores a file from another project, or one that lacks a config', async () => {
     const foreign = await writeCacheFile(2, 20, 'cfg_other');
     const cacheFile = newCachePath();
-    const node = await fixture.node({ app: 1 });
+    const node = await fixture.startNode({ app: 1 });
     await (await fixture.connect({ cacheFile, keys: ['app'] })).close();
     node.mode = 'stopping';
     const defaults = { app: 0 };
@@ -220,7 +220,7 @@ describe('cache file', () => {
   });
 
   it('is used with a rotated API key of the same project while no node responds', async () => {
-    const [cacheFile, node] = [newCachePath(), await fixture.node({ app: 1 })];
+    const [cacheFile, node] = [newCachePath(), await fixture.startNode({ app: 1 })];
     // The old key predates keys that encode their project.
     node.scope = 'aaaaaaaaaaaa';
     const earlierClient = await fixture.connect({ cacheFile, apiKey: 'cfg_old' });
@@ -248,7 +248,7 @@ describe('cache file', () => {
   });
 
   it("never stores one project's values under another project's key", async () => {
-    const [cacheFile, node] = [newCachePath(), await fixture.node({ app: 'staging' })];
+    const [cacheFile, node] = [newCachePath(), await fixture.startNode({ app: 'staging' })];
     const [old, next] = ['cfg_aaaaaaaaaaaa_old', 'cfg_bbbbbbbbbbbb_new'];
     let isReplaced = false;
     const apiKey = (): string => {
@@ -269,7 +269,7 @@ describe('cache file', () => {
 
   it('is rewritten once a node accepts a new API key, even if no config changes', async () => {
     const cacheFile = newCachePath();
-    const node = await fixture.node({ app: 1 });
+    const node = await fixture.startNode({ app: 1 });
     let apiKey = 'cfg_old';
     await fixture.connect({ cacheFile, apiKey: () => apiKey });
     const hasKeyHash = (key: string): boolean =>
@@ -281,7 +281,7 @@ describe('cache file', () => {
   });
 
   it('only causes a warning if it cannot be written', async () => {
-    await fixture.node({ app: 1 });
+    await fixture.startNode({ app: 1 });
     const cacheFile = join(newCachePath(), 'below-a-file.json');
     mkdirSync(dirname(dirname(cacheFile)), { recursive: true });
     writeFileSync(dirname(cacheFile), '');

@@ -8,12 +8,12 @@ import type { ScriptedNode } from './scripted-node';
 
 let fixture: ClientFixture;
 beforeEach(() => void (fixture = new ClientFixture()));
-afterEach(() => fixture.end());
+afterEach(() => fixture.close());
 
 /** Advances the clock only while no request is in flight, so that none times out on a busy machine. */
 const advanceUntil = (description: string, isDone: () => boolean): Promise<true> =>
   eventually(description, () => {
-    if (!isDone() && fixture.sent.open === 0) fixture.clock.advance(500);
+    if (!isDone() && fixture.sentRequests.open === 0) fixture.clock.advance(500);
     return isDone();
   });
 
@@ -23,7 +23,7 @@ function loseSecretsKey(node: ScriptedNode): void {
 }
 
 async function connectToNode(): Promise<{ node: ScriptedNode; config: LiveConfigs }> {
-  const node = await fixture.node({ db: 'old', flags: 1 });
+  const node = await fixture.startNode({ db: 'old', flags: 1 });
   const config = await fixture.connect();
   await eventually('a stream', () => node.streams.size === 1);
   return { node, config };
@@ -59,7 +59,7 @@ describe('a config that no node can decrypt', () => {
 });
 
 it('fails over without a warning if only one node cannot decrypt', async () => {
-  const [broken, healthy] = [await fixture.node({ db: 'old' }), await fixture.node({ db: 'old' })];
+  const [broken, healthy] = [await fixture.startNode({ db: 'old' }), await fixture.startNode({ db: 'old' })];
   const config = await fixture.connect();
   await eventually('a stream', () => broken.streams.size === 1);
   broken.undecryptable.add('db');
@@ -70,7 +70,7 @@ it('fails over without a warning if only one node cannot decrypt', async () => {
 
 describe('startup while a config cannot be decrypted', () => {
   async function start(options: Partial<ConnectOptions>): Promise<LiveConfigs> {
-    loseSecretsKey(await fixture.node({ db: 'old', flags: 1 }));
+    loseSecretsKey(await fixture.startNode({ db: 'old', flags: 1 }));
     let isSettled = false;
     const starting = fixture.connect({ waitMs: 5_000, ...options }).finally(() => (isSettled = true));
     const [config] = await Promise.all([starting, advanceUntil('the start ends', () => isSettled)]);

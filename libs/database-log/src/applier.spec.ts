@@ -8,15 +8,15 @@ describe('Applier', () => {
       throw error;
     };
     const applier = new Applier<string>({ consumer, onApplied: () => undefined, fail });
-    consumer.close();
+    consumer.pause();
     const commands = [Buffer.alloc(33 * 1024 ** 2)];
     applier.add({ first: 1, last: 1, id: 1, previous: 0, term: 1, at: 1, commands }, 1);
     const applied: number[] = [];
     // A read and a proposal may wait at the same time.
-    const waiters = [1, 2].map(() => applier.waitForRoom().then(() => applied.push(consumer.appliedIndex)));
+    const waiters = [1, 2].map(() => applier.waitForCapacity().then(() => applied.push(consumer.appliedIndex)));
     await new Promise((resolve) => setImmediate(resolve));
     expect(applied).toEqual([]);
-    consumer.reopen();
+    consumer.resume();
     await Promise.all(waiters);
     await applier.applied.untilReached(1);
     expect(applied).toHaveLength(2);

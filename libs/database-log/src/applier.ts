@@ -49,7 +49,7 @@ export class Applier<Result> {
   }
 
   /** Resolves when more commands may be added, which is immediately unless the queue is full. */
-  async waitForRoom(): Promise<void> {
+  async waitForCapacity(): Promise<void> {
     if (this.#queuedBytes > maxQueuedBytes && !this.#isStopped)
       await new Promise<void>((resolve) => this.#capacityWaiters.push(resolve));
   }

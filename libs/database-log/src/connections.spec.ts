@@ -20,7 +20,7 @@ describe('Connections to an unresponsive database', () => {
       connection: { host: '127.0.0.1', port: (server.address() as AddressInfo).port, user: 'nobody', ssl: false },
       timing: { ...defaultTiming, reconnectMs: 1, hangMs: 5 },
       onOpen: () => undefined,
-      onOtherPrimary: () => undefined,
+      onPrimaryChanged: () => undefined,
       onWarning: () => undefined,
     });
     connections.start();

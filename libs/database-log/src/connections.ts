@@ -21,7 +21,7 @@ export interface ConnectionsOptions {
   readonly timing: DatabaseLogTiming;
   readonly onOpen: (purpose: Purpose, session: Session) => void;
   /** Called when a connection reaches a different primary than before. */
-  readonly onOtherPrimary: () => void;
+  readonly onPrimaryChanged: () => void;
   readonly onWarning: (message: string) => void;
 }
 
@@ -131,10 +131,10 @@ export class Connections {
     this.#trackServer(session.server);
     if (this.#sessions.size === purposes.length) await this.#closeOrphaned(session);
     const purpose = purposes.find((candidate) => !this.#sessions.has(candidate));
-    if (purpose === undefined || this.#isStopped || session.lost)
+    if (purpose === undefined || this.#isStopped || session.closeReason)
       return session.close(new Error('the connection is not needed'));
     this.#sessions.set(purpose, session);
-    session.onLost((error) => {
+    session.onClose((error) => {
       if (this.#sessions.get(purpose) === session) this.#sessions.delete(purpose);
       this.#onFailure(error.message);
       if (!this.#isStopped) this.#reconnectIfNeeded();
@@ -149,7 +149,7 @@ export class Connections {
     if (previousServer?.systemId === server.systemId && previousServer.timeline === server.timeline) return;
     this.#server = server;
     for (const session of this.#sessions.values()) session.close(new Error('the primary has changed'));
-    if (previousServer !== undefined) this.options.onOtherPrimary();
+    if (previousServer !== undefined) this.options.onPrimaryChanged();
   }
 
   /**
@@ -158,7 +158,7 @@ export class Connections {
    */
   async #closeOrphaned(session: Session): Promise<void> {
     for (const hanging of this.#hangingSessions) {
-      const isExecuting = (await session.ask(findBackend, [hanging.pid])).length > 0;
+      const isExecuting = (await session.query(findBackend, [hanging.pid])).length > 0;
       if (!isExecuting) hanging.close(new Error('the connection to the database was lost'));
     }
   }

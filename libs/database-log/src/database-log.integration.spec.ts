@@ -4,7 +4,7 @@ import { describeReplicatedLog } from '../../raft-node/test/replicated-log.contr
 import { ReplicaCluster, TestReplica } from '../test/test-replicas';
 
 describeReplicatedLog('three replicas on one PostgreSQL', async (count) => {
-  const cluster = await ReplicaCluster.with(count);
+  const cluster = await ReplicaCluster.create(count);
   return {
     members: cluster.replicas,
     settled: (promise) => promise,
@@ -15,7 +15,7 @@ describeReplicatedLog('three replicas on one PostgreSQL', async (count) => {
 
 describe('DatabaseLog', () => {
   let cluster: ReplicaCluster;
-  beforeEach(async () => (cluster = await ReplicaCluster.with(2)));
+  beforeEach(async () => (cluster = await ReplicaCluster.create(2)));
   afterEach(() => cluster.close());
   const bothReplicas = (): [TestReplica, TestReplica] => cluster.replicas as [TestReplica, TestReplica];
 
@@ -45,7 +45,7 @@ describe('DatabaseLog', () => {
     expect(index).toBeLessThan(before + 65_536);
     await cluster.until('both have caught up', () => one.consumer.appliedIndex === index);
     expect(one.consumer.commands).toEqual(['before', 'after']);
-    expect([one.behind, two.behind]).toEqual([[], []]);
+    expect([one.reloadReasons, two.reloadReasons]).toEqual([[], []]);
   });
 
   it('tells a replica to reload its state when a failover lost entries that it applied', async () => {
@@ -60,8 +60,8 @@ describe('DatabaseLog', () => {
         UPDATE log_head SET last_index = $1, last_batch = $2, previous_index = $3, previous_batch = $4, server = 'former/1'`,
       [keptIndex, head?.['last_batch'], head?.['previous_index'], head?.['previous_batch']],
     );
-    await cluster.until('both have noticed', () => one.behind.length + two.behind.length === 2);
-    expect(one.behind[0]).toMatch(/lost entries that this replica applied/);
+    await cluster.until('both have noticed', () => one.reloadReasons.length + two.reloadReasons.length === 2);
+    expect(one.reloadReasons[0]).toMatch(/lost entries that this replica applied/);
     const restarted = new TestReplica('replica-3', cluster.database.url, { exposedIndex: lostIndex });
     cluster.replicas.push(restarted);
     await restarted.start(keptIndex);
@@ -76,7 +76,7 @@ describe('DatabaseLog', () => {
     const late = new TestReplica('replica-3', cluster.database.url);
     cluster.replicas.push(late);
     await expect(late.start(index - 1)).rejects.toMatchObject({ code: 'no-leader' });
-    expect(late.behind).toEqual([
+    expect(late.reloadReasons).toEqual([
       expect.stringMatching(/^the log starts at \d+, but this replica has applied only up to/),
     ]);
   });
@@ -139,7 +139,7 @@ describe('DatabaseLog', () => {
       method === 'echo'
         ? Promise.resolve(Buffer.concat([Buffer.from('heard '), body]))
         : Promise.reject(new PeerError('unknown', `no ${method} here`));
-    await cluster.add('replica-3', { answer: handleRequest });
+    await cluster.add('replica-3', { handleRequest });
     const [one] = bothReplicas();
     await cluster.until('the new replica is visible', () => one.log.peers.some(({ nodeId }) => nodeId === 'replica-3'));
     const responses = Array.from({ length: 20 }, (_, n) =>

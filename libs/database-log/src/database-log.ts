@@ -4,7 +4,7 @@ import type {
   LogIdentity,
   LogStatus,
   PeerIdentity,
-  Proposed,
+  ProposalResult,
   ReplicatedLog,
   WaitOptions,
 } from '@config-guardian/raft-node';
@@ -13,7 +13,7 @@ import { Applier } from './applier';
 import { ReadConfirmer } from './read-confirmer';
 import { Connections } from './connections';
 import type { Purpose } from './connections';
-import { Feed, LogBehind } from './feed';
+import { Feed, StateReloadRequired } from './feed';
 import { defaultTimeoutMs } from './options';
 import type { DatabaseLogLimits, DatabaseLogOptions, DatabaseLogTiming } from './options';
 import { Throttle } from './throttle';
@@ -21,7 +21,7 @@ import { Proposer } from './proposer';
 import { ReplicaMessages } from './replica-messages';
 import { Replicas } from './replicas';
 import type { Session } from './session';
-import { removeReplicas, trim } from './statements';
+import { removeReplicas, trimEntries } from './statements';
 import { statusOf } from './status';
 import { textArray } from './text-array';
 
@@ -61,7 +61,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
 
   constructor(private readonly config: DatabaseLogConfig) {
     const { options, timing, identity } = config;
-    const { onPeer = noop, onWarning = noop, answer: handleRequest = rejectUnknownMethod } = options;
+    const { onPeer = noop, onWarning = noop, handleRequest = rejectUnknownMethod } = options;
     this.identity = identity;
     this.member = memberId(identity.nodeId, identity.incarnation);
     this.#throttles = {
@@ -76,7 +76,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       connection: options.connection,
       timing,
       onOpen: (purpose, session) => this.#assignSession(purpose, session),
-      onOtherPrimary: options.onOtherPrimary ?? noop,
+      onPrimaryChanged: options.onPrimaryChanged ?? noop,
       onWarning,
     });
     this.#replicas = new Replicas({
@@ -87,12 +87,12 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       // 0 while the state is loading, so that the log is not trimmed.
       appliedIndex: () => this.#running?.applier.applied.value ?? 0,
       canLead: () => this.#phase === 'serving',
-      durable: () => this.#connections.get('propose'),
+      durableSession: () => this.#connections.get('propose'),
       onPeer,
     });
     this.#messages = new ReplicaMessages({
       member: this.member,
-      answer: handleRequest,
+      handleRequest,
       peerOf: (member) => this.#peerOf(member),
     });
     this.#connections.start();
@@ -113,7 +113,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     const sharedOptions = { feed, clusterId: identity.clusterId, timing, limits, describeProblem, fail };
     const confirmer = new ReadConfirmer({
       ...sharedOptions,
-      waitForRoom: () => applier.waitForRoom(),
+      waitForCapacity: () => applier.waitForCapacity(),
       exposedIndex: options.exposedIndex ?? 0,
     });
     const proposer = new Proposer<Result>({
@@ -137,7 +137,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     await this.#replicas.heartbeat();
   }
 
-  propose(data: Uint8Array, { deadlineMs }: WaitOptions = {}): Promise<Proposed<Result>> {
+  propose(data: Uint8Array, { deadlineMs }: WaitOptions = {}): Promise<ProposalResult<Result>> {
     return this.#whenServing(({ proposer }) =>
       proposer.propose(data, deadlineMs ?? performance.now() + defaultTimeoutMs),
     );
@@ -150,7 +150,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   }
 
   get gatherMs(): number {
-    return this.#throttles.reads.ms;
+    return this.#throttles.reads.pauseMs;
   }
 
   changeMembership(): Promise<void> {
@@ -210,16 +210,16 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
 
   #assignSession(purpose: Purpose, session: Session): void {
     if (purpose === 'propose') {
-      this.#running?.proposer.use(session);
+      this.#running?.proposer.setSession(session);
       // A write needs both the proposer and the confirmer. After a failover the `propose` connection opens well before
       // the `confirm` connection, so the confirmer borrows it until then.
-      if (!this.#connections.get('confirm')) this.#running?.confirmer.use(session);
-    } else if (purpose === 'confirm') this.#running?.confirmer.use(session);
+      if (!this.#connections.get('confirm')) this.#running?.confirmer.setSession(session);
+    } else if (purpose === 'confirm') this.#running?.confirmer.setSession(session);
     else {
       // Heartbeats and messages need not survive a crash, so their commits are asynchronous.
       session.run('SET synchronous_commit = off').catch(noop);
-      this.#replicas.use(session);
-      void this.#messages.use(session);
+      this.#replicas.setSession(session);
+      void this.#messages.setSession(session);
     }
   }
 
@@ -236,14 +236,14 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     this.#trimmedAt = now;
     const trimmable = this.#releasedIndexes.filter(({ at }) => now - at >= this.config.timing.retentionMs);
     const session = this.#connections.get('live');
-    if (this.#replicas.leads) void session?.ask(removeReplicas, [textArray([])]).catch(noop);
+    if (this.#replicas.leads) void session?.query(removeReplicas, [textArray([])]).catch(noop);
     const index = Math.min(
       trimmable.at(-1)?.index ?? 0,
       ...this.#replicas.others.map(({ appliedIndex }) => appliedIndex),
     );
     if (!this.#replicas.leads || session === undefined || index === 0) return;
     this.#releasedIndexes = this.#releasedIndexes.slice(trimmable.length);
-    await session.ask(trim, [index]).catch(noop);
+    await session.query(trimEntries, [index]).catch(noop);
   }
 
   #describeProblem(): string {
@@ -283,7 +283,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   #fail(error: unknown): void {
     if (this.#phase === 'ended') return;
     const { onBehind, onFatal } = this.config.options;
-    if (error instanceof LogBehind) {
+    if (error instanceof StateReloadRequired) {
       this.#end(new LogError('no-leader', 'This replica is reloading its state.'));
       onBehind(error.message);
     } else {

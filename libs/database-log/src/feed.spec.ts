@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { Batch } from './batch';
-import { Feed, LogBehind } from './feed';
+import { Feed, StateReloadRequired } from './feed';
 
 /** Builds consecutive batches of these lengths, starting after index 100. */
 function aLog(lengths: readonly number[]): readonly Batch[] {
@@ -28,11 +28,11 @@ describe('Feed', () => {
         const end = log.at(-1)?.last ?? 0;
         const { feed, delivered } = aFeed(Math.min(100 + offset, end));
         const start = feed.tail.index;
-        feed.learn({ index: log[0]?.last ?? 0, batch: 1 });
+        feed.identifyTailBatch({ index: log[0]?.last ?? 0, batch: 1 });
         feed.addFetched(log.slice(0, 1));
         for (const { isOwn, from, count } of actions) {
           const batch = log[from % log.length];
-          if (isOwn && batch) feed.offer(batch);
+          if (isOwn && batch) feed.addAppended(batch);
           else feed.addFetched(log.filter(({ last }) => last > feed.tail.index).slice(0, count));
         }
         feed.addFetched(log.filter(({ last }) => last > feed.tail.index));
@@ -46,12 +46,12 @@ describe('Feed', () => {
 
   it('detects a log that starts too late or has diverged', () => {
     const [one, two, three] = aLog([2, 2, 2]) as [Batch, Batch, Batch];
-    expect(() => aFeed(100).feed.addFetched([two])).toThrow(LogBehind);
+    expect(() => aFeed(100).feed.addFetched([two])).toThrow(StateReloadRequired);
     const { feed } = aFeed(100);
     feed.addFetched([one, two]);
     expect(() => feed.addFetched([{ ...three, previous: 9 }])).toThrow(
       'the log has lost entries that this replica applied',
     );
-    expect(() => feed.addFetched([{ ...three, first: two.last }])).toThrow(LogBehind);
+    expect(() => feed.addFetched([{ ...three, first: two.last }])).toThrow(StateReloadRequired);
   });
 });

@@ -1,7 +1,7 @@
 import type { Batch } from './batch';
 
 /** The log does not continue from this replica's applied index, so the state must be reloaded. */
-export class LogBehind extends Error {
+export class StateReloadRequired extends Error {
   override readonly name = 'StateReloadRequired';
 }
 
@@ -31,14 +31,14 @@ export class Feed {
   }
 
   /** Fills in the tail's batch ID if the log ends at the same index. */
-  learn({ index, batch }: { readonly index: number; readonly batch: number }): void {
+  identifyTailBatch({ index, batch }: { readonly index: number; readonly batch: number }): void {
     if (this.#tail.batch !== null || this.#tail.index !== index) return;
     this.#tail = { index, batch };
     this.#deliverPending();
   }
 
   /** Adds a batch that this replica appended. It is delivered once all earlier batches have been. */
-  offer(batch: Batch): void {
+  addAppended(batch: Batch): void {
     if (batch.last <= this.#tail.index) return;
     this.#pending.set(batch.previous, batch);
     this.#deliverPending();
@@ -60,9 +60,9 @@ export class Feed {
   #assertFollowsTail({ first, previous }: Batch): void {
     const { index, batch } = this.#tail;
     if (first > index + 1)
-      throw new LogBehind(`the log starts at ${first}, but this replica has applied only up to ${index}`);
+      throw new StateReloadRequired(`the log starts at ${first}, but this replica has applied only up to ${index}`);
     if (batch !== null && (first !== index + 1 || previous !== batch))
-      throw new LogBehind(`the log has lost entries that this replica applied, up to index ${index}`);
+      throw new StateReloadRequired(`the log has lost entries that this replica applied, up to index ${index}`);
   }
 
   #append(batch: Batch): void {

@@ -7,7 +7,7 @@ import { defaultLimits, defaultTiming } from './options';
 import type { DatabaseLogOptions } from './options';
 import { recoverReplacement } from './replace-log';
 import { Session } from './session';
-import { beginLog, readHead } from './statements';
+import { initializeLog, readHead } from './statements';
 import { createTables, tablesFormat } from './tables';
 
 /**
@@ -17,7 +17,7 @@ import { createTables, tablesFormat } from './tables';
 export async function openDatabaseLog<Result>(options: DatabaseLogOptions): Promise<DatabaseLog<Result>> {
   const timing = { ...defaultTiming, ...options.timing };
   const limits = { ...defaultLimits, ...options.limits };
-  const { clusterId } = await prepareDatabaseLog(options.connection, options.clusterOfTables ?? null);
+  const { clusterId } = await prepareDatabaseLog(options.connection, options.storedStateClusterId ?? null);
   const { nodeId } = options.replica;
   const identity = { clusterId, nodeId, incarnation: randomBytes(8).toString('hex') };
   return new DatabaseLog<Result>({ options, timing, limits, identity });
@@ -37,9 +37,9 @@ export async function prepareDatabaseLog(
   try {
     await session.run(createTables);
     const clusterId = randomUUID();
-    await session.ask(beginLog, [tablesFormat, clusterId, startIndexOf(clusterId), formatServer(session.server)]);
+    await session.query(initializeLog, [tablesFormat, clusterId, startIndexOf(clusterId), formatServer(session.server)]);
     await recoverReplacement(session, storedStateClusterId);
-    const [[format, storedClusterId, lastIndex] = []] = await session.ask(readHead, []);
+    const [[format, storedClusterId, lastIndex] = []] = await session.query(readHead, []);
     if (Number(format) !== tablesFormat)
       throw new Error(
         `The log in this database has format ${format}, but this build supports format ${tablesFormat}. Start a newer build.`,

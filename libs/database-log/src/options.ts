@@ -12,11 +12,11 @@ export interface DatabaseLogOptions {
    * The ID of the cluster whose state is in the state tables. It determines whether an interrupted restore is
    * completed or undone.
    */
-  readonly clusterOfTables?: string | null;
+  readonly storedStateClusterId?: string | null;
   /** The highest index that this process has exposed to clients. The log issues only higher ones from now on. */
   readonly exposedIndex?: number;
   /** Handles a request from another replica. If it throws a PeerError, the caller receives its code and message. */
-  readonly answer?: (method: string, body: Uint8Array, from: PeerIdentity) => Promise<Uint8Array>;
+  readonly handleRequest?: (method: string, body: Uint8Array, from: PeerIdentity) => Promise<Uint8Array>;
   /** Called when another replica is first seen. */
   readonly onPeer?: (peer: PeerIdentity) => void;
   /**
@@ -33,7 +33,7 @@ export interface DatabaseLogOptions {
    * Called when another server has become the primary. Close any other connections to the old one, because they may
    * hang.
    */
-  readonly onOtherPrimary?: () => void;
+  readonly onPrimaryChanged?: () => void;
   readonly onWarning?: (message: string) => void;
   readonly timing?: Partial<DatabaseLogTiming>;
   readonly limits?: Partial<DatabaseLogLimits>;

@@ -1,21 +1,21 @@
-import type { Proposed } from '@config-guardian/raft-node';
+import type { ProposalResult } from '@config-guardian/raft-node';
 import { LogError } from '@config-guardian/raft-node';
 import { packCommands } from './batch';
 import type { Batch } from './batch';
 import { formatServer } from './connections';
-import { LogBehind } from './feed';
+import { StateReloadRequired } from './feed';
 import type { Feed } from './feed';
 import type { DatabaseLogLimits } from './options';
 import type { Throttle } from './throttle';
 import type { Row } from './prepared-query';
-import { randomId } from './random-id';
+import { randomBatchId } from './random-id';
 import type { Session } from './session';
-import { append, skip } from './statements';
+import { appendBatch, skipIndexes } from './statements';
 
 interface Proposal<Result> {
   readonly data: Uint8Array;
   readonly deadlineMs: number;
-  readonly resolve: (proposed: Proposed<Result>) => void;
+  readonly resolve: (proposed: ProposalResult<Result>) => void;
   readonly reject: (error: LogError) => void;
   /** True if the proposal was sent and the database did not reject it, so it may be in the log. */
   mayBeLogged: boolean;
@@ -55,7 +55,7 @@ export class Proposer<Result> {
     return this.#pending.size;
   }
 
-  propose(data: Uint8Array, deadlineMs: number): Promise<Proposed<Result>> {
+  propose(data: Uint8Array, deadlineMs: number): Promise<ProposalResult<Result>> {
     const error = this.#checkLimits(data.byteLength);
     if (error !== undefined) return Promise.reject(error);
     return new Promise((resolve, reject) => {
@@ -67,7 +67,7 @@ export class Proposer<Result> {
     });
   }
 
-  use(session: Session): void {
+  setSession(session: Session): void {
     this.#session = session;
     // Skip indexes first: if the primary has changed, the database rejects every append until that is done.
     this.#skipIndexesAfterFailover(session).catch(() => undefined);
@@ -135,8 +135,8 @@ export class Proposer<Result> {
 
   #start(): void {
     const session = this.#session;
-    if (this.#isSending || session === undefined || session.lost || this.#queue.length === 0) return;
-    const pauseMs = this.#lastSendEndedAt + this.options.throttle.ms - performance.now();
+    if (this.#isSending || session === undefined || session.closeReason || this.#queue.length === 0) return;
+    const pauseMs = this.#lastSendEndedAt + this.options.throttle.pauseMs - performance.now();
     if (pauseMs > 0) {
       this.#timer ??= setTimeout(() => {
         this.#timer = undefined;
@@ -169,14 +169,14 @@ export class Proposer<Result> {
 
   async #send(session: Session, proposals: readonly Proposal<Result>[]): Promise<void> {
     const { feed, clusterId } = this.options;
-    const id = randomId();
+    const id = randomBatchId();
     const server = formatServer(session.server);
     const commands = proposals.map(({ data }) => data);
     this.#sentBatches.set(id, proposals);
     const previousMayBeLogged = proposals.map(({ mayBeLogged }) => mayBeLogged);
     for (const proposal of proposals) proposal.mayBeLogged = true;
     try {
-      const [row] = await session.ask(append, [commands.length, id, packCommands(commands), server, clusterId]);
+      const [row] = await session.query(appendBatch, [commands.length, id, packCommands(commands), server, clusterId]);
       if (row === undefined) {
         this.#sentBatches.delete(id);
         for (const [position, proposal] of proposals.entries())
@@ -186,7 +186,7 @@ export class Proposer<Result> {
         return;
       }
       const batch = toBatch(row, id, commands);
-      feed.offer(batch);
+      feed.addAppended(batch);
       if (feed.tail.index < batch.last) void this.#fillGap(session, batch.first - 1);
     } catch {
       this.#queue.unshift(...proposals);
@@ -194,9 +194,9 @@ export class Proposer<Result> {
   }
 
   async #skipIndexesAfterFailover(session: Session): Promise<void> {
-    const id = randomId();
-    const [row] = await session.ask(skip, [this.options.limits.skippedIndexes, id, formatServer(session.server), 0]);
-    if (row !== undefined) this.options.feed.offer(toBatch(row, id, null));
+    const id = randomBatchId();
+    const [row] = await session.query(skipIndexes, [this.options.limits.skippedIndexes, id, formatServer(session.server), 0]);
+    if (row !== undefined) this.options.feed.addAppended(toBatch(row, id, null));
   }
 
   /**
@@ -207,7 +207,7 @@ export class Proposer<Result> {
     try {
       while (this.options.feed.tail.index < upTo) await this.options.fetch(session, upTo);
     } catch (error) {
-      if (session.lost === undefined || error instanceof LogBehind) this.options.fail(error);
+      if (session.closeReason === undefined || error instanceof StateReloadRequired) this.options.fail(error);
     }
   }
 }

@@ -10,7 +10,7 @@ function aConfirmer() {
   const rounds: ((rows: readonly Row[]) => void)[] = [];
   const failures: unknown[] = [];
   const query = (): Promise<readonly Row[]> => new Promise((resolve) => rounds.push(resolve));
-  const fakeSession: Partial<Session> = { server: { systemId: 'one', timeline: 1 }, pid: 7, ask: query };
+  const fakeSession: Partial<Session> = { server: { systemId: 'one', timeline: 1 }, pid: 7, query };
   const session = fakeSession as Session;
   const feed = new Feed(100, () => undefined);
   const confirmer = new ReadConfirmer({
@@ -19,11 +19,11 @@ function aConfirmer() {
     exposedIndex: 0,
     timing: defaultTiming,
     limits: defaultLimits,
-    waitForRoom: () => Promise.resolve(),
+    waitForCapacity: () => Promise.resolve(),
     describeProblem: () => '',
     fail: (error) => failures.push(error),
   });
-  confirmer.use(session);
+  confirmer.setSession(session);
   const headRows = (pid: number): readonly Row[] => [
     ['100', '0', 'one/1', 'cluster', String(pid), null, null, null, null, null, null, null, null],
   ];

@@ -2,13 +2,13 @@ import { LogError } from '@config-guardian/raft-node';
 import { parseBatch } from './batch';
 import type { Batch } from './batch';
 import { formatServer } from './connections';
-import { LogBehind } from './feed';
+import { StateReloadRequired } from './feed';
 import type { Feed } from './feed';
 import type { DatabaseLogLimits, DatabaseLogTiming } from './options';
 import type { Row } from './prepared-query';
-import { randomId } from './random-id';
+import { randomBatchId } from './random-id';
 import type { Session } from './session';
-import { confirm, confirmHead, fetchEntries, skip } from './statements';
+import { confirm, confirmHead, fetchEntries, skipIndexes } from './statements';
 
 interface PendingRead {
   readonly deadlineMs: number;
@@ -23,7 +23,7 @@ export interface ReadConfirmerOptions {
   readonly timing: DatabaseLogTiming;
   readonly limits: Pick<DatabaseLogLimits, 'skippedIndexes'>;
   /** Resolves when the consumer has caught up enough to fetch more. */
-  readonly waitForRoom: () => Promise<void>;
+  readonly waitForCapacity: () => Promise<void>;
   /** Describes the current connection problem, for error messages. */
   readonly describeProblem: () => string;
   readonly fail: (error: unknown) => void;
@@ -66,7 +66,7 @@ export class ReadConfirmer {
     });
   }
 
-  use(session: Session): void {
+  setSession(session: Session): void {
     this.#session = session;
     this.#start();
   }
@@ -95,7 +95,7 @@ export class ReadConfirmer {
 
   #start(isPoll = false): void {
     const session = this.#session;
-    if (this.#isRoundRunning || session === undefined || session.lost || (this.#pendingReads.length === 0 && !isPoll))
+    if (this.#isRoundRunning || session === undefined || session.closeReason || (this.#pendingReads.length === 0 && !isPoll))
       return;
     this.#isRoundRunning = true;
     void this.#runRound(session).finally(() => {
@@ -114,7 +114,7 @@ export class ReadConfirmer {
     } catch (error) {
       // The connection failed. Requeue the reads, so that the next connection can serve them before their deadlines.
       this.#pendingReads.unshift(...reads);
-      if (session.lost === undefined || error instanceof LogBehind) this.options.fail(error);
+      if (session.closeReason === undefined || error instanceof StateReloadRequired) this.options.fail(error);
     }
   }
 
@@ -123,18 +123,18 @@ export class ReadConfirmer {
     for (;;) {
       const tail = feed.tail;
       const rows = this.#isIdle
-        ? await session.ask(confirmHead, [tail.index, tail.batch])
-        : await session.ask(confirm, [tail.index, tail.batch, this.#fetchRowLimit]);
+        ? await session.query(confirmHead, [tail.index, tail.batch])
+        : await session.query(confirm, [tail.index, tail.batch, this.#fetchRowLimit]);
       const head = this.#parseHead(rows[0], session);
       if (head.server !== formatServer(session.server) || head.index < exposedIndex) {
-        await session.ask(skip, [limits.skippedIndexes, randomId(), formatServer(session.server), exposedIndex]);
+        await session.query(skipIndexes, [limits.skippedIndexes, randomBatchId(), formatServer(session.server), exposedIndex]);
         continue;
       }
       const hasDiverged = head.index === tail.index && tail.batch !== null && tail.batch !== head.batch;
       if (head.index < tail.index || hasDiverged)
-        throw new LogBehind(`the log has lost entries that this replica applied, up to index ${tail.index}`);
+        throw new StateReloadRequired(`the log has lost entries that this replica applied, up to index ${tail.index}`);
       this.#isIdle = head.index === tail.index;
-      feed.learn(head);
+      feed.identifyTailBatch(head);
       this.#receiveRows(
         rows
           .filter((row) => row.length > headColumnCount && row[headColumnCount] !== null)
@@ -147,15 +147,15 @@ export class ReadConfirmer {
 
   /** Fetches one response's worth of committed entries, up to this index. */
   async fetch(session: Session, upTo: number): Promise<void> {
-    const { feed, waitForRoom: waitForCapacity } = this.options;
+    const { feed, waitForCapacity } = this.options;
     await waitForCapacity();
     const from = feed.tail.index;
     // Another round or the proposer may have fetched the entries in the meantime. An empty response would then be
     // mistaken for a trimmed log.
     if (from >= upTo) return;
-    const rows = await session.ask(fetchEntries, [from, upTo, this.#fetchRowLimit]);
+    const rows = await session.query(fetchEntries, [from, upTo, this.#fetchRowLimit]);
     if (rows.length === 0 && feed.tail.index === from)
-      throw new LogBehind(`the log no longer contains the entries after index ${from}`);
+      throw new StateReloadRequired(`the log no longer contains the entries after index ${from}`);
     this.#receiveRows(rows);
   }
 
@@ -171,7 +171,7 @@ export class ReadConfirmer {
   #parseHead(row: Row | undefined, session: Session) {
     const [index, batch, server, clusterId, pid] = row ?? [];
     if (clusterId !== this.options.clusterId)
-      throw new LogBehind(
+      throw new StateReloadRequired(
         row === undefined ? 'the log is missing from the database' : 'the database now belongs to another cluster',
       );
     if (Number(pid) !== session.pid)

@@ -1,7 +1,7 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import type { ClientConfig } from 'pg';
 import { packCommands } from './batch';
-import { randomId } from './random-id';
+import { randomBatchId } from './random-id';
 import { Session } from './session';
 
 /** The log of a new cluster that continues from a restored state. */
@@ -12,7 +12,7 @@ export interface NewLog {
 }
 
 /** The log has grown since the caller checked it. Nothing was changed. */
-export class LogMoved extends Error {
+export class LogHeadMoved extends Error {
   override readonly name = 'LogHeadMoved';
 }
 
@@ -63,10 +63,10 @@ export async function replaceDatabaseLog<Result>(
   const stagingSession = await Session.open(connection);
   try {
     await session.run('BEGIN; SET LOCAL idle_in_transaction_session_timeout = 0');
-    const [[headIndex] = []] = await session.ask(lockHead, []);
-    if (Number(headIndex) !== lastIndex) throw new LogMoved(`the log is at index ${headIndex}, not ${lastIndex}`);
-    const values = [clusterId, first.index, last.index, randomId(), last.term, last.at, packCommands(commands)];
-    await stagingSession.ask(stageNextLog, values);
+    const [[headIndex] = []] = await session.query(lockHead, []);
+    if (Number(headIndex) !== lastIndex) throw new LogHeadMoved(`the log is at index ${headIndex}, not ${lastIndex}`);
+    const values = [clusterId, first.index, last.index, randomBatchId(), last.term, last.at, packCommands(commands)];
+    await stagingSession.query(stageNextLog, values);
     const result = await changeTables();
     await session.run(activateNextLog);
     return result;
@@ -82,8 +82,8 @@ export async function replaceDatabaseLog<Result>(
  */
 export async function recoverReplacement(session: Session, storedStateClusterId: string | null): Promise<void> {
   await session.run('BEGIN');
-  await session.ask(lockHead, []);
-  const [[stagedClusterId] = []] = await session.ask(findNextLog, []);
+  await session.query(lockHead, []);
+  const [[stagedClusterId] = []] = await session.query(findNextLog, []);
   await session.run(
     stagedClusterId !== undefined && stagedClusterId === storedStateClusterId ? activateNextLog : 'ROLLBACK',
   );

@@ -3,7 +3,7 @@ import { PeerError } from '@config-guardian/raft-node';
 import { randomUUID } from 'node:crypto';
 import type { Row } from './prepared-query';
 import type { Session } from './session';
-import { messageChannel, receive, send } from './statements';
+import { messageChannel, receiveMessages, sendMessages } from './statements';
 import { bytesArray, textArray } from './text-array';
 
 interface Message {
@@ -22,7 +22,7 @@ interface PendingRequest {
 
 export interface ReplicaMessagesOptions {
   readonly member: string;
-  readonly answer: (method: string, body: Uint8Array, from: PeerIdentity) => Promise<Uint8Array>;
+  readonly handleRequest: (method: string, body: Uint8Array, from: PeerIdentity) => Promise<Uint8Array>;
   readonly peerOf: (member: string) => PeerIdentity | undefined;
 }
 
@@ -43,7 +43,7 @@ export class ReplicaMessages {
 
   constructor(private readonly options: ReplicaMessagesOptions) {}
 
-  async use(session: Session): Promise<void> {
+  async setSession(session: Session): Promise<void> {
     this.#session = session;
     session.onNotification((receiver) => {
       if (receiver === this.options.member) void this.#receive();
@@ -81,11 +81,11 @@ export class ReplicaMessages {
 
   async #send(): Promise<void> {
     const session = this.#session;
-    if (this.#isSending || this.#outgoing.length === 0 || session === undefined || session.lost) return;
+    if (this.#isSending || this.#outgoing.length === 0 || session === undefined || session.closeReason) return;
     this.#isSending = true;
     const messages = this.#outgoing.splice(0);
     try {
-      await session.ask(send, [
+      await session.query(sendMessages, [
         textArray(messages.map(({ id }) => id)),
         textArray(messages.map(({ receiver }) => receiver)),
         textArray(messages.map(() => this.options.member)),
@@ -105,9 +105,9 @@ export class ReplicaMessages {
     if (this.#isReceiving) return;
     this.#isReceiving = true;
     try {
-      while (this.#hasMore && this.#session && !this.#session.lost) {
+      while (this.#hasMore && this.#session && !this.#session.closeReason) {
         this.#hasMore = false;
-        for (const row of await this.#session.ask(receive, [this.options.member])) void this.#handle(row);
+        for (const row of await this.#session.query(receiveMessages, [this.options.member])) void this.#handle(row);
       }
     } catch {
       // The messages are fetched on the next connection.
@@ -132,7 +132,7 @@ export class ReplicaMessages {
     const from = this.options.peerOf(sender);
     if (from === undefined) return;
     try {
-      const body = Buffer.from(await this.options.answer(method, request, from));
+      const body = Buffer.from(await this.options.handleRequest(method, request, from));
       this.#enqueue({ id, receiver: sender, kind: responseKind, body });
     } catch (error) {
       const { code, message } = error instanceof PeerError ? error : { code: 'failed', message: String(error) };

@@ -17,7 +17,7 @@ export interface Replica {
 
 interface TrackedReplica extends Replica {
   /** The replica's heartbeat counter. */
-  readonly beats: number;
+  readonly heartbeatCount: number;
   /** The number of consecutive checks that found neither a connection nor a new heartbeat. */
   readonly misses: number;
 }
@@ -31,7 +31,7 @@ export interface ReplicasOptions {
   /** Whether this replica is ready to become the leader. */
   readonly canLead: () => boolean;
   /** Returns the connection for statements whose commit a standby must confirm. */
-  readonly durable: () => Session | undefined;
+  readonly durableSession: () => Session | undefined;
   readonly onPeer: (peer: PeerIdentity) => void;
 }
 
@@ -83,7 +83,7 @@ export class Replicas {
     this.#listeners.push(listener);
   }
 
-  use(session: Session): void {
+  setSession(session: Session): void {
     this.#session = session;
     // This replica could not see heartbeats while disconnected, so it must not consider the others dead.
     const now = performance.now();
@@ -117,7 +117,7 @@ export class Replicas {
     }
     const firstDuplicate = findDuplicate();
     for (let duplicate = firstDuplicate; duplicate !== undefined; duplicate = findDuplicate()) {
-      if (firstDuplicate && duplicate.member === firstDuplicate.member && duplicate.beats > firstDuplicate.beats + 1)
+      if (firstDuplicate && duplicate.member === firstDuplicate.member && duplicate.heartbeatCount > firstDuplicate.heartbeatCount + 1)
         throw new Error(
           `NODE_ID: another replica named ${replica.nodeId} is using this database. Give each replica its own ` +
             'NODE_ID; the default is the host name.',
@@ -146,7 +146,7 @@ export class Replicas {
     this.#isStopped = true;
     clearTimeout(this.#timer);
     if (this.leads && this.others.length > 0) await this.#tryTransfer(null);
-    await this.#session?.ask(removeReplicas, [textArray([this.options.member])]).catch(() => undefined);
+    await this.#session?.query(removeReplicas, [textArray([this.options.member])]).catch(() => undefined);
   }
 
   end(): void {
@@ -161,13 +161,13 @@ export class Replicas {
 
   async #sendHeartbeat(): Promise<void> {
     const session = this.#session;
-    if (session === undefined || session.lost) return this.#announceLeadership();
+    if (session === undefined || session.closeReason) return this.#announceLeadership();
     const { member, replica, appliedIndex } = this.options;
     const { nodeId, apiAddress, version, clusterVersion } = replica;
     const sentAt = performance.now();
     try {
       const parameters = [member, nodeId, apiAddress, version, clusterVersion, appliedIndex(), session.pid];
-      const rows = await session.ask(heartbeat, parameters);
+      const rows = await session.query(heartbeat, parameters);
       if (rows[0] === undefined) return;
       this.#heartbeatAt = sentAt;
       this.#leaseHolder = rows[0][0] ?? null;
@@ -198,7 +198,7 @@ export class Replicas {
       if (typeof member !== 'string') continue;
       listedMembers.add(member);
       const previous = this.#others.get(member);
-      const hasNewHeartbeat = previous?.beats !== Number(heartbeatCount);
+      const hasNewHeartbeat = previous?.heartbeatCount !== Number(heartbeatCount);
       const updated: TrackedReplica = {
         member,
         identity: {
@@ -208,7 +208,7 @@ export class Replicas {
           clusterVersion: Number(clusterVersion),
         },
         appliedIndex: Number(appliedIndex),
-        beats: Number(heartbeatCount),
+        heartbeatCount: Number(heartbeatCount),
         seenAt: hasNewHeartbeat || previous === undefined ? performance.now() : previous.seenAt,
         misses: isConnected === 't' || (hasNewHeartbeat && previous !== undefined) ? 0 : (previous?.misses ?? 0) + 1,
       };
@@ -250,9 +250,9 @@ export class Replicas {
 
   /** Returns false if another replica got the lease first. */
   async #assignLease(member: string): Promise<boolean> {
-    const session = this.options.durable();
+    const session = this.options.durableSession();
     if (session === undefined) throw new LogError('no-leader', 'The database is unavailable.');
-    const [row] = await session.ask(assignLease, [member, this.#term]);
+    const [row] = await session.query(assignLease, [member, this.#term]);
     if (row === undefined) return false;
     this.#leaseHolder = member;
     this.#term = Number(row[0]);
@@ -262,7 +262,7 @@ export class Replicas {
 
   async #removeDead(session: Session): Promise<void> {
     const dead = [...this.#others.values()].filter((other) => !this.#isAlive(other)).map(({ member }) => member);
-    if (this.leads && dead.length > 0) await session.ask(removeReplicas, [textArray(dead)]);
+    if (this.leads && dead.length > 0) await session.query(removeReplicas, [textArray(dead)]);
   }
 
   #announceLeadership(): void {

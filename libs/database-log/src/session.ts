@@ -129,7 +129,7 @@ export class Session {
   }
 
   /** The error that closed this connection, or undefined while it is open. */
-  get lost(): Error | undefined {
+  get closeReason(): Error | undefined {
     return this.#closeReason;
   }
 
@@ -138,7 +138,7 @@ export class Session {
     return this.#sentAt[0] === undefined ? 0 : performance.now() - this.#sentAt[0];
   }
 
-  onLost(listener: (error: Error) => void): void {
+  onClose(listener: (error: Error) => void): void {
     this.#onClose = listener;
   }
 
@@ -150,7 +150,7 @@ export class Session {
    * Sends the statement without waiting for earlier responses. Resolves when its transaction has committed, including
    * on a synchronous standby.
    */
-  async ask(statement: Statement, values: readonly (string | number | Buffer | null)[]): Promise<readonly Row[]> {
+  async query(statement: Statement, values: readonly (string | number | Buffer | null)[]): Promise<readonly Row[]> {
     if (this.#closeReason) throw this.#closeReason;
     this.#sentAt.push(performance.now());
     const needsParse = !this.#prepared.has(statement.name);

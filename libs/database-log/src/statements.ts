@@ -1,7 +1,7 @@
 import type { Statement } from './prepared-query';
 
 /** Sets the cluster ID and the log's first index, unless another replica already has. */
-export const beginLog: Statement = {
+export const initializeLog: Statement = {
   name: 'begin',
   text: `INSERT INTO log_head (id, format, cluster_id, last_index, last_batch, previous_index, previous_batch, last_at, server, term)
     VALUES (1, $1, $2, $3, 0, 0, 0, 0, $4, 0) ON CONFLICT DO NOTHING`,
@@ -17,7 +17,7 @@ export const readHead: Statement = {
  * confirmed also covers all earlier entries. Appends nothing if the primary has changed or the database belongs to
  * another cluster.
  */
-export const append: Statement = {
+export const appendBatch: Statement = {
   name: 'append',
   text: `WITH head AS (
       UPDATE log_head SET last_index = last_index + $1::bigint, last_batch = $2::bigint,
@@ -35,7 +35,7 @@ export const append: Statement = {
  * seen. Also skips ahead to $4, the highest index that this replica has exposed to clients. An index that a client has
  * seen must never be reused for a different entry.
  */
-export const skip: Statement = {
+export const skipIndexes: Statement = {
   name: 'skip',
   text: `WITH head AS (
       UPDATE log_head SET last_index = greatest(last_index + CASE WHEN server = $3 THEN 0 ELSE $1::bigint END, $4::bigint),
@@ -87,7 +87,7 @@ export const fetchEntries: Statement = {
 };
 
 /** Deletes entries up to an index that the state tables include and that every live replica has applied. */
-export const trim: Statement = { name: 'trim', text: 'DELETE FROM log_entries WHERE last_index <= $1::bigint' };
+export const trimEntries: Statement = { name: 'trim', text: 'DELETE FROM log_entries WHERE last_index <= $1::bigint' };
 
 /** Records a heartbeat. Returns the lease holder and the other replicas, and whether each is still connected. */
 export const heartbeat: Statement = {
@@ -126,7 +126,7 @@ export const removeReplicas: Statement = {
 export const messageChannel = 'config_guardian_post';
 
 /** Stores messages and notifies their receivers. */
-export const send: Statement = {
+export const sendMessages: Statement = {
   name: 'send',
   text: `WITH messages AS (
       INSERT INTO log_post (id, receiver, sender, kind, body)
@@ -135,7 +135,7 @@ export const send: Statement = {
 };
 
 /** Deletes and returns the messages for one replica. */
-export const receive: Statement = {
+export const receiveMessages: Statement = {
   name: 'receive',
   text: 'DELETE FROM log_post WHERE receiver = $1 RETURNING id, sender, kind, body',
 };

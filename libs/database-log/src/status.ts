@@ -3,7 +3,7 @@ import { memberId } from '@config-guardian/raft-node';
 import type { Replicas } from './replicas';
 
 /** This replica's position in the log. */
-export interface OwnProgress {
+export interface LocalProgress {
   /** The highest index known to be committed. */
   readonly lastIndex: number;
   readonly appliedIndex: number;
@@ -13,7 +13,7 @@ export interface OwnProgress {
 /**
  * Reports status in the same form as the Raft log: the lease holder is the leader, and all live replicas are voters.
  */
-export function statusOf(identity: LogIdentity, replicas: Replicas, progress: OwnProgress): LogStatus {
+export function statusOf(identity: LogIdentity, replicas: Replicas, progress: LocalProgress): LogStatus {
   const { leads, leaderId, term } = replicas.leadership;
   const { appliedIndex, lastIndex, pendingProposals } = progress;
   const members = membersOf(identity, replicas, appliedIndex, lastIndex);

@@ -4,13 +4,13 @@ import { Throttle } from './throttle';
 describe('Throttle', () => {
   it('pauses only while the event loop is busy', async () => {
     const throttle = new Throttle(5, 0.5);
-    expect(throttle.ms).toBe(0);
+    expect(throttle.pauseMs).toBe(0);
     for (const until = performance.now() + 50; performance.now() < until;);
     throttle.tick();
-    expect(throttle.ms).toBe(5);
+    expect(throttle.pauseMs).toBe(5);
     await eventually('the event loop is idle', () => {
       throttle.tick();
-      return throttle.ms === 0;
+      return throttle.pauseMs === 0;
     });
   });
 });

@@ -19,7 +19,7 @@ export class Throttle {
     this.#lastUtilization = now;
   }
 
-  get ms(): number {
+  get pauseMs(): number {
     return this.#isBusy ? this.busyMs : 0;
   }
 }

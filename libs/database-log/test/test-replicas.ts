@@ -9,8 +9,8 @@ import type { DatabaseLogOptions } from '../src/options';
 
 /** A replica whose state is the list of entries that it has applied. */
 export class TestReplica {
-  readonly fatal: Error[] = [];
-  readonly behind: string[] = [];
+  readonly fatalErrors: Error[] = [];
+  readonly reloadReasons: string[] = [];
   readonly warnings: string[] = [];
   consumer = new RecordingConsumer();
   log!: DatabaseLog<string>;
@@ -25,8 +25,8 @@ export class TestReplica {
     this.log = await openDatabaseLog<string>({
       connection: { connectionString: this.url },
       replica: { nodeId: this.nodeId, apiAddress: `http://${this.nodeId}:8080`, version: '1.0.0', clusterVersion: 1 },
-      onFatal: (error) => this.fatal.push(error),
-      onBehind: (reason) => this.behind.push(reason),
+      onFatal: (error) => this.fatalErrors.push(error),
+      onBehind: (reason) => this.reloadReasons.push(reason),
       onWarning: (message) => this.warnings.push(message),
       ...this.options,
     });
@@ -50,7 +50,7 @@ export class ReplicaCluster {
 
   private constructor(readonly database: TestDatabase) {}
 
-  static async with(count: number, options: Partial<DatabaseLogOptions> = {}): Promise<ReplicaCluster> {
+  static async create(count: number, options: Partial<DatabaseLogOptions> = {}): Promise<ReplicaCluster> {
     const cluster = new ReplicaCluster(await createTestDatabase());
     // Unusual defaults that an administrator might set. The log must work regardless.
     for (const setting of ['client_min_messages = error', 'bytea_output = escape'])

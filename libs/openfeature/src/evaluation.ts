@@ -19,7 +19,7 @@ export function evaluate<Value>(configs: LiveConfigs, flag: string, type: FlagTy
       `Invalid flag ${flag}. Use a config key, such as checkout, or a path inside a config, such as checkout/port.`,
     );
   const path = candidates.find(({ key }) => configs.has(key) || configs.status.unavailable?.includes(key));
-  const value = path && valueAt(configs.get(path.key), path.members);
+  const value = path && valueAt(configs.get(path.key), path.tokens);
   if (!path || value === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found.`);
   const actualType = value === null ? 'null' : typeof value;
   if (actualType !== type) throw new TypeMismatchError(`${flag} has type ${actualType}, not ${type}.`);

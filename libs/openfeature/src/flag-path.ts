@@ -1,7 +1,7 @@
 /** A parsed flag name: a config key and a JSON Pointer (RFC 6901) into it. An empty pointer means the whole config. */
 export interface FlagPath {
   readonly key: string;
-  readonly members: readonly string[];
+  readonly tokens: readonly string[];
 }
 
 /**
@@ -16,7 +16,7 @@ export const parseFlag = (flag: string): readonly FlagPath[] =>
     const [, key, pointer = ''] = form.exec(flag) ?? [];
     if (key === undefined) return [];
     const tokens = pointer.split('/').slice(1);
-    return [{ key, members: tokens.map((token) => token.replaceAll('~1', '/').replaceAll('~0', '~')) }];
+    return [{ key, tokens: tokens.map((token) => token.replaceAll('~1', '/').replaceAll('~0', '~')) }];
   });
 
 /** Escapes a field name for use in a JSON Pointer. */

@@ -1,6 +1,6 @@
 import type { FileSystem } from './disk/file-system';
 import type { Configuration, HardState, LogEntry, LogIdentity, SnapshotMark } from './wal/record';
-import type { LogOptions } from './wal/write-ahead-log';
+import type { WalOptions } from './wal/write-ahead-log';
 import { WriteAheadLog } from './wal/write-ahead-log';
 
 /** The state of a log at the time it was opened. */
@@ -37,22 +37,22 @@ export interface DurableLog {
   endInstall(index: number, term: number): Promise<void>;
   read(from: number, maxBytes: number): Promise<LogEntry[]>;
   /** Compacts the log up to `index`. Resolves with the first remaining index. */
-  cutPrefix(index: number): Promise<number>;
+  compact(index: number): Promise<number>;
   close(): Promise<void>;
 }
 
 /** Describes the log to open, or to create if it does not exist. */
-export interface LogOrigin {
+export interface OpenLogOptions {
   readonly directory: string;
   /** `identity`, `configuration` and `startIndex` are used only to create a log that does not exist yet. */
   readonly identity: LogIdentity;
   readonly configuration: Configuration;
   /** The index before the log's first entry. */
   readonly startIndex: number;
-  readonly options: LogOptions;
+  readonly options: WalOptions;
 }
 
-export function openOrCreate(fileSystem: FileSystem, openOptions: LogOrigin): WriteAheadLog {
+export function openOrCreate(fileSystem: FileSystem, openOptions: OpenLogOptions): WriteAheadLog {
   const { directory, identity, configuration, startIndex, options } = openOptions;
   if (WriteAheadLog.exists(fileSystem, directory)) return WriteAheadLog.open(fileSystem, directory, options);
   const log = WriteAheadLog.create(fileSystem, directory, identity, options, startIndex);
@@ -75,7 +75,7 @@ export class InlineLog implements DurableLog {
 
   constructor(
     private readonly fileSystem: FileSystem,
-    openOptions: LogOrigin,
+    openOptions: OpenLogOptions,
   ) {
     this.log = openOrCreate(fileSystem, openOptions);
     this.opened = describeLog(this.log);
@@ -103,9 +103,9 @@ export class InlineLog implements DurableLog {
     return this.enqueue(() => this.log.read(from, maxBytes));
   }
 
-  cutPrefix(index: number): Promise<number> {
+  compact(index: number): Promise<number> {
     return this.enqueue(() => {
-      this.log.cutPrefix(index);
+      this.log.compact(index);
       return this.log.firstIndex;
     });
   }

@@ -4,7 +4,7 @@ export { logExists, openRaftLog } from './open-raft-log';
 export type { RaftLogOptions } from './open-raft-log';
 export { RaftLog } from './raft-log';
 export { LogMismatch } from './log-mismatch';
-export { proposalMemory } from './driver/command-header';
+export { allocateProposal } from './driver/command-header';
 export { DEFAULT_LIMITS } from './driver/limits';
 export type { LogLimits } from './driver/limits';
 export { systemClock } from './clock';

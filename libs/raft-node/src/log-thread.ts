@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { DurableLog, LogOrigin, LogWrite, OpenedLog } from './durable-log';
+import type { DurableLog, OpenLogOptions, LogWrite, OpenedLog } from './durable-log';
 import type { EncodedWrite, LogFailure, LogReply, LogRequest } from './log-worker';
 import { LogDamaged } from './wal/log-damage';
 import type { LogEntry, SnapshotMark } from './wal/record';
@@ -33,7 +33,7 @@ export class LogThread implements DurableLog {
     return existsSync(join(__dirname, 'log-worker.js'));
   }
 
-  static async open(openOptions: LogOrigin): Promise<LogThread> {
+  static async open(openOptions: OpenLogOptions): Promise<LogThread> {
     const thread = new LogThread(new Worker(join(__dirname, 'log-worker.js'), { workerData: openOptions }));
     thread.opened = await thread.nextReply<OpenedLog>();
     return thread;
@@ -63,7 +63,7 @@ export class LogThread implements DurableLog {
     return [...decodeRecords(bytes)].flatMap((record) => (record.type === 'entry' ? [record] : []));
   }
 
-  cutPrefix(index: number): Promise<number> {
+  compact(index: number): Promise<number> {
     return this.request({ op: 'compact', index });
   }
 

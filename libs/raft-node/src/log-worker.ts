@@ -3,7 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import type { LockWatch } from './disk/directory-lock';
 import { watchLock } from './disk/directory-lock';
 import { RealFileSystem } from './disk/real-file-system';
-import type { LogOrigin, OpenedLog } from './durable-log';
+import type { OpenLogOptions, OpenedLog } from './durable-log';
 import { describeLog, openOrCreate } from './durable-log';
 import { LogDamaged } from './wal/log-damage';
 import type { HardState, SnapshotMark } from './wal/record';
@@ -40,7 +40,7 @@ export type LogReply = { readonly value: OpenedLog | Uint8Array | number | null 
 function serve(port: MessagePort, log: WriteAheadLog, lock: LockWatch | undefined): void {
   port.on('message', (request: LogRequest) => {
     reply(port, () => {
-      if (request.op !== 'close') lock?.assertHeld();
+      if (request.op !== 'close') lock?.assertLockHeld();
       return handle(log, request);
     });
     if (request.op === 'close') port.close();
@@ -66,7 +66,7 @@ function handle(log: WriteAheadLog, request: LogRequest): Uint8Array | number | 
     case 'read':
       return encodeEntries(log.read(request.from, request.maxBytes));
     case 'compact':
-      log.cutPrefix(request.index);
+      log.compact(request.index);
       return log.firstIndex;
     case 'close':
       log.close();
@@ -97,7 +97,7 @@ function failureOf(error: unknown): LogFailure {
 if (parentPort !== null) {
   const port = parentPort;
   let log: WriteAheadLog | undefined;
-  const openOptions = workerData as LogOrigin;
+  const openOptions = workerData as OpenLogOptions;
   const lock = watchLock(openOptions.directory);
   const isOpened = reply(port, () => {
     log = openOrCreate(new RealFileSystem(lock), openOptions);

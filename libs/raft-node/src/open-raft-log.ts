@@ -8,7 +8,7 @@ import type { LogLimits } from './driver/limits';
 import { DEFAULT_LIMITS } from './driver/limits';
 import type { ObserveWrite } from './driver/log-writer';
 import type { Timing } from './driver/running-member';
-import type { DurableLog, LogOrigin } from './durable-log';
+import type { DurableLog, OpenLogOptions } from './durable-log';
 import { InlineLog } from './durable-log';
 import { encodeConfiguration } from './entry-codec';
 import type { InitialLog } from './formation/formation-plan';
@@ -16,8 +16,8 @@ import { LogMismatch } from './log-mismatch';
 import { LogThread } from './log-thread';
 import { RaftLog } from './raft-log';
 import type { Transport } from './transport/transport';
-import type { LogOptions } from './wal/write-ahead-log';
-import { DEFAULT_LOG_OPTIONS, WriteAheadLog } from './wal/write-ahead-log';
+import type { WalOptions } from './wal/write-ahead-log';
+import { DEFAULT_WAL_OPTIONS, WriteAheadLog } from './wal/write-ahead-log';
 
 export interface RaftLogOptions {
   /** The log's directory. No other process may have it open. */
@@ -43,7 +43,7 @@ export interface RaftLogOptions {
   readonly observeWrite?: ObserveWrite;
   /** Replaces the real file system. The log then runs on the calling thread. */
   readonly fileSystem?: FileSystem;
-  readonly limits?: Partial<LogLimits & LogOptions>;
+  readonly limits?: Partial<LogLimits & WalOptions>;
   readonly timing?: Partial<Timing>;
   readonly clock?: Clock;
   /** Returns a uniform random number in [0, 1). */
@@ -77,7 +77,7 @@ export async function openRaftLog<Result>(options: RaftLogOptions): Promise<Raft
       timing,
       clock,
       random,
-      link: transport,
+      transport,
       snapshotsDirectory,
       observeWrite,
       onFatal,
@@ -95,12 +95,12 @@ async function openLog(options: RaftLogOptions, fileSystem: FileSystem): Promise
     throw new LogMismatch(`There is no log in ${directory}, and no initial configuration to create one from.`);
   }
   const startIndex = initialLog?.startIndex ?? 0;
-  const openOptions: LogOrigin = {
+  const openOptions: OpenLogOptions = {
     directory,
     identity: initialLog?.identity ?? { clusterId: '', nodeId, incarnation: '' },
     startIndex,
     configuration: { index: startIndex, data: encodeConfiguration(initialLog?.configuration ?? noMembers([])) },
-    options: { ...DEFAULT_LOG_OPTIONS, ...limits },
+    options: { ...DEFAULT_WAL_OPTIONS, ...limits },
   };
   const useWorkerThread = options.fileSystem === undefined && LogThread.isAvailable();
   const log = useWorkerThread ? await LogThread.open(openOptions) : new InlineLog(fileSystem, openOptions);

@@ -132,25 +132,25 @@ describe('RaftLog with three nodes: proposals', () => {
   it("propagates the leader's overload to a proposing follower", async () => {
     const cluster = await aCluster(3, { limits: { maxUnappliedBytes: 5_000 } });
     const [follower] = cluster.followers();
-    cluster.leader!.consumer.close();
+    cluster.leader!.consumer.pause();
     const proposals = Array.from({ length: 10 }, () => follower!.log.propose(Buffer.alloc(1_000)));
     await cluster.clock.advance(100);
     expect(await cluster.clock.settled(codeOf(follower!.log.propose(bytes('x'))))).toBe('overloaded');
-    cluster.leader!.consumer.reopen();
+    cluster.leader!.consumer.resume();
     await cluster.clock.settled(Promise.all(proposals));
   });
 
   it('bounds the memory of a follower whose consumer is stalled, and lets it catch up', async () => {
     const cluster = await aCluster(3, { limits: { maxUnappliedBytes: 20_000 } });
     const [follower] = cluster.followers();
-    follower!.consumer.close();
+    follower!.consumer.pause();
     for (let i = 0; i < 30; i += 1) {
       await cluster.clock.settled(cluster.leader!.log.propose(Buffer.alloc(3_000, `${i}`)));
     }
     await cluster.clock.advance(500);
     const { lastIndex, appliedIndex } = follower!.log.status();
     expect(lastIndex - appliedIndex).toBeLessThan(16);
-    follower!.consumer.reopen();
+    follower!.consumer.resume();
     await cluster.waitUntilInSync();
     expect(cluster.network.sent.vote).toBe(2);
   });
@@ -161,7 +161,7 @@ describe('RaftLog with three nodes: proposals', () => {
     follower!.disk.failNext('sync');
     await cluster.clock.settled(cluster.leader!.log.propose(bytes('a')));
     await cluster.clock.advance(50);
-    expect(follower!.fatal).toHaveLength(1);
+    expect(follower!.fatalErrors).toHaveLength(1);
     expect(await codeOf(follower!.log.propose(bytes('b')))).toBe('stopped');
     await cluster.clock.settled(cluster.leader!.log.propose(bytes('c')));
   });
@@ -175,9 +175,9 @@ describe('RaftLog with three nodes: proposals', () => {
     for (const name of follower!.disk.list('/log')) follower!.disk.remove(`/log/${name}`);
     follower!.consumer = new RecordingConsumer(0);
     await follower!.start(configuration([]));
-    await cluster.clock.until('the node has halted', () => follower!.fatal.length > 0);
-    expect(follower!.fatal[0]).toBeInstanceOf(LogMismatch);
-    expect(follower!.fatal[0]!.message).toMatch(/disk is an old copy.*remove n\d .*a new NODE_ID/);
+    await cluster.clock.until('the node has halted', () => follower!.fatalErrors.length > 0);
+    expect(follower!.fatalErrors[0]).toBeInstanceOf(LogMismatch);
+    expect(follower!.fatalErrors[0]!.message).toMatch(/disk is an old copy.*remove n\d .*a new NODE_ID/);
     expect(await codeOf(follower!.log.propose(bytes('b')))).toBe('stopped');
     await cluster.clock.settled(cluster.leader!.log.propose(bytes('c')));
   });
@@ -270,13 +270,13 @@ describe('RaftLog with three nodes: leadership', () => {
   it("transfers when the leader's wall clock jumps, before any entry gets that time", async () => {
     const cluster = await aCluster(3);
     const leader = cluster.leader!;
-    leader.wallOffset = 3_600_000;
+    leader.wallOffsetMs = 3_600_000;
     const proposals = cluster.nodes.map(({ log }) => log.propose(bytes('x')));
     await cluster.clock.settled(Promise.all(proposals));
     expect(leader.leads).toBe(false);
     expect(leader.warnings[0]).toMatch(/jumped by 3600000 ms\. Transferring leadership/);
     for (const at of leader.consumer.times) expect(at).toBeLessThan(1_700_000_000_000 + cluster.clock.time + 1);
-    leader.wallOffset += 1_000;
+    leader.wallOffsetMs += 1_000;
     await cluster.clock.advance(100);
     expect(leader.warnings).toHaveLength(1);
   });
@@ -285,7 +285,7 @@ describe('RaftLog with three nodes: leadership', () => {
     const cluster = await aCluster(3, { timing: { electionMs: 300, heartbeatMs: 50 } });
     const leader = cluster.leader!;
     cluster.network.shouldDrop = (_from, _to, kind) => kind === 'timeout-now';
-    leader.wallOffset = -10_000;
+    leader.wallOffsetMs = -10_000;
     const proposal = leader.log.propose(bytes('x'));
     await cluster.clock.settled(proposal);
     expect(leader.leads).toBe(true);

@@ -60,9 +60,9 @@ describe('a node that has committed entries the others have lost', () => {
     await lagging!.restart();
     await cluster.clock.until('they have elected a leader', () => wiped!.leads || lagging!.leads);
     await newest.restart();
-    await cluster.clock.until('the node has halted', () => newest.fatal.length > 0);
-    expect(newest.fatal[0]).toBeInstanceOf(LogMismatch);
-    expect(newest.fatal[0]!.message).toMatch(
+    await cluster.clock.until('the node has halted', () => newest.fatalErrors.length > 0);
+    expect(newest.fatalErrors[0]).toBeInstanceOf(LogMismatch);
+    expect(newest.fatalErrors[0]!.message).toMatch(
       /have lost entries that (n\d) knows to be committed.*keep its disk.*recover.* on \1/,
     );
     expect(await codeOf(newest.log.readIndex())).toBe('stopped');

@@ -2,7 +2,7 @@ import { configuration } from '@config-guardian/raft';
 import { aNode, codeOf } from '../test/a-cluster';
 import { bytes, RecordingConsumer } from '../test/recording-consumer';
 import { DirectoryInUse } from './disk/file-system';
-import { proposalMemory } from './driver/command-header';
+import { allocateProposal } from './driver/command-header';
 import { LogPoisoned } from './wal/log-damage';
 
 const waitTwoTurns = (): Promise<void> => new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
@@ -70,7 +70,7 @@ describe('RaftLog with a single node', () => {
 
   it('applies a large entry on its own, after giving the consumer a turn to prepare it', async () => {
     const { log, consumer } = await aNode();
-    const large = proposalMemory(600 << 10).fill('x');
+    const large = allocateProposal(600 << 10).fill('x');
     await Promise.all([bytes('a'), bytes('b'), large, bytes('c')].map((data) => log.propose(data)));
     expect(consumer.batches).toEqual([1, 2, 1, 1]);
     expect(consumer.commands).toEqual(['a', 'b', large.toString(), 'c']);
@@ -81,9 +81,9 @@ describe('RaftLog with a single node', () => {
   it('never moves timestamps backward when the wall clock does, and warns about the jump', async () => {
     const node = await aNode();
     await node.log.propose(bytes('a'));
-    node.wallOffset = -10_000;
+    node.wallOffsetMs = -10_000;
     await node.log.propose(bytes('b'));
-    node.wallOffset = 2 ** 41;
+    node.wallOffsetMs = 2 ** 41;
     await node.log.propose(bytes('c'));
     const [a, b, c] = node.consumer.times;
     expect(b).toBe(a);
@@ -105,14 +105,14 @@ describe('RaftLog with a single node', () => {
     await Promise.all(Array.from({ length: 600 }, (_, i) => node.log.propose(bytes(`${i} ${'x'.repeat(600)}`))));
     await node.stop();
     const consumer = (node.consumer = new RecordingConsumer(11));
-    consumer.close();
+    consumer.pause();
     await node.open(configuration([]));
     const starting = node.log.start(consumer);
     expect(await codeOf(node.log.propose(bytes('early')))).toBe('no-leader');
     expect(await codeOf(node.log.readIndex())).toBe('no-leader');
     await node.world.clock.advance(50);
     expect(consumer.batches).toEqual([]);
-    consumer.reopen();
+    consumer.resume();
     await starting;
     expect(consumer.batches.length).toBeGreaterThan(2);
     expect(Math.max(...consumer.batches)).toBeLessThanOrEqual(256);
@@ -163,24 +163,24 @@ describe('RaftLog with a single node', () => {
 
   it('counts durable but unapplied proposals against the queue limit while the consumer is stalled', async () => {
     const { log, consumer } = await aNode({ limits: { maxPending: 5 } });
-    consumer.close();
+    consumer.pause();
     const pendingProposals = Array.from({ length: 5 }, () => log.propose(bytes('x')));
     await waitTwoTurns();
     await waitTwoTurns();
     expect(log.status()).toMatchObject({ commitIndex: 6, appliedIndex: 1 });
     expect(await codeOf(log.propose(bytes('x')))).toBe('overloaded');
-    consumer.reopen();
+    consumer.resume();
     await Promise.all(pendingProposals);
     expect(await log.readIndex()).toBe(6);
   });
 
   it('rejects proposals while too much data is waiting for the consumer', async () => {
     const { log, consumer, world } = await aNode({ limits: { maxUnappliedBytes: 10_000 } });
-    consumer.close();
+    consumer.pause();
     const pendingProposals = Array.from({ length: 12 }, () => log.propose(Buffer.alloc(1000)));
     await world.clock.advance(20);
     expect(await codeOf(log.propose(bytes('x')))).toBe('overloaded');
-    consumer.reopen();
+    consumer.resume();
     await Promise.all(pendingProposals);
     expect(await codeOf(log.propose(bytes('x')))).toBe('resolved');
   });
@@ -199,7 +199,7 @@ describe('RaftLog with a single node', () => {
 
   it('calls onFatal once when a sync fails, and reports in-flight proposals as outcome-unknown', async () => {
     const node = await aNode();
-    const { log, disk, fatal: fatalErrors } = node;
+    const { log, disk, fatalErrors } = node;
     const { syncs } = disk;
     disk.failNext('sync');
     const inFlight = Array.from({ length: 4 }, () => codeOf(log.propose(bytes('x'))));
@@ -216,7 +216,7 @@ describe('RaftLog with a single node', () => {
   });
 
   it('calls onFatal when the consumer throws, and applies nothing more', async () => {
-    const { log, consumer, fatal: fatalErrors } = await aNode();
+    const { log, consumer, fatalErrors } = await aNode();
     consumer.throwAt = 3;
     const outcomes = await Promise.all(['a', 'b', 'c'].map((text) => codeOf(log.propose(bytes(text)))));
     expect(outcomes).toEqual(['outcome-unknown', 'outcome-unknown', 'outcome-unknown']);
@@ -240,7 +240,7 @@ describe('RaftLog with a single node', () => {
 
   it('stops within the timeout while the consumer is stalled', async () => {
     const { log, consumer, world } = await aNode({ limits: { stopMs: 500 } });
-    consumer.close();
+    consumer.pause();
     const proposal = codeOf(log.propose(bytes('x')));
     await world.clock.settled(log.stop(), 1_000);
     expect(await proposal).toBe('outcome-unknown');

@@ -47,7 +47,7 @@ describe('a cluster whose log starts far from index 0', () => {
       'the new member has caught up',
       () => joining.consumer.appliedIndex === cluster.leader!.consumer.appliedIndex,
     );
-    for (const { consumer, fatal: fatalErrors } of cluster.nodes) {
+    for (const { consumer, fatalErrors } of cluster.nodes) {
       expect(consumer.commands).toEqual(['on a follower', 'without the first']);
       expect(fatalErrors).toEqual([]);
     }

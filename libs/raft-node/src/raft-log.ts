@@ -15,7 +15,7 @@ import { openedStatus, runningStatus } from './driver/status';
 import type { Unlock } from './disk/file-system';
 import type { DurableLog } from './durable-log';
 import { LogMismatch } from './log-mismatch';
-import type { Leadership, LogConsumer, LogStatus, Proposed, ReplicatedLog, WaitOptions } from './replicated-log';
+import type { Leadership, LogConsumer, LogStatus, ProposalResult, ReplicatedLog, WaitOptions } from './replicated-log';
 import { LogError } from './replicated-log';
 import type { Transport, TransportHandlers } from './transport/transport';
 import type { LogIdentity } from './wal/record';
@@ -27,7 +27,7 @@ export interface RaftLogDependencies {
   readonly timing: Timing;
   readonly clock: Clock;
   readonly random: () => number;
-  readonly link: Pick<Transport, 'send' | 'request'> | undefined;
+  readonly transport: Pick<Transport, 'send' | 'request'> | undefined;
   readonly snapshotsDirectory: string | undefined;
   readonly observeWrite: ObserveWrite | undefined;
   readonly onFatal: (error: Error) => void;
@@ -62,7 +62,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
       timing,
       clock,
       random,
-      link: transport,
+      transport,
       snapshotsDirectory,
       observeWrite,
       onWarning: warn,
@@ -78,21 +78,21 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
       timing,
       clock,
       random,
-      link: transport,
+      transport,
       snapshotsDirectory,
       observeWrite,
       member,
       warn,
       fail,
-      assertHeld: dependencies.unlock.assertHeld,
+      assertLockHeld: dependencies.unlock.assertLockHeld,
     });
     this.running = running;
     await running.start();
-    if (running.isAlone) await this.waitForReplay(running);
+    if (running.isOnlyVoter) await this.waitForReplay(running);
     if (this.phase === 'opened') this.phase = 'serving';
   }
 
-  propose(data: Uint8Array, { deadlineMs }: WaitOptions = {}): Promise<Proposed<Result>> {
+  propose(data: Uint8Array, { deadlineMs }: WaitOptions = {}): Promise<ProposalResult<Result>> {
     return this.whenServing((running) => running.proposer.propose(data, deadlineMs));
   }
 
@@ -146,11 +146,11 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
 
   private requestFromLeader(request: LeaderRequest, { deadlineMs }: WaitOptions): Promise<void> {
     const { view, dependencies } = this;
-    const { clock, link: transport } = dependencies;
+    const { clock, transport } = dependencies;
     return this.whenServing((running) => {
       const serve = running.serve.bind(running);
       return sendToLeader(
-        { view, clock, link: transport, serve },
+        { view, clock, transport, serve },
         request,
         deadlineMs ?? clock.monotonic() + DEFAULT_TIMEOUT_MS,
       );
@@ -164,7 +164,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
       if (running !== undefined) await this.drain(running);
     }
     this.end(stoppedError('The log is stopped.'));
-    await running?.idle();
+    await running?.waitUntilIdle();
     this.closePromise ??= this.dependencies.log.close();
     await this.closePromise.finally(this.dependencies.unlock);
   }
@@ -176,8 +176,8 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   private async drain(running: RunningMember<Result>): Promise<void> {
     const { clock, limits } = this.dependencies;
     const deadlineMs = clock.monotonic() + limits.stopMs;
-    if (this.view.leads && !running.isAlone) {
-      await running.transfers.transfer(null, deadlineMs).catch(() => undefined);
+    if (this.view.leads && !running.isOnlyVoter) {
+      await running.leadershipTransfers.transfer(null, deadlineMs).catch(() => undefined);
     }
     while (!this.hasEnded() && !running.isIdle && clock.monotonic() < deadlineMs) {
       await new Promise<void>((resolve) => clock.after(DRAIN_POLL_MS, resolve));

@@ -53,7 +53,7 @@ export interface LogConsumer<Result> {
 }
 
 /** The outcome of a proposal that was committed and applied. */
-export interface Proposed<Result> {
+export interface ProposalResult<Result> {
   readonly index: number;
   readonly term: number;
   readonly result: Result;
@@ -142,7 +142,7 @@ export interface ReplicatedLog<Result> {
    * attempt is retried until the deadline, so the bytes may be applied twice: the consumer must deduplicate them by its
    * own ID. Rejects with a LogError.
    */
-  propose(data: Uint8Array, options?: WaitOptions): Promise<Proposed<Result>>;
+  propose(data: Uint8Array, options?: WaitOptions): Promise<ProposalResult<Result>>;
   /**
    * How many milliseconds reads should wait after a `readIndex` finishes, so that more of them share the next one.
    * Greater than 0 only if read barriers are expensive and load is high.

@@ -15,7 +15,7 @@ describe('Watermark', () => {
     mark.raise(9);
     await turn();
     expect(reached).toEqual([5, 5, 7, 9]);
-    expect(mark.waiting).toBe(0);
+    expect(mark.waiterCount).toBe(0);
   });
 
   it('removes a cancelled waiter', async () => {
@@ -23,7 +23,7 @@ describe('Watermark', () => {
     const [one, two] = [mark.untilReached(5)!, mark.untilReached(5)!];
     mark.cancel(one);
     mark.cancel(one);
-    expect(mark.waiting).toBe(1);
+    expect(mark.waiterCount).toBe(1);
     mark.raise(5);
     await two;
     await expect(Promise.race([one, turn('still waits')])).resolves.toBe('still waits');

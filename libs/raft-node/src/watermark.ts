@@ -64,7 +64,7 @@ export class Watermark {
   }
 
   /** The number of waiting callers. */
-  get waiting(): number {
+  get waiterCount(): number {
     return this.waiters.size;
   }
 

@@ -64,7 +64,7 @@ function certificate(
 }
 
 /** Creates a CA. `issue` returns the TLS options for a transport. */
-export function anAuthority(name: string) {
+export function aCertificateAuthority(name: string) {
   const authority = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const issuer = { name, key: authority.privateKey };
   const { publicKey } = authority;

@@ -27,11 +27,11 @@ export type NodeOptions = Partial<Pick<RaftLogOptions, 'limits' | 'timing'>> & {
 export class ClusterNode {
   readonly disk: SimulatedDisk;
   readonly fileSystem: StallableFileSystem;
-  readonly fatal: Error[] = [];
+  readonly fatalErrors: Error[] = [];
   readonly warnings: string[] = [];
   consumer = new RecordingConsumer();
   log!: RaftLog<string>;
-  wallOffset = 0;
+  wallOffsetMs = 0;
   private readonly random: () => number;
 
   constructor(
@@ -78,7 +78,7 @@ export class ClusterNode {
       fileSystem,
       clock: world.clock.of(this),
       random,
-      onFatal: (error) => this.consumer === consumer && this.fatal.push(error),
+      onFatal: (error) => this.consumer === consumer && this.fatalErrors.push(error),
       onWarning: (message) => this.warnings.push(message),
       ...world.options,
       ...options,

@@ -5,11 +5,11 @@ import type { FileSystem } from '../src/disk/file-system';
 import { RealFileSystem } from '../src/disk/real-file-system';
 import { SimulatedDisk } from '../src/disk/simulated-disk';
 import type { LogEntry, LogIdentity } from '../src/wal/record';
-import type { LogOptions } from '../src/wal/write-ahead-log';
+import type { WalOptions } from '../src/wal/write-ahead-log';
 import { WriteAheadLog } from '../src/wal/write-ahead-log';
 
 export const IDENTITY: LogIdentity = { clusterId: 'cluster-1', nodeId: 'node-1', incarnation: 'life-1' };
-export const SMALL: LogOptions = { segmentBytes: 4096, frameBytes: 1024 };
+export const SMALL_WAL_OPTIONS: WalOptions = { segmentBytes: 4096, frameBytes: 1024 };
 export const DIRECTORY = '/log';
 
 export function anEntry(
@@ -24,13 +24,13 @@ export function entriesFrom(first: number, count: number, term = 1): LogEntry[] 
   return Array.from({ length: count }, (_, position) => anEntry(first + position, term));
 }
 
-export interface SimulatedWorld {
+export interface SimulatedLog {
   readonly disk: SimulatedDisk;
   readonly log: WriteAheadLog;
   reopen(): WriteAheadLog;
 }
 
-export function aSimulatedLog(seed = 1, options: LogOptions = SMALL): SimulatedWorld {
+export function aSimulatedLog(seed = 1, options: WalOptions = SMALL_WAL_OPTIONS): SimulatedLog {
   const disk = new SimulatedDisk({ seed });
   const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, options);
   return {
@@ -61,7 +61,7 @@ export const DISKS: readonly (readonly [
 ];
 
 /** Converts entries to plain objects with string data, for comparisons. */
-export function plain(entries: Iterable<LogEntry>): { index: number; term: number; kind: string; data: string }[] {
+export function toComparable(entries: Iterable<LogEntry>): { index: number; term: number; kind: string; data: string }[] {
   return [...entries].map(({ index, term, kind, data }) => ({
     index,
     term,

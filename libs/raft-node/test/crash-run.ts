@@ -14,7 +14,7 @@ type Step = LogEntry | HardState | { readonly installed: number; readonly term: 
  */
 class Model {
   /** Entries up to this index have been replaced by an installed snapshot. */
-  floor = 0;
+  snapshotIndex = 0;
   entries: LogEntry[] = [];
   hardState: HardState = { term: 0, vote: null };
 
@@ -23,14 +23,14 @@ class Model {
       const { installed, term } = record;
       if (this.entries[installed - 1]?.term !== term) this.entries = [];
       this.entries.length = Math.max(this.entries.length, installed);
-      this.floor = Math.max(this.floor, installed);
+      this.snapshotIndex = Math.max(this.snapshotIndex, installed);
     } else if ('index' in record) this.entries = [...this.entries.slice(0, record.index - 1), record];
     else this.hardState = record;
   }
 
   /** Describes how the log differs from the model, ignoring compacted entries. Returns undefined if they match. */
   difference(log: WriteAheadLog, compactedIndex: number): string | undefined {
-    if (log.firstIndex > Math.max(compactedIndex, this.floor) + 1)
+    if (log.firstIndex > Math.max(compactedIndex, this.snapshotIndex) + 1)
       return `entries up to ${log.firstIndex - 1} are gone, only those to ${compactedIndex} were released`;
     if (log.hardState.term !== this.hardState.term || log.hardState.vote !== this.hardState.vote)
       return 'term or vote differ';
@@ -98,7 +98,7 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
       compactedIndex,
       Math.min(model.entries.length, firstUnsynced - 1, compactedIndex + randomBelow(60)),
     );
-    log.cutPrefix(compactedIndex);
+    log.compact(compactedIndex);
   };
   const install = (): void => {
     sync();
@@ -136,7 +136,7 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
       difference = model.difference(log, compactedIndex) === undefined ? undefined : difference;
     }
     unsynced = [];
-    compactedIndex = Math.max(compactedIndex, model.floor);
+    compactedIndex = Math.max(compactedIndex, model.snapshotIndex);
     return difference;
   };
 

@@ -17,11 +17,11 @@ interface StoredEntry {
  * history, a few at a time. Each step can be made to fail or hang.
  */
 export class FileSnapshots implements StateSnapshots {
-  taken = 0;
+  snapshotsTaken = 0;
   installs: SnapshotPosition[] = [];
   historyRequests: (string | null)[] = [];
   /** The number of entries per history part. */
-  part = 5;
+  entriesPerPart = 5;
   beforeTake: () => Promise<void> = () => Promise.resolve();
   beforeInstall: () => Promise<void> = () => Promise.resolve();
   afterInstall: () => Promise<void> = () => Promise.resolve();
@@ -33,7 +33,7 @@ export class FileSnapshots implements StateSnapshots {
 
   async take(directory: string): Promise<SnapshotPosition> {
     await this.beforeTake();
-    this.taken += 1;
+    this.snapshotsTaken += 1;
     const { entries } = this.consumer();
     const { index, term } = entries.at(-1)!;
     await writeFile(join(directory, 'state'), JSON.stringify({ index, term }));
@@ -46,7 +46,7 @@ export class FileSnapshots implements StateSnapshots {
     const from = Math.max(after, Number(cursor ?? 0));
     const part = this.consumer()
       .entries.filter(({ index }) => index > from && index <= upTo)
-      .slice(0, this.part);
+      .slice(0, this.entriesPerPart);
     const last = part.at(-1)?.index ?? upTo;
     const lines = part.map((entry) => `${JSON.stringify({ ...entry, data: entry.data && String(entry.data) })}\n`);
     return Promise.resolve({ chunk: Buffer.from(lines.join('')), next: last < upTo ? String(last) : null });

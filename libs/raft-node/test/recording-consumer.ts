@@ -37,11 +37,11 @@ export class RecordingConsumer implements LogConsumer<string> {
   }
 
   /** Applies backpressure until `resume` is called. */
-  close(): void {
+  pause(): void {
     this.backpressure = new Promise((resolve) => (this.releaseBackpressure = resolve));
   }
 
-  reopen(): void {
+  resume(): void {
     this.releaseBackpressure();
     this.backpressure = undefined;
   }

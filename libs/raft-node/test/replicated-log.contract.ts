@@ -8,7 +8,7 @@ export interface LogMember {
   readonly nodeId: string;
   readonly log: ReplicatedLog<string>;
   readonly consumer: RecordingConsumer;
-  readonly fatal: readonly Error[];
+  readonly fatalErrors: readonly Error[];
 }
 
 /** Several members of one log, with their real or virtual clock. */
@@ -90,12 +90,12 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
 
     it('applies nothing while the consumer applies backpressure', async () => {
       const { consumer, log } = member(1);
-      consumer.close();
+      consumer.pause();
       const before = consumer.appliedIndex;
       const proposed = log.propose(bytes('waits for room'));
       await propose(0, 'elsewhere');
       expect(consumer.appliedIndex).toBe(before);
-      consumer.reopen();
+      consumer.resume();
       expect((await world.settled(proposed)).index).toBeGreaterThan(before);
     });
 
@@ -116,7 +116,7 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     });
 
     it('halts permanently when its consumer throws, without affecting other members', async () => {
-      const { consumer, log, fatal: fatalErrors } = member(2);
+      const { consumer, log, fatalErrors } = member(2);
       consumer.throwAt = consumer.appliedIndex + 1;
       await propose(0, 'cannot be applied');
       await world.until('the member has halted', () => fatalErrors.length > 0);

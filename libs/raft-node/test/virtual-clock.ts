@@ -16,9 +16,9 @@ export class VirtualClock {
   private order = 0;
 
   /** Returns a node's clock, whose wall time can be offset. */
-  of(node: { wallOffset: number }): Clock {
+  of(node: { wallOffsetMs: number }): Clock {
     return {
-      wall: () => 1_700_000_000_000 + this.now + node.wallOffset,
+      wall: () => 1_700_000_000_000 + this.now + node.wallOffsetMs,
       monotonic: () => this.now,
       after: (ms, work) => this.after(ms, work),
     };

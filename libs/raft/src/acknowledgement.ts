@@ -50,7 +50,7 @@ export function onHeartbeatResponse(raft: RaftState, message: HeartbeatResponse)
   if (progress === undefined) return;
   progress.recentActive = true;
   progress.paused = false;
-  if (progress.match < raft.log.lastIndex()) progress.nudged = true;
+  if (progress.match < raft.log.lastIndex()) progress.needsEmptyAppend = true;
   raft.dirty = true;
 }
 

@@ -13,16 +13,16 @@ import { replicate } from './replication';
  */
 export function advanceCommit(raft: RaftState): void {
   const index = jointIndex(raft.configuration, (member) => raft.progress.get(member)?.match ?? 0);
-  if (index <= raft.log.committed || index < raft.leadsFrom) return;
+  if (index <= raft.log.committed || index < raft.noOpIndex) return;
   raft.log.commitTo(index);
   raft.dirty = true;
-  raft.reads.releaseEarly();
+  raft.reads.onNoOpCommitted();
   if (raft.history.latestIndex <= index) onConfigurationCommitted(raft);
 }
 
 /** True once this leader's no-op is committed, at which point it knows every entry committed before it (thesis 6.4). */
 export function committedInTerm(raft: RaftState): boolean {
-  return raft.role === 'leader' && raft.log.committed >= raft.leadsFrom;
+  return raft.role === 'leader' && raft.log.committed >= raft.noOpIndex;
 }
 
 /** Appends entries on the leader. Its own copy counts toward the quorum once it is durable. */
@@ -36,7 +36,7 @@ export function appendConfiguration(raft: RaftState, configuration: Configuratio
   const index = raft.log.lastIndex() + 1;
   const entry: Entry = { type: 'configuration', index, term: raft.term, configuration };
   appendAsLeader(raft, [entry]);
-  raft.tookEntries([entry]);
+  raft.onEntriesAppended([entry]);
   raft.trackConfiguration();
   if (raft.transferee !== null && !configuration.voters.includes(raft.transferee)) raft.transferee = null;
   // With fewer voters, the new majority may be enough to commit earlier entries.

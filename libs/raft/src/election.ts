@@ -1,6 +1,6 @@
 import { appendAsLeader } from './commit';
 import { votersOf } from './configuration';
-import { highestPosition } from './entry';
+import { maxTermOrIndex } from './entry';
 import { invariant } from './errors';
 import type { VoteMessage, VoteResponse } from './messages';
 import { jointVote } from './quorum';
@@ -19,7 +19,7 @@ export function promotable(raft: RaftState): boolean {
 
 export function campaign(raft: RaftState, kind: CampaignKind): void {
   if (raft.role === 'leader' || !promotable(raft)) return;
-  invariant(raft.term < highestPosition, `the term cannot be increased beyond ${raft.term}`);
+  invariant(raft.term < maxTermOrIndex, `the term cannot be increased beyond ${raft.term}`);
   if (kind === 'pre-vote') raft.becomePreCandidate();
   else raft.becomeCandidate();
   requestVotes(raft, kind);
@@ -96,5 +96,5 @@ export function onVoteResponse(raft: RaftState, message: VoteResponse): void {
 
 function assumeLeadership(raft: RaftState): void {
   raft.becomeLeader();
-  appendAsLeader(raft, [{ type: 'no-op', index: raft.leadsFrom, term: raft.term }]);
+  appendAsLeader(raft, [{ type: 'no-op', index: raft.noOpIndex, term: raft.term }]);
 }

@@ -10,7 +10,7 @@ export interface Position {
  * The maximum term and index. Adding one to it is still exact. Higher values are rejected on decode and no member
  * campaigns beyond it, so every message that one member sends is accepted by the others.
  */
-export const highestPosition = Number.MAX_SAFE_INTEGER - 1;
+export const maxTermOrIndex = Number.MAX_SAFE_INTEGER - 1;
 
 /** The first entry that a new leader appends, which lets it commit entries from earlier terms (Raft 5.4.2). */
 export interface NoOpEntry extends Position {
@@ -53,7 +53,7 @@ export function entrySize(entry: Entry): number {
  * Returns the end of the longest run of `entries` starting at `from` that fits in `maxSize` bytes. The run has at least
  * one entry, because an oversized entry could otherwise never be sent.
  */
-export function countFitting(entries: readonly Entry[], from: number, to: number, maxSize: number): number {
+export function endOfFittingEntries(entries: readonly Entry[], from: number, to: number, maxSize: number): number {
   let size = 0;
   for (let position = from; position < to; position++) {
     size += entrySize(entries[position]!);

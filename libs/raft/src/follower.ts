@@ -14,7 +14,7 @@ export function onAppend(raft: RaftState, message: AppendMessage): void {
     rejectAppend(raft, message);
     return;
   }
-  raft.tookEntries(log.extend(entries));
+  raft.onEntriesAppended(log.extend(entries));
   // Commit only up to these entries, because any later ones in this log may be from another leader.
   const last = prevIndex + entries.length;
   log.commitTo(Math.min(commit, last));

@@ -33,7 +33,7 @@ export function propose(raft: RaftState, commands: readonly Uint8Array[]): Propo
 export function releaseUncommitted(raft: RaftState, entries: readonly Entry[]): void {
   if (raft.role !== 'leader') return;
   for (const entry of entries) {
-    if (entry.index >= raft.leadsFrom && entry.type === 'command') raft.uncommittedSize -= entrySize(entry);
+    if (entry.index >= raft.noOpIndex && entry.type === 'command') raft.uncommittedSize -= entrySize(entry);
   }
 }
 

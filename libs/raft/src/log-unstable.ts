@@ -61,22 +61,22 @@ export class UnstableLog {
     for (const write of this.writes) write.index = Math.min(write.index, snapshot.index);
   }
 
-  hasUntaken(): boolean {
+  hasNextWrite(): boolean {
     return this.offsetInProgress < this.next || (this.snapshot !== null && !this.isSnapshotInProgress);
   }
 
   /** Returns the entries that have not been handed to the driver yet. */
-  untakenEntries(): Entry[] {
+  nextEntries(): Entry[] {
     return this.slice(this.offsetInProgress, this.next);
   }
 
-  untakenSnapshot(): Snapshot | null {
+  nextSnapshot(): Snapshot | null {
     return this.isSnapshotInProgress ? null : this.snapshot;
   }
 
   /** Records that all remaining entries were handed to the driver as write `sequence`. */
-  markHandedOut(sequence: number): void {
-    this.writes.push({ sequence, index: this.next - 1, snapshot: this.untakenSnapshot() });
+  acceptInProgress(sequence: number): void {
+    this.writes.push({ sequence, index: this.next - 1, snapshot: this.nextSnapshot() });
     this.offsetInProgress = this.next;
     this.isSnapshotInProgress = this.snapshot !== null;
   }

@@ -1,4 +1,4 @@
-import { entrySize, countFitting } from './entry';
+import { entrySize, endOfFittingEntries } from './entry';
 import type { Entry, Position } from './entry';
 import { CommitLost, EntriesLost, invariant } from './errors';
 import { UnstableLog } from './log-unstable';
@@ -172,7 +172,7 @@ export class RaftLog {
 }
 
 function limitSize(entries: Entry[], maxSize: number): Entry[] {
-  const end = countFitting(entries, 0, entries.length, maxSize);
+  const end = endOfFittingEntries(entries, 0, entries.length, maxSize);
   if (end < entries.length) entries.length = end;
   return entries;
 }

@@ -1,6 +1,6 @@
 import { configuration } from './configuration';
 import type { Configuration } from './configuration';
-import { countFitting } from './entry';
+import { endOfFittingEntries } from './entry';
 import type { Entry, Position } from './entry';
 import { invariant } from './errors';
 import type { Ready } from './ready';
@@ -43,7 +43,7 @@ export class MemoryStorage implements LogStorage {
     const from = lo - this.firstIndex();
     const to = hi - this.firstIndex();
     invariant(from >= 0 && to <= this.entryList.length, `entries ${lo} to ${hi} are not all in the log`);
-    return this.entryList.slice(from, countFitting(this.entryList, from, to, maxSize));
+    return this.entryList.slice(from, endOfFittingEntries(this.entryList, from, to, maxSize));
   }
 
   snapshot(): Snapshot {

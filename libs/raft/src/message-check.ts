@@ -1,5 +1,5 @@
 import type { Configuration } from './configuration';
-import { highestPosition } from './entry';
+import { maxTermOrIndex } from './entry';
 import type { Entry } from './entry';
 import type { Message } from './messages';
 import type { Snapshot } from './storage';
@@ -143,7 +143,7 @@ function requireIntegers(fields: Fields, ...names: readonly string[]): void {
 
 function requireInteger(fields: Fields, name: string): number {
   const value = fields[name];
-  if (!Number.isSafeInteger(value) || (value as number) < 0 || (value as number) > highestPosition) {
+  if (!Number.isSafeInteger(value) || (value as number) < 0 || (value as number) > maxTermOrIndex) {
     throw new MalformedMessage(`${name} must be a safe integer, not ${String(value)}`);
   }
   return value as number;

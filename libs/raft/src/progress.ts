@@ -22,7 +22,7 @@ export class Progress {
    * The member answered a heartbeat but lacks entries. Those in flight may have been lost, so the leader sends an empty
    * append to check.
    */
-  nudged = false;
+  needsEmptyAppend = false;
   /** The highest commit index that the member can have learned from the messages sent to it. */
   sentCommit = 0;
 
@@ -55,7 +55,7 @@ export class Progress {
   recordSent(count: number, size: number, commit: number): void {
     const last = this.next + count - 1;
     this.sentCommit = Math.max(this.sentCommit, Math.min(commit, last));
-    this.nudged = false;
+    this.needsEmptyAppend = false;
     if (this.state === 'probe') {
       this.paused = true;
     } else if (count > 0) {
@@ -65,7 +65,7 @@ export class Progress {
   }
 
   /** Returns true if the member has not yet been sent the latest commit index that it could use. */
-  owesCommit(commit: number): boolean {
+  canBumpCommit(commit: number): boolean {
     return Math.min(commit, this.next - 1) > this.sentCommit;
   }
 
@@ -93,7 +93,7 @@ export class Progress {
     this.state = state;
     this.pendingSnapshot = 0;
     this.paused = false;
-    this.nudged = false;
+    this.needsEmptyAppend = false;
     this.inflights.clear();
     this.rewind(next);
   }

@@ -34,7 +34,7 @@ export class RaftState {
   /** Members that the latest configuration removes. The leader notifies them once it is committed. */
   departing = new Map<MemberId, Progress>();
   /** The index of this leader's no-op. No later entry is from an earlier term. */
-  leadsFrom = 0;
+  noOpIndex = 0;
   uncommittedSize = 0;
   transferee: MemberId | null = null;
   transferElapsed = 0;
@@ -43,7 +43,7 @@ export class RaftState {
   /** Messages that may be sent at any time. */
   outbox: Message[] = [];
   /** Messages that may be sent once everything currently in memory is durable. */
-  untilDurable: Message[] = [];
+  messagesAfterWrite: Message[] = [];
   /** True if the leader has messages to build when the next Ready is taken. */
   dirty = false;
 
@@ -82,7 +82,7 @@ export class RaftState {
     this.leader = leader;
   }
 
-  heardLeader(leader: MemberId): void {
+  onLeaderContact(leader: MemberId): void {
     if (leader !== this.leader) this.resetElectionTimer(this.settings.electionTicks);
     this.setLeader(leader);
     this.electionElapsed = 0;
@@ -109,7 +109,7 @@ export class RaftState {
     this.trackConfiguration();
     this.role = 'leader';
     this.leader = this.id;
-    this.leadsFrom = this.log.lastIndex() + 1;
+    this.noOpIndex = this.log.lastIndex() + 1;
   }
 
   /** Sets the leader within the current term. Reads that were sent to a previous leader will not be answered. */
@@ -128,7 +128,7 @@ export class RaftState {
    * Called when entries are appended or overwritten. A configuration among them takes effect, or is reverted,
    * immediately.
    */
-  tookEntries(entries: readonly Entry[]): void {
+  onEntriesAppended(entries: readonly Entry[]): void {
     if (this.history.append(entries)) this.history.forgetBefore(this.log.firstIndex() - 1);
   }
 
@@ -152,7 +152,7 @@ export class RaftState {
 
   /** For messages that promise something about this member's durable state (thesis 3.8). */
   sendWhenDurable(message: Message): void {
-    this.untilDurable.push(message);
+    this.messagesAfterWrite.push(message);
   }
 
   private newProgress(member: MemberId): Progress {

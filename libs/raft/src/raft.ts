@@ -108,7 +108,7 @@ function dispatch(raft: RaftState, message: Message): void {
 function onLeaderMessage(raft: RaftState, message: AppendMessage | HeartbeatMessage | SnapshotMessage): void {
   invariant(raft.role !== 'leader', `${message.from} is also the leader of term ${raft.term}`);
   if (raft.role !== 'follower') raft.becomeFollower(raft.term, message.from);
-  raft.heardLeader(message.from);
+  raft.onLeaderContact(message.from);
   if (message.type === 'append') onAppend(raft, message);
   else if (message.type === 'heartbeat') onHeartbeat(raft, message);
   else onSnapshot(raft, message);

@@ -71,11 +71,11 @@ export class RawNode implements RaftContract {
     return (
       raft.dirty ||
       raft.outbox.length > 0 ||
-      raft.untilDurable.length > 0 ||
+      raft.messagesAfterWrite.length > 0 ||
       raft.reads.hasResults() ||
       raft.reads.needsRound() ||
       raft.reads.hasUnsent() ||
-      raft.log.unstable.hasUntaken() ||
+      raft.log.unstable.hasNextWrite() ||
       raft.log.hasNextCommitted(raft.settings.maxApplyingSize) ||
       this.hasNewHardState() ||
       this.hasNewSoftState()
@@ -89,8 +89,8 @@ export class RawNode implements RaftContract {
     const softState = this.takeSoftState();
     const termOrVoteChanged = this.mustPersistTerm();
     const hardState = this.takeHardState();
-    const snapshot = raft.log.unstable.untakenSnapshot();
-    const entries = raft.log.unstable.untakenEntries();
+    const snapshot = raft.log.unstable.nextSnapshot();
+    const entries = raft.log.unstable.nextEntries();
     const mustSync = termOrVoteChanged || snapshot !== null || entries.length > 0;
     const receipt = mustSync ? this.takeWrite() : null;
     this.deferUntilWritten();
@@ -155,9 +155,9 @@ export class RawNode implements RaftContract {
    */
   private sendIfDurable(): void {
     const { raft } = this;
-    while (raft.untilDurable.length > 0 && this.durableSequence === this.sequence && !this.mustWrite()) {
-      const messages = raft.untilDurable;
-      raft.untilDurable = [];
+    while (raft.messagesAfterWrite.length > 0 && this.durableSequence === this.sequence && !this.mustWrite()) {
+      const messages = raft.messagesAfterWrite;
+      raft.messagesAfterWrite = [];
       this.deliver(messages);
     }
   }
@@ -168,9 +168,9 @@ export class RawNode implements RaftContract {
    */
   private deferUntilWritten(): void {
     const { raft } = this;
-    if (raft.untilDurable.length === 0) return;
-    this.afterWrites.push({ sequence: this.sequence, messages: raft.untilDurable });
-    raft.untilDurable = [];
+    if (raft.messagesAfterWrite.length === 0) return;
+    this.afterWrites.push({ sequence: this.sequence, messages: raft.messagesAfterWrite });
+    raft.messagesAfterWrite = [];
   }
 
   private deliver(messages: readonly Message[]): void {
@@ -181,13 +181,13 @@ export class RawNode implements RaftContract {
   }
 
   private mustWrite(): boolean {
-    return this.mustPersistTerm() || this.raft.log.unstable.hasUntaken();
+    return this.mustPersistTerm() || this.raft.log.unstable.hasNextWrite();
   }
 
   private takeWrite(): StorageReceipt {
     const { log } = this.raft;
     this.sequence++;
-    log.unstable.markHandedOut(this.sequence);
+    log.unstable.acceptInProgress(this.sequence);
     return { sequence: this.sequence, index: log.lastIndex(), term: log.lastTerm() };
   }
 

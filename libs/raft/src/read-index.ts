@@ -13,7 +13,7 @@ interface MemberState {
   readonly role: Role;
   readonly leader: MemberId | null;
   /** The index of this leader's no-op. */
-  readonly leadsFrom: number;
+  readonly noOpIndex: number;
   readonly log: { readonly committed: number };
   readonly configuration: Configuration;
   send(message: Message): void;
@@ -90,7 +90,7 @@ export class ReadIndex {
   }
 
   /** Called when the leader's no-op is committed. Reads that were waiting for that now wait for a round. */
-  releaseEarly(): void {
+  onNoOpCommitted(): void {
     for (const origin of this.readsBeforeNoOp.splice(0)) this.accept(origin);
   }
 
@@ -178,7 +178,7 @@ export class ReadIndex {
   }
 
   private accept(origin: Origin): void {
-    const { log, leadsFrom: noOpIndex } = this.member;
+    const { log, noOpIndex } = this.member;
     // Until its no-op is committed, a leader does not know the latest commit index (thesis 6.4, step 1).
     if (log.committed < noOpIndex) this.readsBeforeNoOp.push(origin);
     else this.readsAwaitingRound.push({ origin, index: log.committed, round: this.nextRound });

@@ -23,8 +23,8 @@ function replicateTo(raft: RaftState, member: MemberId, progress: Progress): voi
   }
   // An empty append updates a lagging commit index and detects lost messages: the member rejects it if there is a gap,
   // and otherwise acknowledges everything. Either response clears a stuck window.
-  const canBumpCommit = progress.owesCommit(raft.log.committed) && !progress.inflights.full();
-  if (progress.nudged || canBumpCommit) sendAppend(raft, member, progress, false);
+  const canBumpCommit = progress.canBumpCommit(raft.log.committed) && !progress.inflights.full();
+  if (progress.needsEmptyAppend || canBumpCommit) sendAppend(raft, member, progress, false);
 }
 
 function sendAppend(raft: RaftState, to: MemberId, progress: Progress, withEntries: boolean): boolean {

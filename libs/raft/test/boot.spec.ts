@@ -8,7 +8,7 @@ import {
   RawNode,
 } from '@config-guardian/raft';
 import type { Entry, RaftOptions } from '@config-guardian/raft';
-import { highestPosition } from '../src/entry';
+import { maxTermOrIndex } from '../src/entry';
 import { withDefaults } from '../src/options';
 
 const initialConfiguration = configuration(['1', '2', '3']);
@@ -96,23 +96,23 @@ describe('a member at startup', () => {
       storage.setHardState({ term, vote: null, commit: 0 });
       return { storage, node: new RawNode({ id: '1', storage, random: () => 0 }) };
     };
-    const { storage, node } = nodeAtTerm(highestPosition - 1);
+    const { storage, node } = nodeAtTerm(maxTermOrIndex - 1);
     node.campaign();
     const preVoteReady = node.ready();
     storage.write(preVoteReady);
-    node.step({ type: 'pre-vote-response', from: '2', to: '1', term: highestPosition, reject: false });
+    node.step({ type: 'pre-vote-response', from: '2', to: '1', term: maxTermOrIndex, reject: false });
     const voteReady = node.ready();
     storage.write(voteReady);
     node.advance(voteReady);
     const sent = [...preVoteReady.messages, ...node.ready().messages];
     expect(sent.map(({ type, term }) => [type, term])).toEqual([
-      ['pre-vote', highestPosition],
-      ['pre-vote', highestPosition],
-      ['vote', highestPosition],
-      ['vote', highestPosition],
+      ['pre-vote', maxTermOrIndex],
+      ['pre-vote', maxTermOrIndex],
+      ['vote', maxTermOrIndex],
+      ['vote', maxTermOrIndex],
     ]);
     for (const message of sent) expect(checkMessage(message)).toBe(message);
-    expect(() => nodeAtTerm(highestPosition).node.campaign()).toThrow(RaftInvariantError);
+    expect(() => nodeAtTerm(maxTermOrIndex).node.campaign()).toThrow(RaftInvariantError);
   });
 });
 

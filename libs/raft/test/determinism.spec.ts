@@ -1,9 +1,9 @@
-import { LabCluster, seeded } from './lab/lab-cluster';
+import { LabCluster, seededRandom } from './lab/lab-cluster';
 
 /** Runs elections, message loss, delays, crashes and snapshots, and returns everything observable. */
 function history(seed: number): string {
   const cluster = new LabCluster(5, seed);
-  const random = seeded(seed + 1);
+  const random = seededRandom(seed + 1);
   cluster.unreliable = true;
   cluster.snapshotEvery = 7;
   const observations: unknown[] = [];
@@ -11,7 +11,7 @@ function history(seed: number): string {
     const id = cluster.ids[Math.floor(random() * 5)]!;
     if (!cluster.server(id).up) cluster.restart(id);
     else if (random() < 0.15) cluster.crash(id);
-    for (const leader of cluster.leaders()) cluster.start(leader, `r${round}`);
+    for (const leader of cluster.leaders()) cluster.propose(leader, `r${round}`);
     cluster.run(5);
     observations.push(
       cluster.ids.map((one) => cluster.server(one).node.status()),

@@ -116,7 +116,7 @@ describe('UnstableLog', () => {
       const entry = command(index, 1);
       dropped.push(new WeakRef(entry));
       log.append([entry]);
-      log.markHandedOut(index);
+      log.acceptInProgress(index);
       if (index > 10) log.markPersisted(index - 10);
     }
     // A WeakRef keeps its target alive until the end of the turn in which it was created.

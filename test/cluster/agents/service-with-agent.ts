@@ -83,11 +83,11 @@ export class ServiceWithAgent {
   }
 
   /** The value that the service loaded last. */
-  get loaded(): number {
+  get loadedValue(): number {
     return Number(this.#lines.findLast((line) => line.startsWith('loaded '))?.slice(7) ?? -1);
   }
 
-  get seen(): number {
+  get seenCount(): number {
     return this.#lines.filter((line) => line.startsWith('saw ')).length;
   }
 

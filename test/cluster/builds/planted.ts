@@ -6,7 +6,7 @@ export interface BuildMutation {
   /** The path relative to `dist`. */
   readonly file: string;
   /** The source text to replace. It must occur exactly once in the file. */
-  readonly right: string;
+  readonly original: string;
   readonly mutated: string;
   /** Environment variables that a node needs in order to reach the mutated line. */
   readonly variables?: Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ export interface BuildMutation {
 export const unconfirmedReads: BuildMutation = {
   name: 'unconfirmed-reads',
   file: 'libs/raft/src/read-index.js',
-  right: 'if (log.committed < leadsFrom) this.early.push(origin);',
+  original: 'if (log.committed < leadsFrom) this.early.push(origin);',
   mutated: 'if (log.committed < leadsFrom) this.early.push(origin); else if (true) this.answer(origin, log.committed);',
 };
 
@@ -24,7 +24,7 @@ export const unconfirmedReads: BuildMutation = {
 export const unconfirmedFastReads: BuildMutation = {
   name: 'unconfirmed-fast-reads',
   file: 'apps/server/src/read/fast/node-read-source.js',
-  right: 'observedRound)(this.node.observed, this.node.barrier.confirm());',
+  original: 'observedRound)(this.node.observed, this.node.barrier.confirm());',
   mutated: 'observedRound)(this.node.observed, Promise.resolve());',
 };
 
@@ -32,7 +32,7 @@ export const unconfirmedFastReads: BuildMutation = {
 export const unconfirmedWorkers: BuildMutation = {
   name: 'unconfirmed-workers',
   file: 'apps/server/src/read/workers/replica.js',
-  right: "return this.#question('linearizable');",
+  original: "return this.#question('linearizable');",
   mutated: "return this.#question('local');",
   variables: { READ_WORKERS: '1' },
 };
@@ -41,7 +41,7 @@ export const unconfirmedWorkers: BuildMutation = {
 export const unboundedStaleness: BuildMutation = {
   name: 'unbounded-staleness',
   file: 'apps/server/src/consensus/read-barrier.js',
-  right: 'if (maxStalenessMs !== null && this.ageMs > maxStalenessMs)',
+  original: 'if (maxStalenessMs !== null && this.ageMs > maxStalenessMs)',
   mutated: 'if (false)',
 };
 
@@ -49,7 +49,7 @@ export const unboundedStaleness: BuildMutation = {
 export const changesetsItemByItem: BuildMutation = {
   name: 'changesets-item-by-item',
   file: 'apps/server/src/changesets/changeset-writer.js',
-  right:
+  original:
     'return (0, _validateandpropose.validateAndPropose)(this.consensus, _applychangesetcommand.applyChangeset, prepare, context);',
   mutated: `
     const { items: all, ...shared } = await prepare();
@@ -64,7 +64,7 @@ export const changesetsItemByItem: BuildMutation = {
 };
 
 /** Copies the current build with one line mutated, and returns the path of its main.js. */
-export function writeMutatedBuild(directory: string, { name, file, right: original, mutated }: BuildMutation): string {
+export function writeMutatedBuild(directory: string, { name, file, original, mutated }: BuildMutation): string {
   const built = join(directory, name);
   cpSync(join(process.cwd(), 'dist'), join(built, 'dist'), { recursive: true });
   symlinkSync(join(process.cwd(), 'node_modules'), join(built, 'node_modules'));

@@ -52,9 +52,9 @@ export class ChaosClients {
 
   /** Collects new measurements and events. Call this regularly. */
   collect(): void {
-    for (const writer of this.writers) this.availabilities.writes.add(writer.drainTimes());
-    for (const reader of this.readers) this.availabilities.reads.add(reader.drainTimes());
-    for (const reader of this.localReaders) this.availabilities.localReads.add(reader.drainTimes());
+    for (const writer of this.writers) this.availabilities.writes.add(writer.drainLatencies());
+    for (const reader of this.readers) this.availabilities.reads.add(reader.drainLatencies());
+    for (const reader of this.localReaders) this.availabilities.localReads.add(reader.drainLatencies());
     for (const watcher of this.watchers) watcher.readEvents();
   }
 

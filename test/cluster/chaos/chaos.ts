@@ -48,7 +48,7 @@ async function injectFaults(cluster: ClusterOfProcesses, redis: RedisServer | un
   const injector = new FaultInjector(cluster, redis, new Random(Number(seed)), print);
   await Promise.all([observe(cluster, clients), injector.run(shouldContinue)]);
   const failures = [...(await clients.stop())];
-  await cluster.converged();
+  await cluster.waitForConvergence();
   const [first, ...others] = (await Promise.all(cluster.nodes.map((node) => storedRows(node)))).map((rows) =>
     JSON.stringify(rows),
   );

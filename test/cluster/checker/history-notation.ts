@@ -11,7 +11,7 @@ import type { Action, Operation, Outcome } from './operation';
  * Times are integers. At equal times, a return is ordered before a call.
  * `client@node` names the node; a key other than `k` is written before the action as `key:`.
  */
-export function history(text: string): readonly Operation[] {
+export function parseHistory(text: string): readonly Operation[] {
   return text
     .split('\n')
     .map((line) => line.trim())

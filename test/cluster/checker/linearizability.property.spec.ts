@@ -4,7 +4,7 @@ import { hasLinearization } from './brute-force';
 import { checkConfig, checkHistory, shortestFailingPrefix } from './check-history';
 import { mutations } from './mutations';
 import type { Action, Operation, Outcome } from './operation';
-import { generatedHistory } from './sequential-config';
+import { generateHistory } from './sequential-config';
 import { versionedConfig } from './versioned-config';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 31 });
@@ -12,7 +12,7 @@ const seeds = fc.integer({ min: 0, max: 2 ** 31 });
 describe('the linearizability checker, on random histories', () => {
   it('accepts histories of a real sequential object, with any overlaps and unknown outcomes', () => {
     const property = fc.property(seeds, fc.integer({ min: 1, max: 12 }), (seed, clients) => {
-      const { operations } = generatedHistory(new Random(seed), 150, clients);
+      const { operations } = generateHistory(new Random(seed), 150, clients);
       expect(checkHistory(operations).failures).toEqual([]);
     });
     fc.assert(property, { numRuns: 150 });
@@ -22,7 +22,7 @@ describe('the linearizability checker, on random histories', () => {
     let mutated = 0;
     const property = fc.property(seeds, fc.integer({ min: 2, max: 8 }), (seed, clients) => {
       const random = new Random(seed);
-      const operations = mutate(generatedHistory(random, 60, clients), random);
+      const operations = mutate(generateHistory(random, 60, clients), random);
       if (operations === undefined) return;
       mutated += 1;
       expect(checkConfig(operations).type).toBe('not-linearizable');

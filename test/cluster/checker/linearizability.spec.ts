@@ -1,20 +1,20 @@
 import { checkConfig, checkHistory, shortestFailingPrefix } from './check-history';
-import { history } from './history-notation';
+import { parseHistory } from './history-notation';
 import { badHistories, goodHistories } from './known-histories';
 
 describe('the linearizability checker', () => {
   it.each(Object.entries(goodHistories))('accepts %s', (_name, text) => {
-    expect(checkHistory(history(text)).failures).toEqual([]);
+    expect(checkHistory(parseHistory(text)).failures).toEqual([]);
   });
 
   it.each(Object.entries(badHistories))('rejects %s', (_name, text) => {
-    const { failures } = checkHistory(history(text));
+    const { failures } = checkHistory(parseHistory(text));
     expect(failures).toHaveLength(1);
     expect(failures[0]).toContain('is not linearizable');
   });
 
   it('returns a linearization that explains every response', () => {
-    const verdict = checkConfig(history(goodHistories['six overlapping operations'] ?? ''));
+    const verdict = checkConfig(parseHistory(goodHistories['six overlapping operations'] ?? ''));
     expect(verdict).toMatchObject({
       type: 'linearizable',
       order: ['u', 'p', 'q', 't', 'r', 's'].map((client) => ({ client })),
@@ -30,7 +30,7 @@ describe('the linearizability checker', () => {
       r@node-3 7-8 read -> found 1 a
       q@node-2 9-10 read -> found 1 a
       s@node-1 21-22 delete @2 -> done`;
-    const prefix = shortestFailingPrefix(history(text));
+    const prefix = shortestFailingPrefix(parseHistory(text));
     expect(prefix.last).toMatchObject({ client: 'r', calledMs: 7 });
     expect(prefix.operations.map(({ client, calledMs }) => `${client}${calledMs}`)).toEqual([
       'p0',
@@ -39,7 +39,7 @@ describe('the linearizability checker', () => {
       'q5',
       'r7',
     ]);
-    expect(checkHistory(history(text)).failures).toEqual([
+    expect(checkHistory(parseHistory(text)).failures).toEqual([
       [
         'config "k" is not linearizable; the shortest failing prefix has 5 operations:',
         '  0.000s-0.001s     p@node-1: create a -> done as version 1',
@@ -61,7 +61,7 @@ describe('the linearizability checker', () => {
   it('shows only the latest operations of a long history', () => {
     const reads = Array.from({ length: 100 }, (_, n) => `q ${10 + 2 * n}-${11 + 2 * n} read -> found 1 a`);
     const [explanation] = checkHistory(
-      history(['p 0-1 create a -> done 1', ...reads, 'q 500-501 read -> missing'].join('\n')),
+      parseHistory(['p 0-1 create a -> done 1', ...reads, 'q 500-501 read -> missing'].join('\n')),
     ).failures;
     expect(explanation).toContain('has 102 operations');
     expect(explanation).toContain('(62 earlier operations omitted)');
@@ -72,8 +72,8 @@ describe('the linearizability checker', () => {
     // Twenty writes with unknown outcomes, and a response that only one specific subset of them could explain.
     const changes = Array.from({ length: 20 }, (_, n) => `c${n} 2-? write ${n} @* -> unknown`);
     const text = ['p 0-1 create a -> done 1', ...changes, 'q 3-4 read -> found 30 z'].join('\n');
-    expect(checkConfig(history(text), 2_000).type).toBe('undecided');
-    expect(checkHistory(history(text), 2_000).failures).toEqual(['config "k": undecided after 2001 configurations']);
+    expect(checkConfig(parseHistory(text), 2_000).type).toBe('undecided');
+    expect(checkHistory(parseHistory(text), 2_000).failures).toEqual(['config "k": undecided after 2001 configurations']);
   });
 
   it('decides a history of ten thousand operations with a hundred unknown outcomes', () => {
@@ -88,7 +88,7 @@ describe('the linearizability checker', () => {
       );
       lines.push(`t ${at + 7}-${at + 9} read -> found ${version + 1} v${version + 1}`);
     }
-    const verdict = checkConfig(history(lines.join('\n')));
+    const verdict = checkConfig(parseHistory(lines.join('\n')));
     expect(verdict.type).toBe('linearizable');
     expect(verdict.configurations).toBeLessThan(10_000);
   });

@@ -38,7 +38,7 @@ export function searchLinearization<State, Op extends Interval>(
 }
 
 interface Choice<State> {
-  readonly at: number;
+  readonly position: number;
   readonly state: State;
 }
 
@@ -87,7 +87,7 @@ class Search<State, Op extends Interval> {
       frames.push({ state, executed: this.#order.length, choices, next: 0 });
       const choice = this.#nextChoice(frames);
       if (choice === undefined) return this.#verdict('not-linearizable', this.#longest.order, this.#longest.state);
-      this.#execute(choice.at);
+      this.#execute(choice.position);
       state = choice.state;
       choices = this.#explore(state);
     }
@@ -134,7 +134,7 @@ class Search<State, Op extends Interval> {
       readOnly.length > 0;
       readOnly = readOnlyChoices(choices, state)
     ) {
-      for (const { at: position } of readOnly) this.#execute(position);
+      for (const { position } of readOnly) this.#execute(position);
       choices = this.#enabled(state);
     }
     const key = this.#keyOf(state);
@@ -148,7 +148,7 @@ class Search<State, Op extends Interval> {
     const enabledChoices: Choice<State>[] = [];
     const add = (position: number): void => {
       const next = this.specification.step(state, this.#operation(position));
-      if (next !== undefined) enabledChoices.push({ at: position, state: next });
+      if (next !== undefined) enabledChoices.push({ position, state: next });
     };
     let firstReturn = Infinity;
     for (let n = this.#firstOpen; n < this.#completed.length; n++) {

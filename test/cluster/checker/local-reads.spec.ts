@@ -1,14 +1,14 @@
-import { history } from './history-notation';
+import { parseHistory } from './history-notation';
 import { checkLocalReads } from './local-reads';
 import type { IndexedChange, LocalRead } from './local-reads';
 
-const changes: readonly IndexedChange[] = history(`
+const changes: readonly IndexedChange[] = parseHistory(`
   p 0-1 create a -> done 1
   p 100-110 write b @1 -> done 2
   p 200-210 write c @2 -> done 3`).map((operation, n) => ({ operation, index: 10 * (n + 1) }));
 
 function read(line: string, index: number, overrides: Partial<LocalRead> = {}): LocalRead {
-  const [operation] = history(line);
+  const [operation] = parseHistory(line);
   return { ...operation, index, maxStalenessMs: null, minIndex: null, isOfOwnWrite: false, ...overrides } as LocalRead;
 }
 
@@ -58,7 +58,7 @@ describe('checkLocalReads', () => {
     expect(failuresOf(missing)).toEqual([expect.stringContaining('index 30 without')]);
     // This read's index precedes the config's creation.
     expect(failuresOf(read('q 300-301 read -> missing', 9))).toEqual([]);
-    const withDeletion = (deleted: string) => checkLocalReads([missing], changes, history(deleted));
+    const withDeletion = (deleted: string) => checkLocalReads([missing], changes, parseHistory(deleted));
     expect(withDeletion('r 210-220 delete @3 -> done 4')).toEqual([]);
     expect(withDeletion('r 210-? delete @3 -> unknown')).toEqual([]);
     for (const irrelevant of [

@@ -45,7 +45,7 @@ interface Plan {
  * Generates a valid history. Each operation takes effect at one instant between its call and its return. Some get no
  * response, and take effect on time, much later, or never.
  */
-export function generatedHistory(random: Random, length: number, clients: number): GeneratedHistory {
+export function generateHistory(random: Random, length: number, clients: number): GeneratedHistory {
   const object = new SequentialConfig();
   const createdBy = new Map<number, Operation>();
   const plans = Array.from({ length: clients }, (_, n) => plansOf(`c${n}`, random, Math.ceil(length / clients))).flat();

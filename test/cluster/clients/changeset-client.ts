@@ -110,7 +110,7 @@ export class ChangesetClient {
   async #change(changes: readonly Change[]): Promise<void> {
     const calls = changes.map(({ item, action }) => this.recorder.begin(this.id, item.key, action));
     const body = { title: 'together', items: changes.map(({ item }) => item) };
-    const { reply, target, mayBeDone: mayBeApplied } = await this.#sendWithRetries(body);
+    const { reply, target, mayBeApplied } = await this.#sendWithRetries(body);
     if (reply.type !== 'response' || isAmbiguous(reply) || isRetryable(reply)) {
       if (mayBeApplied) for (const call of calls) this.recorder.end(call, target.id, { type: 'unknown' }, null);
     } else if (reply.status === 201) this.#recordSuccess(calls, target, reply.body);
@@ -140,7 +140,7 @@ export class ChangesetClient {
   }
 
   /** Retries one changeset until it gets a definite response or the deadline passes. */
-  async #sendWithRetries(body: object): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
+  async #sendWithRetries(body: object): Promise<{ reply: Reply; target: Target; mayBeApplied: boolean }> {
     const headers = { 'idempotency-key': `${this.id}-${this.#writeCount}-${Math.floor(this.random.next() * 2 ** 32)}` };
     let mayBeApplied = false;
     for (const deadline = performance.now() + retryTimeoutMs; ; await wait(50 + this.random.below(100))) {
@@ -149,7 +149,7 @@ export class ChangesetClient {
       const reply = await this.admin.send(target.url, 'POST', '/v1/changesets', options);
       mayBeApplied ||= isAmbiguous(reply);
       const isSettled = !isAmbiguous(reply) && !isRetryable(reply);
-      if (isSettled || performance.now() > deadline) return { reply, target, mayBeDone: mayBeApplied };
+      if (isSettled || performance.now() > deadline) return { reply, target, mayBeApplied };
     }
   }
 

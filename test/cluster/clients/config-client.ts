@@ -118,7 +118,7 @@ export class ConfigClient {
   async #change(key: string): Promise<void> {
     const change = this.#pickChange(key);
     const call = this.recorder.begin(this.id, key, change.action);
-    const { reply, target, mayBeDone: mayBeApplied } = await this.#sendWithRetries(change);
+    const { reply, target, mayBeApplied } = await this.#sendWithRetries(change);
     const result = isAmbiguous(reply) || isRetryable(reply) ? undefined : this.#interpret(reply, change.action, key);
     if (result !== undefined) {
       this.recorder.end(call, target.id, result.outcome, result.index);
@@ -131,7 +131,7 @@ export class ConfigClient {
   }
 
   /** Retries one write until it gets a definite response or the deadline passes. Some writes are not retried at all. */
-  async #sendWithRetries(change: Change): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
+  async #sendWithRetries(change: Change): Promise<{ reply: Reply; target: Target; mayBeApplied: boolean }> {
     const headers = { ...change.headers, 'idempotency-key': `${this.id}-${++this.#writeCount}-${change.salt}` };
     const shouldRetry = this.random.happens(0.7);
     let mayBeApplied = false;
@@ -141,7 +141,7 @@ export class ConfigClient {
       const reply = await this.admin.send(target.url, method, path, { body, headers, timeoutMs: this.#timeoutMs });
       mayBeApplied ||= isAmbiguous(reply);
       const isSettled = !isAmbiguous(reply) && !isRetryable(reply);
-      if (isSettled || !shouldRetry || performance.now() > deadline) return { reply, target, mayBeDone: mayBeApplied };
+      if (isSettled || !shouldRetry || performance.now() > deadline) return { reply, target, mayBeApplied };
     }
   }
 

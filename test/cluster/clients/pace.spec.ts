@@ -1,14 +1,14 @@
-import { nextTurn } from './pace';
+import { waitForNextTurn } from './pace';
 
 describe('nextTurn', () => {
   it('measures a delayed operation from when it was due', async () => {
     const longAgo = performance.now() - 1_000;
-    expect(await nextTurn(longAgo, { paceMs: 0, everyMs: 100 })).toBe(longAgo + 100);
+    expect(await waitForNextTurn(longAgo, { paceMs: 0, everyMs: 100 })).toBe(longAgo + 100);
   });
 
   it('does not start an operation before it is due', async () => {
     const now = performance.now();
-    const due = await nextTurn(now, { paceMs: 0, everyMs: 30 });
+    const due = await waitForNextTurn(now, { paceMs: 0, everyMs: 30 });
     expect(due).toBe(now + 30);
     // Timers only have millisecond precision.
     expect(performance.now()).toBeGreaterThan(due - 2);
@@ -16,6 +16,6 @@ describe('nextTurn', () => {
 
   it('measures from now if there is no fixed interval', async () => {
     const now = performance.now();
-    expect(await nextTurn(now - 1_000, { paceMs: 0 })).toBeGreaterThanOrEqual(now);
+    expect(await waitForNextTurn(now - 1_000, { paceMs: 0 })).toBeGreaterThanOrEqual(now);
   });
 });

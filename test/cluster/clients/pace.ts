@@ -11,7 +11,7 @@ export interface Pace {
  * Waits until the next operation may start, and returns the time from which its latency is measured. With a fixed
  * interval, that is when it was due, which avoids coordinated omission during an outage.
  */
-export async function nextTurn(lastDue: number, { paceMs, everyMs }: Pace): Promise<number> {
+export async function waitForNextTurn(lastDue: number, { paceMs, everyMs }: Pace): Promise<number> {
   if (everyMs === undefined) {
     await wait(paceMs);
     return performance.now();

@@ -9,7 +9,7 @@ export interface NodeResponse {
 }
 
 /** `refused`: the request was never sent, so it was not executed. `lost`: it may have been executed. */
-export type Reply = NodeResponse | { readonly type: 'refused' } | { readonly type: 'lost'; readonly why: string };
+export type Reply = NodeResponse | { readonly type: 'refused' } | { readonly type: 'lost'; readonly reason: string };
 
 export interface Request {
   readonly method: string;
@@ -47,14 +47,14 @@ export function send(url: string, { method, path, body, headers, timeoutMs }: Re
       resolve(reply);
     };
     outgoing.once('error', (error: NodeJS.ErrnoException) =>
-      done(error.code === 'ECONNREFUSED' ? { type: 'refused' } : { type: 'lost', why: error.message }),
+      done(error.code === 'ECONNREFUSED' ? { type: 'refused' } : { type: 'lost', reason: error.message }),
     );
     outgoing.once('response', (incoming) => {
       const chunks: Buffer[] = [];
       incoming.on('data', (chunk: Buffer) => chunks.push(chunk));
-      incoming.once('error', (error) => done({ type: 'lost', why: error.message }));
+      incoming.once('error', (error) => done({ type: 'lost', reason: error.message }));
       incoming.once('close', () => {
-        if (!incoming.complete) return done({ type: 'lost', why: 'incomplete response' });
+        if (!incoming.complete) return done({ type: 'lost', reason: 'incomplete response' });
         const status = incoming.statusCode ?? 0;
         done({ type: 'response', status, body: parseBody(Buffer.concat(chunks)), headers: incoming.headers });
       });
@@ -82,7 +82,7 @@ export const isAmbiguous = (reply: Reply): boolean =>
 /** Formats a reply for failure messages. */
 export function replyText(reply: Reply): string {
   if (reply.type === 'response') return `${reply.status} ${JSON.stringify(reply.body)}`;
-  return reply.type === 'lost' ? reply.why : 'connection refused';
+  return reply.type === 'lost' ? reply.reason : 'connection refused';
 }
 
 /** The log index that a response reflects. */

@@ -3,7 +3,7 @@ import { eventually } from '../../support/eventually';
 import { hangTimeoutMs } from '../timeout';
 import type { TestedProject } from './config-client';
 import type { NodeResponse } from './request';
-import { nextTurn } from './pace';
+import { waitForNextTurn } from './pace';
 import { isAmbiguous, isRetryable, replyText, send } from './request';
 import type { RetryingWriter, WriterOptions } from './retrying-writer';
 
@@ -62,14 +62,14 @@ export class RetryingReader {
     await eventually(`a ${this.kind} read of ${this.writer.key} completes`, isCompleted, hangTimeoutMs);
   }
 
-  drainTimes(): readonly number[] {
+  drainLatencies(): readonly number[] {
     return this.#latenciesMs.splice(0);
   }
 
   async #run(): Promise<void> {
     for (let due = performance.now(); !this.#isStopped && this.failures.length === 0;) {
       await this.#read(due);
-      due = await nextTurn(due, this.#options);
+      due = await waitForNextTurn(due, this.#options);
     }
   }
 

@@ -3,7 +3,7 @@ import { hangTimeoutMs } from '../timeout';
 import type { Administrator } from './administrator';
 import type { TestedProject } from './config-client';
 import type { NodeResponse } from './request';
-import { nextTurn } from './pace';
+import { waitForNextTurn } from './pace';
 import { indexOf, isAmbiguous, isRetryable, replyText } from './request';
 
 export interface WriterOptions {
@@ -87,7 +87,7 @@ export class RetryingWriter {
     }
   }
 
-  drainTimes(): readonly number[] {
+  drainLatencies(): readonly number[] {
     return this.#latenciesMs.splice(0);
   }
 
@@ -119,7 +119,7 @@ export class RetryingWriter {
   async #run(): Promise<void> {
     for (let due = performance.now(); !this.#isPaused && this.failures.length === 0;) {
       await this.#write(this.acknowledged + 1, due);
-      due = await nextTurn(due, this.#options);
+      due = await waitForNextTurn(due, this.#options);
     }
   }
 

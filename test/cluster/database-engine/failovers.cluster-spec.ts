@@ -1,5 +1,5 @@
 import { eventually } from '../../support/eventually';
-import { stalledMs } from '../../support/stalled';
+import { cpuStallTimeMs } from '../../support/stalled';
 import { queryOnce } from '../../support/postgres-directory';
 import type { OldPrimary, PostgresPair } from '../../support/postgres-pair';
 import { startWriters, stopAndVerify } from '../clients/retrying-writer';
@@ -27,16 +27,16 @@ interface Failover {
 async function failOver(pair: PostgresPair, old: OldPrimary, writer: RetryingWriter): Promise<Failover> {
   await writer.next();
   const postgresMs = Math.round(await pair.failOver(old));
-  const [startedAt, stallTimeBeforeMs, now] = [performance.now(), stalledMs(), Date.now()];
+  const [startedAt, stallTimeBeforeMs, now] = [performance.now(), cpuStallTimeMs(), Date.now()];
   const acknowledged = (): number | undefined =>
     writer.acknowledgedAt > startedAt ? writer.acknowledgedAt : undefined;
   const writeMs = Math.round((await eventually('a write is acknowledged', acknowledged)) - startedAt);
-  const adjustedMs = Math.max(0, Math.round(writeMs - (stalledMs() - stallTimeBeforeMs)));
+  const adjustedMs = Math.max(0, Math.round(writeMs - (cpuStallTimeMs() - stallTimeBeforeMs)));
   const [first] = await queryOnce(
     pair.urlOf(),
     `SELECT min(at)::float - ${now} AS ms FROM log_entries WHERE at > ${now} AND data IS NOT NULL`,
   );
-  await pair.complete();
+  await pair.rebuildStandby();
   return { old, postgresMs, entryMs: Number(first?.['ms']), writeMs, adjustedMs };
 }
 
@@ -56,7 +56,7 @@ describe('losing the primary under load', () => {
       while (results.length < failovers)
         results.push(await failOver(pair, results.length % 2 === 0 ? 'dies' : 'hangs', writer));
       expect(await stopAndVerify(all)).toEqual([]);
-      await cluster.converged();
+      await cluster.waitForConvergence();
       const acknowledged = all.reduce((sum, each) => sum + each.acknowledged, 0);
       for (const old of ['dies', 'hangs']) {
         const each = results.filter((failover) => failover.old === old);

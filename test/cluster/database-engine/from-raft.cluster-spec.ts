@@ -35,7 +35,7 @@ describe.each(releaseNames)('the data directory of release %s', (name) => {
         const restored = await restoreBackup(cluster, first, readFileSync(file));
         expect(restored).toMatchObject({ status: 200, body: { stateHash } });
         await cluster.admin.logIn();
-        await cluster.converged();
+        await cluster.waitForConvergence();
         for (const { url } of cluster.nodes)
           expect(await release.changedResponses(url, release.exchangesAfterRestore)).toEqual({});
 

@@ -13,7 +13,7 @@ describe('replicas whose PostgreSQL is unavailable', () => {
         const { projectId, apiKey, schemaId } = await createProject(cluster.admin, 'away', ['kept']);
         const path = `/v1/projects/${projectId}/configs`;
         await cluster.admin.do('POST', path, { key: 'kept', schemaId, content: { port: 1 } });
-        await cluster.converged();
+        await cluster.waitForConvergence();
         const read = (query: string): Promise<readonly Reply[]> =>
           Promise.all(
             cluster.nodes.flatMap(({ url }) => [

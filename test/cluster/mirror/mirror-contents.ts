@@ -36,7 +36,7 @@ export async function configsOf(cluster: ClusterOfProcesses, projectId: string):
 }
 
 /** Reads a project's configs from Redis. */
-export async function mirroredOf(redis: Redis, projectId: string): Promise<Configs> {
+export async function readMirroredConfigs(redis: Redis, projectId: string): Promise<Configs> {
   const prefix = `cfg:${projectId}:`;
   const configsByKey: Record<string, MirroredConfig> = {};
   for (const name of await redis.keys(`${prefix}*`)) {

@@ -24,16 +24,16 @@ export class PairFaults {
     switch (fault) {
       case 'primary-dies':
         await pair.failOver('dies');
-        return pair.complete();
+        return pair.rebuildStandby();
       case 'primary-hangs':
         await pair.failOver('hangs');
-        return pair.complete();
+        return pair.rebuildStandby();
       case 'primary-lives-on':
         await pair.failOver('lives');
         pair.routeSomeToOldPrimary();
         await releaseWaitingCommits(primary, durationMs);
         pair.routeToPrimary();
-        return pair.complete();
+        return pair.rebuildStandby();
       case 'waits-cancelled':
         await standby.follow(undefined);
         await releaseWaitingCommits(primary, durationMs);
@@ -42,7 +42,7 @@ export class PairFaults {
         await standby.follow(undefined);
         await releaseWaitingCommits(primary, durationMs);
         await pair.failOver('dies');
-        return pair.complete();
+        return pair.rebuildStandby();
     }
   }
 }
@@ -50,8 +50,8 @@ export class PairFaults {
 /** Simulates a DBA who repeatedly cancels hanging commits and then terminates their sessions. */
 async function releaseWaitingCommits(server: PairServer, durationMs: number): Promise<void> {
   for (const until = performance.now() + durationMs; performance.now() < until; await wait(stepDelayMs)) {
-    await server.endWaits('pg_cancel_backend');
+    await server.releaseWaitingCommits('pg_cancel_backend');
     await wait(stepDelayMs);
-    await server.endWaits('pg_terminate_backend');
+    await server.releaseWaitingCommits('pg_terminate_backend');
   }
 }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { listProcessIds, root } from './machine';
+import { listProcessIds, runAsRoot } from './machine';
 
 /** Scans command lines, process environments and files readable by other users for leaked secrets. */
 export class LeakScanner {
@@ -27,7 +27,7 @@ export class LeakScanner {
   async findLeaks(folders: readonly string[], processIds: readonly number[]): Promise<readonly string[]> {
     const environments = processIds.map((id) => `/proc/${id}/environ`);
     const input = [...this.#secrets].join('\n');
-    const files = await root(
+    const files = await runAsRoot(
       `umask 077; cat > ${this.directory}/secrets; trap 'rm ${this.directory}/secrets' EXIT
        find ${folders.join(' ')} -type f -perm /0044 -print0 | xargs -0r grep -lFf ${this.directory}/secrets || true
        grep -lFf ${this.directory}/secrets ${environments.join(' ')} || true`,

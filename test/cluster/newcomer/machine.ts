@@ -28,7 +28,7 @@ export function withoutAccounts(): SkipReason {
 }
 
 /** Runs a script as root and returns its stdout. On failure, throws an error that includes the output. */
-export async function root(script: string, { cwd = '/', input = '' } = {}): Promise<string> {
+export async function runAsRoot(script: string, { cwd = '/', input = '' } = {}): Promise<string> {
   const [program = 'bash', ...args] = [...asRoot, 'bash', '-euo', 'pipefail', '-c', script];
   const child = spawn(program, args, { cwd, stdio: 'pipe' });
   let stdout = '';
@@ -83,13 +83,13 @@ export class Machine {
       const run = Number(/\d+/.exec(account)?.[0]);
       if (run !== process.pid && existsSync(`/proc/${run}`)) continue;
       await killProcessesOf(account);
-      await root(`userdel ${account}`);
+      await runAsRoot(`userdel ${account}`);
     }
   }
 
   async close(): Promise<void> {
     await this.removeAccounts();
-    await root(`rm -rf ${this.directory}`);
+    await runAsRoot(`rm -rf ${this.directory}`);
   }
 
   #shippedPaths(): readonly string[] {
@@ -118,14 +118,14 @@ function link(path: string, folder: string): void {
 
 /** The IDs of an account's processes. */
 export async function processesOf(account: string): Promise<readonly number[]> {
-  const listed = await root(`ps -o pid= -u ${account} || true`);
+  const listed = await runAsRoot(`ps -o pid= -u ${account} || true`);
   return listed.split(/\s+/).filter(Boolean).map(Number);
 }
 
 /** Sends SIGKILL to the account's processes until none remain. */
 export async function killProcessesOf(account: string): Promise<void> {
   for (let remaining = await processesOf(account); remaining.length > 0; remaining = await processesOf(account))
-    await root(`kill -9 ${remaining.join(' ')} 2>/dev/null || true; sleep 0.1`);
+    await runAsRoot(`kill -9 ${remaining.join(' ')} 2>/dev/null || true; sleep 0.1`);
 }
 
 /** The ids of all processes on the machine. */

@@ -4,7 +4,7 @@ import { eventually } from '../../support/eventually';
 import { Administrator } from '../clients/administrator';
 import { trust } from '../clients/request';
 import type { ClusterStatus } from '../processes/cluster-status';
-import { difference, statusIn } from '../processes/cluster-status';
+import { describeDifference, statusIn } from '../processes/cluster-status';
 import type { Authority, RotatedCluster } from '../rotation/rotation';
 import { Machine } from './machine';
 import { OperatorShell } from './operator-shell';
@@ -12,7 +12,7 @@ import { joinSetting, Server } from './server';
 import { LeakScanner } from './leak-scanner';
 
 /** A cluster that is installed by following the manual: its simulated servers and the operator's shell. */
-export class NewcomerCluster implements RotatedCluster<Server> {
+export class InstalledCluster implements RotatedCluster<Server> {
   readonly machine = new Machine();
   readonly shell = new OperatorShell(this.machine.home, (commands) =>
     commands.replaceAll('10.0.0.', this.machine.network).replaceAll('/opt/config-guardian', this.machine.opt),
@@ -61,7 +61,7 @@ export class NewcomerCluster implements RotatedCluster<Server> {
   async caughtUp(nodes: readonly Server[]): Promise<void> {
     await eventually(`${nodes.map(({ id }) => id).join()} have the same state`, async () => {
       const statuses = (await Promise.all(nodes.map((node) => this.status(node)))).filter((one) => one !== undefined);
-      return statuses.length === nodes.length && difference(statuses) === undefined;
+      return statuses.length === nodes.length && describeDifference(statuses) === undefined;
     });
   }
 

@@ -7,7 +7,7 @@ import { eventually } from '../../support/eventually';
 import { send } from '../clients/request';
 import { findShellBlock, substitute } from './guide';
 import type { Machine } from './machine';
-import { asRoot, killProcessesOf, root } from './machine';
+import { asRoot, killProcessesOf, runAsRoot } from './machine';
 import { parseService, startScript, parseVariables } from './service';
 
 const installGuide = 'docs/operate/install.md';
@@ -66,7 +66,7 @@ export class Server {
     const lines = this.localize(commands)
       .split('\n')
       .filter((line) => !/^(?:npm|systemctl) /.test(line));
-    return root([`export PATH=${this.#path}`, ...lines].join('\n'), { cwd: join(this.files, 'root') });
+    return runAsRoot([`export PATH=${this.#path}`, ...lines].join('\n'), { cwd: join(this.files, 'root') });
   }
 
   async install(): Promise<void> {
@@ -77,7 +77,7 @@ export class Server {
   async configure(members?: string): Promise<void> {
     const folder = `server-${this.number}`;
     const destination = join(this.files, 'root', folder);
-    await root(
+    await runAsRoot(
       `umask 077; cp -r --no-preserve=ownership ${join(this.machine.home, 'config-guardian-secrets', folder)} ${destination}`,
     );
     const commands = findShellBlock(installGuide, 'cd server-$N').replace('N=1\n', `N=${this.number}\n`);
@@ -95,7 +95,7 @@ export class Server {
     const unit = join(etc, 'systemd', 'system', 'config-guardian.service');
     const texts = [unit, `${unit}.d/secrets.conf`].map((path) => readFileSync(path, 'utf8'));
     const service = parseService(texts, (text) => this.localize(text));
-    const fileVariables = parseVariables((await root(`cat ${service.environmentFile}`)).split('\n'));
+    const fileVariables = parseVariables((await runAsRoot(`cat ${service.environmentFile}`)).split('\n'));
     const script = startScript(service, { PATH: this.#path, ...fileVariables }, this.#pidFile);
     const [program = 'bash', ...args] = [...asRoot, 'bash', '-euo', 'pipefail', '-c', script];
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
@@ -118,14 +118,14 @@ export class Server {
   async stop(): Promise<void> {
     if (!this.isRunning || !this.#child) return;
     const ended = once(this.#child, 'exit');
-    await root(`kill -TERM ${this.processId}`);
+    await runAsRoot(`kill -TERM ${this.processId}`);
     await ended;
   }
 
   /** Simulates losing the server and its disk: kills its processes, and deletes its files and account. */
   async lose(): Promise<void> {
     await killProcessesOf(this.account);
-    await root(`rm -rf ${this.files} && userdel ${this.account}`);
+    await runAsRoot(`rm -rf ${this.files} && userdel ${this.account}`);
   }
 
   get processId(): number {
@@ -135,7 +135,7 @@ export class Server {
   /** Replaces a file in /etc/config-guardian by renaming a new one over it, as the manual recommends. */
   async put(name: string, text: string): Promise<void> {
     const path = join(this.files, 'etc', 'config-guardian', name);
-    await root(
+    await runAsRoot(
       `umask 077; cat > ${path}.new; chown --reference=${path} ${path}.new; chmod --reference=${path} ${path}.new; mv ${path}.new ${path}`,
       { input: text },
     );

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { sessionOf } from '../../support/documented-session';
+import { parseSessionSteps } from '../../support/documented-session';
 import { findShellBlock, substitute } from './guide';
-import type { NewcomerCluster } from './newcomer-cluster';
-import { root } from './machine';
+import type { InstalledCluster } from './newcomer-cluster';
+import { runAsRoot } from './machine';
 import type { Server } from './server';
 
 const backupGuide = 'docs/operate/backup.md';
@@ -13,8 +13,8 @@ const tutorial = 'docs/clients/http-tutorial.md';
 const urlPrefix = (n: number): string => `URL=https://10.0.0.${n}:8443`;
 
 /** Runs the manual's commands in the operator's shell. */
-export class Session {
-  constructor(private readonly servers: NewcomerCluster) {}
+export class OperatorSession {
+  constructor(private readonly servers: InstalledCluster) {}
 
   run(commands: string): Promise<string> {
     return this.servers.shell.run(commands);
@@ -39,7 +39,7 @@ export class Session {
   async runTutorial(): Promise<void> {
     const prefixes = ['CREATED=', 'SCHEMA=', 'api /v1/projects/$PROJECT/configs -d \'{"key": "checkout"'];
     for (const prefix of prefixes) {
-      const step = sessionOf(readFileSync(tutorial, 'utf8')).find(({ commands }) => commands.startsWith(prefix));
+      const step = parseSessionSteps(readFileSync(tutorial, 'utf8')).find(({ commands }) => commands.startsWith(prefix));
       if (!step) throw new Error(`${tutorial} has no step that begins with ${prefix}`);
       await this.run(step.commands);
       if (prefix === 'CREATED=') this.servers.leakScanner.register(await this.run('echo $API_KEY'));
@@ -115,7 +115,7 @@ export class Session {
   /** Restores the backup to an installed server that has never run. Returns the state hash that the command prints. */
   async restore(server: Server): Promise<string> {
     const folder = `${server.files}/root`;
-    await root(`umask 077; cp ${this.servers.machine.home}/config-guardian-secrets/backup.gz ${folder}`);
+    await runAsRoot(`umask 077; cp ${this.servers.machine.home}/config-guardian-secrets/backup.gz ${folder}`);
     const output = await server.run(findShellBlock(backupGuide, 'config-guardian restore $DATA_DIR'));
     await server.start();
     return parseStateHash(output);

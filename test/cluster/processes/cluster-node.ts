@@ -55,20 +55,20 @@ export class ClusterNode {
   #startedAt = 0;
 
   constructor(
-    readonly place: NodeOptions,
+    readonly options: NodeOptions,
     private readonly variables: () => Readonly<Record<string, string>>,
     private readonly reaper: Reaper,
   ) {
-    this.url = `${place.isSecure ? 'https' : 'http'}://127.0.0.1:${place.apiPort}`;
-    this.#raftPort = place.raftPort;
-    this.#entry = place.entry ?? defaultEntry;
-    this.dataDir = join(place.directory, place.id);
-    this.logFile = join(place.directory, 'logs', `${place.id}.log`);
+    this.url = `${options.isSecure ? 'https' : 'http'}://127.0.0.1:${options.apiPort}`;
+    this.#raftPort = options.raftPort;
+    this.#entry = options.entry ?? defaultEntry;
+    this.dataDir = join(options.directory, options.id);
+    this.logFile = join(options.directory, 'logs', `${options.id}.log`);
     mkdirSync(dirname(this.logFile), { recursive: true });
   }
 
   get id(): string {
-    return this.place.id;
+    return this.options.id;
   }
 
   get raftAddress(): string {
@@ -190,7 +190,7 @@ export class ClusterNode {
 
   /** Kills the postmaster of an embedded database, or terminates all sessions of a shared one. */
   async killDatabase(): Promise<void> {
-    if (this.place.databases === 'own') return void process.kill(new EmbeddedServer(this.dataDir).processId, 'SIGKILL');
+    if (this.options.databases === 'own') return void process.kill(new EmbeddedServer(this.dataDir).processId, 'SIGKILL');
     await this.endDatabaseSessions();
   }
 
@@ -218,7 +218,7 @@ export class ClusterNode {
       await wait(durationMs);
       return this.healDatabase();
     }
-    if (this.place.databases === 'own') return this.killDatabase();
+    if (this.options.databases === 'own') return this.killDatabase();
     await this.databaseLink.close();
     await wait(durationMs);
     await this.databaseLink.open();
@@ -229,7 +229,7 @@ export class ClusterNode {
   }
 
   query(text: string): Promise<Record<string, unknown>[]> {
-    const url = this.place.pair?.urlOf() ?? this.#database?.url ?? new EmbeddedServer(this.dataDir).url;
+    const url = this.options.pair?.urlOf() ?? this.#database?.url ?? new EmbeddedServer(this.dataDir).url;
     return queryOnce(url, text);
   }
 
@@ -247,23 +247,23 @@ export class ClusterNode {
       ...(TMPDIR !== undefined && { TMPDIR }),
       NODE_ID: this.id,
       DATA_DIR: this.dataDir,
-      PORT: String(this.place.apiPort),
+      PORT: String(this.options.apiPort),
       API_ADVERTISE: this.url,
-      ...(this.place.pair === undefined && { RAFT_LISTEN: this.raftAddress, RAFT_ADVERTISE: this.raftAddress }),
+      ...(this.options.pair === undefined && { RAFT_LISTEN: this.raftAddress, RAFT_ADVERTISE: this.raftAddress }),
       ...(await this.#databaseVariables()),
       ...this.variables(),
     };
   }
 
   async #databaseVariables(): Promise<Readonly<Record<string, string>>> {
-    const { pair } = this.place;
+    const { pair } = this.options;
     if (pair !== undefined) {
       this.#pairLink ??= await pair.link();
       return { CONSENSUS: 'database', DATABASE_URL: pair.urlOf(this.#pairLink) };
     }
-    if (this.place.databases === 'own') return {};
+    if (this.options.databases === 'own') return {};
     this.#database ??= await createTestDatabase();
-    if (this.place.databases === 'shared') return { DATABASE_URL: this.#database.url };
+    if (this.options.databases === 'shared') return { DATABASE_URL: this.#database.url };
     this.#databaseLink ??= await TcpProxy.inFrontOf(this.#database.url);
     return { DATABASE_URL: this.#databaseLink.url };
   }

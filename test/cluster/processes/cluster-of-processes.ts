@@ -10,7 +10,7 @@ import { hangTimeoutMs } from '../timeout';
 import { ClusterNode } from './cluster-node';
 import type { Databases } from './cluster-node';
 import type { ClusterStatus } from './cluster-status';
-import { agreedLeader, difference, statusIn } from './cluster-status';
+import { agreedLeader, describeDifference, statusIn } from './cluster-status';
 import { Reaper } from './reaper';
 
 export interface ClusterOptions {
@@ -67,7 +67,7 @@ export class ClusterOfProcesses {
   static async create(options: ClusterOptions): Promise<ClusterOfProcesses> {
     const directory = mkdtempSync(join(fastDirectory(), 'config-guardian-cluster-'));
     const reaper = new Reaper();
-    reaper.own(directory);
+    reaper.removeOnExit(directory);
     const cluster = new ClusterOfProcesses(directory, new Links(directory), reaper, options);
     for (let n = 1; n <= options.size; n += 1) cluster.#initialIds.push((await cluster.add(`node-${n}`)).id);
     return cluster;
@@ -167,7 +167,7 @@ export class ClusterOfProcesses {
   }
 
   /** Waits until every node has applied and stored everything, and all have the same state hash. */
-  async converged(nodes = this.nodes, timeoutMs = hangTimeoutMs): Promise<readonly ClusterStatus[]> {
+  async waitForConvergence(nodes = this.nodes, timeoutMs = hangTimeoutMs): Promise<readonly ClusterStatus[]> {
     await Promise.all(nodes.map((node) => node.untilReady(timeoutMs)));
     if (this.nodes.length === 1) return [];
     return eventually(
@@ -175,7 +175,7 @@ export class ClusterOfProcesses {
       async (seen) => {
         const statuses = await this.statuses(nodes);
         const allResponded = statuses.length === nodes.length;
-        const differs = seen(allResponded ? difference(statuses) : `${statuses.length} of ${nodes.length} respond`);
+        const differs = seen(allResponded ? describeDifference(statuses) : `${statuses.length} of ${nodes.length} respond`);
         return differs === undefined && statuses;
       },
       timeoutMs,
@@ -205,7 +205,7 @@ export class ClusterOfProcesses {
   }
 
   /** Waits for the text to appear in the node's log, which arrives through a pipe with a delay. */
-  async logged(node: ClusterNode, text: string | RegExp): Promise<void> {
+  async waitForLog(node: ClusterNode, text: string | RegExp): Promise<void> {
     await eventually(`${node.id} has logged ${String(text)}`, () =>
       typeof text === 'string' ? node.log.includes(text) : text.test(node.log),
     );
@@ -215,7 +215,7 @@ export class ClusterOfProcesses {
   async close({ keepLogs = false } = {}): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.dispose()));
     await this.links.close();
-    if (keepLogs) this.reaper.leave(this.directory);
+    if (keepLogs) this.reaper.cancelRemoval(this.directory);
     for (const node of this.nodes)
       rmSync(node.dataDir, { recursive: true, force: true, maxRetries: 20, retryDelay: 250 });
     if (!keepLogs) rmSync(this.directory, { recursive: true, force: true });

@@ -1,4 +1,4 @@
-import { agreedLeader, difference } from './cluster-status';
+import { agreedLeader, describeDifference } from './cluster-status';
 import type { ClusterStatus } from './cluster-status';
 
 const voters = ['node-1', 'node-2', 'node-3'];
@@ -38,8 +38,8 @@ describe('cluster status', () => {
   });
 
   it('reports differences in the commit, applied and flushed indexes and the state hash', () => {
-    expect(difference([leader, status('node-2')])).toBeUndefined();
+    expect(describeDifference([leader, status('node-2')])).toBeUndefined();
     for (const overrides of [{ appliedIndex: 8 }, { flushedIndex: 8 }, { stateHash: 'b' }, { commitIndex: 10 }])
-      expect(difference([leader, status('node-2', overrides)])).toContain('node-2');
+      expect(describeDifference([leader, status('node-2', overrides)])).toContain('node-2');
   });
 });

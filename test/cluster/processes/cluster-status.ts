@@ -40,7 +40,7 @@ export function agreedLeader(statuses: readonly ClusterStatus[]): string | undef
 }
 
 /** Describes how the nodes' states differ, or returns undefined if they are the same. */
-export function difference(statuses: readonly ClusterStatus[]): string | undefined {
+export function describeDifference(statuses: readonly ClusterStatus[]): string | undefined {
   const summaries = statuses.map(
     ({ nodeId, appliedIndex, flushedIndex, stateHash }) => `${nodeId} ${appliedIndex}/${flushedIndex} ${stateHash}`,
   );

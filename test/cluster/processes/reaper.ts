@@ -29,12 +29,12 @@ export class Reaper {
   }
 
   /** Removes this directory when this process ends. */
-  own(directory: string): void {
+  removeOnExit(directory: string): void {
     this.#pipe.write(`! ${directory}\n`);
   }
 
   /** Cancels the removal of this directory. */
-  leave(directory: string): void {
+  cancelRemoval(directory: string): void {
     this.#pipe.write(`= ${directory}\n`);
   }
 

@@ -93,7 +93,7 @@ export class Rotation<Node extends RotatedNode> {
   }
 
   /** Rotates the shared secrets together. The old pepper stays, because password hashes still use it. */
-  async sharedSecrets({ tokens, cluster, peppers }: SharedSecrets): Promise<void> {
+  async rotateSharedSecrets({ tokens, cluster, peppers }: SharedSecrets): Promise<void> {
     const { admin } = this.cluster;
     const first = await admin.newTokens();
     const writeFiles = async (order: readonly (0 | 1)[]): Promise<void> => {
@@ -118,7 +118,7 @@ export class Rotation<Node extends RotatedNode> {
   }
 
   /** Switches to a second database role, and back to the first. */
-  async databaseRole(node: Node, database: PasswordPostgres, old: string): Promise<void> {
+  async rotateDatabaseRole(node: Node, database: PasswordPostgres, old: string): Promise<void> {
     const [passwordB, newPasswordA] = [aSecret(), aSecret()];
     await database.administer(documentedSql('CREATE ROLE cg_b', passwordB));
     await database.administer(documentedSql('ALTER ROLE cg_b SET role'));
@@ -135,7 +135,7 @@ export class Rotation<Node extends RotatedNode> {
   }
 
   /** Replaces the password without a second role. */
-  async databasePassword(node: Node, database: PasswordPostgres, old: string): Promise<void> {
+  async rotateDatabasePassword(node: Node, database: PasswordPostgres, old: string): Promise<void> {
     const fresh = aSecret();
     await this.files.put(node.id, 'database-url', database.url('cg_a', fresh));
     await database.administer(documentedSql('ALTER ROLE cg_a PASSWORD', fresh));

@@ -22,40 +22,40 @@ it.each<readonly [what: string, seen: readonly Observation[], fault: string | un
   [
     'consistent snapshots in order',
     [
-      { by, configs: [one(1, 1, 'old'), two(1, 'old')] },
-      { by, configs: [one(3, 2, 'new'), two(2, 'new')] },
+      { reader: by, configs: [one(1, 1, 'old'), two(1, 'old')] },
+      { reader: by, configs: [one(3, 2, 'new'), two(2, 'new')] },
     ],
     undefined,
   ],
-  ['a config with a later secret', [{ by, configs: [one(1, 1, 'new')] }], 'one 1 was {"n":1,"password":"old"}, not'],
-  ['a config with an earlier secret', [{ by, configs: [one(3, 2, 'old')] }], 'one 3 was'],
+  ['a config with a later secret', [{ reader: by, configs: [one(1, 1, 'new')] }], 'one 1 was {"n":1,"password":"old"}, not'],
+  ['a config with an earlier secret', [{ reader: by, configs: [one(3, 2, 'old')] }], 'one 3 was'],
   [
     'a reference instead of a value',
-    [{ by, configs: [{ key: 'two', version: 1, content: { n: 1, password } }] }],
+    [{ reader: by, configs: [{ key: 'two', version: 1, content: { n: 1, password } }] }],
     'two 1 was',
   ],
   [
     'two configs from different points in time',
-    [{ by, configs: [one(2, 1, 'new'), two(1, 'old')] }],
+    [{ reader: by, configs: [one(2, 1, 'new'), two(1, 'old')] }],
     'never existed together: one 2,two 1',
   ],
   [
     'a version that goes back in time',
     [
-      { by, configs: [one(2, 1, 'new')] },
-      { by, configs: [one(1, 1, 'old')] },
+      { reader: by, configs: [one(2, 1, 'new')] },
+      { reader: by, configs: [one(1, 1, 'old')] },
     ],
     'one went back from 2 to 1',
   ],
   [
     'two services, one of which is behind',
     [
-      { by, configs: [one(2, 1, 'new')] },
-      { by: 'another', configs: [one(1, 1, 'old')] },
+      { reader: by, configs: [one(2, 1, 'new')] },
+      { reader: 'another', configs: [one(1, 1, 'old')] },
     ],
     undefined,
   ],
-  ['a version that never existed', [{ by, configs: [two(9, 'new')] }], 'two 9 was never written'],
+  ['a version that never existed', [{ reader: by, configs: [two(9, 'new')] }], 'two 9 was never written'],
 ])('checks %s', (_label, seen, violation) => {
   const violations = oracle.findViolations(seen);
   if (violation === undefined) expect(violations).toEqual([]);

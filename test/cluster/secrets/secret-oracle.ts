@@ -10,7 +10,7 @@ export interface SeenConfig {
 /** The configs that a service saw in one response or event. */
 export interface Observation {
   /** The reader. Each reader's requests are sequential. */
-  readonly by: string;
+  readonly reader: string;
   readonly configs: readonly SeenConfig[];
 }
 
@@ -63,7 +63,7 @@ export class SecretOracle {
    */
   findViolations(seen: readonly Observation[]): readonly string[] {
     const newest = new Map<string, number>();
-    return seen.flatMap(({ by: reader, configs }) => {
+    return seen.flatMap(({ reader, configs }) => {
       const violations: string[] = [];
       let [from, until] = [0, Infinity];
       for (const { key, version, content } of configs) {

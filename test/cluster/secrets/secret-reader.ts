@@ -15,7 +15,7 @@ const retryMs = 25;
 
 /** A service that reads a project's configs in one mode, cycling through the nodes. */
 export class SecretReader {
-  readonly seen: Observation[] = [];
+  readonly observations: Observation[] = [];
   /** The longest wait for a response. */
   slowestMs = 0;
   readonly #running: Loop;
@@ -28,11 +28,11 @@ export class SecretReader {
     project: string,
     private readonly apiKey: string,
     private readonly keys: readonly string[],
-    readonly way: ReadMode,
+    readonly mode: ReadMode,
     private readonly urls: () => readonly string[],
   ) {
-    this.#label = `${way} of ${project}`;
-    this.#running = new Loop(this.#label, way === 'stream' ? () => this.#watch() : () => this.#read());
+    this.#label = `${mode} of ${project}`;
+    this.#running = new Loop(this.#label, mode === 'stream' ? () => this.#watch() : () => this.#read());
   }
 
   get failures(): readonly string[] {
@@ -51,9 +51,9 @@ export class SecretReader {
 
   /** Waits for the next observation. */
   async next(): Promise<void> {
-    const { length } = this.seen;
+    const { length } = this.observations;
     const hasSeenMore = (): boolean => {
-      if (this.seen.length > length) return true;
+      if (this.observations.length > length) return true;
       if (this.failures.length > 0) throw new Error(this.failures.join('\n'));
       return false;
     };
@@ -69,7 +69,7 @@ export class SecretReader {
       all: '',
       wait: `/${key}?waitIndex=${this.#index}&wait=1s`,
     };
-    return this.way === 'stream' ? '' : suffixes[this.way];
+    return this.mode === 'stream' ? '' : suffixes[this.mode];
   }
 
   async #read(): Promise<void> {
@@ -78,7 +78,7 @@ export class SecretReader {
     // The long poll timed out without a change.
     if (status === 304) return;
     const configs = (body['items'] ?? [body]) as readonly SeenConfig[];
-    this.seen.push({ by: this.#label, configs });
+    this.observations.push({ reader: this.#label, configs });
   }
 
   async #fetch(path: string): Promise<NodeResponse> {
@@ -105,7 +105,7 @@ export class SecretReader {
     await stream.closed;
     for (const { event, data } of stream.events) {
       const configs = event === 'resync' ? (data as { readonly items: readonly SeenConfig[] }).items : [data].flat();
-      this.seen.push({ by: this.#label, configs: configs as readonly SeenConfig[] });
+      this.observations.push({ reader: this.#label, configs: configs as readonly SeenConfig[] });
     }
     if (stream.status === 200) this.#index = Number(stream.lastEventId ?? this.#index);
     else if (stream.status !== 503) throw new Error(`unexpected status ${stream.status}`);

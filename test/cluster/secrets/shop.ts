@@ -16,7 +16,7 @@ interface ProjectRef {
 }
 
 /** A project and one environment whose configs and secrets change continuously. */
-export class Shop {
+export class SecretWorkload {
   readonly #puts = new Map<string, SecretWrite[]>();
   readonly #writers: readonly Loop[];
   readonly #versions = new Map(keys.map((key) => [key, 1]));
@@ -24,11 +24,11 @@ export class Shop {
 
   private constructor(
     private readonly admin: Administrator,
-    readonly places: readonly ProjectRef[],
+    readonly projects: readonly ProjectRef[],
   ) {
-    const [shop, live] = places as readonly [ProjectRef, ProjectRef];
+    const [shop, live] = projects as readonly [ProjectRef, ProjectRef];
     this.#writers = [
-      ...places.flatMap((project) =>
+      ...projects.flatMap((project) =>
         names.map((name) => new Loop(`${name} of ${project.name}`, () => this.#put(project, name), 40)),
       ),
       ...keys.map((key) => new Loop(`changes of ${key}`, () => this.#change(shop, key), 30)),
@@ -36,12 +36,12 @@ export class Shop {
     ];
   }
 
-  static async open(admin: Administrator): Promise<Shop> {
+  static async open(admin: Administrator): Promise<SecretWorkload> {
     const project = await admin.do('POST', '/v1/projects', { name: 'shop with secrets' });
     const schema = await admin.do('POST', '/v1/schemas', { name: 'any content of the shop', content: true });
     const live = await admin.do('POST', `/v1/projects/${String(project['id'])}/environments`, { name: 'live' });
     const projects = [project, live].map(({ id, name, apiKey }) => ({ id, name, apiKey }) as ProjectRef);
-    const shop = new Shop(admin, projects);
+    const shop = new SecretWorkload(admin, projects);
     for (const project of projects) for (const name of names) await shop.#put(project, name);
     const configs = `/v1/projects/${String(project['id'])}/configs`;
     for (const key of keys) await admin.do('POST', configs, { key, schemaId: schema['id'], content: references });
@@ -65,7 +65,7 @@ export class Shop {
   }
 
   readers(modes: readonly ReadMode[], urls: () => readonly string[]): readonly SecretReader[] {
-    return this.places.flatMap(({ name, apiKey }) =>
+    return this.projects.flatMap(({ name, apiKey }) =>
       modes.map((mode) => new SecretReader(name, apiKey, keys, mode, urls)),
     );
   }
@@ -73,11 +73,11 @@ export class Shop {
   /** Checks the services' observations against the actual history. */
   async findViolations(seen: readonly Observation[]): Promise<readonly string[]> {
     const violations: string[] = [];
-    for (const project of this.places) {
+    for (const project of this.projects) {
       const histories = new Map<string, readonly Revision[]>();
       for (const key of keys) histories.set(key, await this.#revisions(project, key));
       const oracle = new SecretOracle(histories, this.#puts.get(project.id) ?? []);
-      violations.push(...oracle.findViolations(seen.filter(({ by }) => by.endsWith(` of ${project.name}`))));
+      violations.push(...oracle.findViolations(seen.filter(({ reader: by }) => by.endsWith(` of ${project.name}`))));
     }
     return violations;
   }

@@ -29,10 +29,10 @@ afterEach(() => jest.restoreAllMocks());
 class Gate {
   #open: () => void = () => undefined;
   readonly #opened = new Promise<void>((resolve) => (this.#open = resolve));
-  arrived = 0;
+  callerCount = 0;
 
   async untilOpen(): Promise<void> {
-    this.arrived++;
+    this.callerCount++;
     await this.#opened;
   }
 
@@ -66,7 +66,7 @@ async function expectReadsToSucceed(): Promise<void> {
 interface ExpensiveRequest {
   readonly send: () => PromiseLike<Response>;
   /** Installs a mock that blocks the running requests at the gate. */
-  readonly hold: (gate: Gate) => void;
+  readonly block: (gate: Gate) => void;
   /** The bulkhead's limits on running and queued requests. */
   readonly running: number;
   readonly waiting: number;
@@ -77,7 +77,7 @@ const login = () => world.http('post', '/v1/auth/login').send({ email: user.emai
 const kinds: Readonly<Record<string, ExpensiveRequest>> = {
   logins: {
     send: login,
-    hold: (gate) => {
+    block: (gate) => {
       const matches = jest.spyOn(PasswordHasher.prototype, 'matches');
       matches.mockImplementation(async () => (await gate.untilOpen(), true));
     },
@@ -87,7 +87,7 @@ const kinds: Readonly<Record<string, ExpensiveRequest>> = {
   },
   'schema impact checks': {
     send: () => world.asAdmin('post', `/v1/schemas/${schema.id}/impact`).send({ content: portSchema }),
-    hold: (gate) => {
+    block: (gate) => {
       const validateMany = jest.spyOn(SchemaValidator.prototype, 'validateMany');
       validateMany.mockImplementation(async (_bundle, contents) => {
         await gate.untilOpen();
@@ -100,7 +100,7 @@ const kinds: Readonly<Record<string, ExpensiveRequest>> = {
   },
   'audit log verifications': {
     send: () => world.asAdmin('get', '/v1/audit/verify'),
-    hold: (gate) => {
+    block: (gate) => {
       const history = world.app.get(History, { strict: false });
       const at = history.at.bind(history);
       jest
@@ -113,21 +113,21 @@ const kinds: Readonly<Record<string, ExpensiveRequest>> = {
   },
 };
 
-describe.each(Object.entries(kinds))('%s', (_name, { send, hold: block, running, waiting, success }) => {
+describe.each(Object.entries(kinds))('%s', (_name, { send, block, running, waiting, success }) => {
   it('are queued up to a limit and then rejected with 503, while reads are still served', async () => {
     const [gate, excess] = [new Gate(), 7];
     block(gate);
     const { responses, all } = sendMany(running + waiting + excess, send);
     try {
       await eventually('the running requests are blocked', () =>
-        Promise.resolve(gate.arrived === running || undefined),
+        Promise.resolve(gate.callerCount === running || undefined),
       );
       await eventually('the excess requests are rejected', () =>
         Promise.resolve(responses.length >= excess || undefined),
       );
       for (const response of responses) expectProblem(response, 503, 'overloaded');
       await expectReadsToSucceed();
-      expect([gate.arrived, responses.length]).toEqual([running, excess]);
+      expect([gate.callerCount, responses.length]).toEqual([running, excess]);
     } finally {
       gate.open();
     }

@@ -9,25 +9,25 @@ import type { World } from '../../support/world';
 import { aWorld, unique } from '../../support/world';
 import { accessProblems } from '../problem-cases/access';
 import { badRequests } from '../problem-cases/bad-requests';
-import { Shop } from '../problem-cases/case';
+import { ProblemFixture } from '../problem-cases/case';
 import { conflicts } from '../problem-cases/conflicts';
 import { nested, unacceptable } from '../problem-cases/unacceptable';
 
 let world: World;
-let shop: Shop;
+let shop: ProblemFixture;
 
 beforeAll(async () => {
   world = await aWorld({ MAX_CONTENT_BYTES: '2KiB', MAX_SCHEMA_BYTES: '3KiB', MAX_REQUEST_BYTES: '8KiB' });
-  shop = await Shop.open(world);
+  shop = await ProblemFixture.open(world);
 });
 afterAll(() => world.close());
 
 const problemCases = [...badRequests, ...accessProblems, ...conflicts, ...unacceptable];
 
 describe('a problem document', () => {
-  it.each(problemCases.map((row) => [row.status, row.code, row.what, row] as const))(
+  it.each(problemCases.map((row) => [row.status, row.code, row.description, row] as const))(
     '%i %s: %s',
-    async (status, code, _name, { send, at }) => {
+    async (status, code, _name, { send, errorLocations: at }) => {
       const { errors = [] } = expectProblem(await send(shop), status, code);
       if (!at) return;
       expect(errors).toHaveLength(at.length);
@@ -101,7 +101,7 @@ describe('a problem document', () => {
 
 it('checks problem responses against the codes listed in the OpenAPI document', async () => {
   const path = '/v1/projects/none';
-  const { status, type, text } = await shop.admin('get', path).expect(404);
+  const { status, type, text } = await shop.asAdmin('get', path).expect(404);
   checkResponse('get', path, { status, type, text });
   const another = { status, type, text: text.replaceAll('project-not-found', 'schema-not-found') };
   expect(() => checkResponse('get', path, another)).toThrow(/404 schema-not-found.*does not list/);
@@ -111,36 +111,36 @@ describe('problem details', () => {
   it('describe the first error in a sentence', async () => {
     const detailOf = async (response: Promise<Response>) =>
       expectProblem(await response, 400, 'validation-failed').detail;
-    const create = (body: string) => shop.text('post', '/v1/projects', body).then((response) => response);
+    const create = (body: string) => shop.sendText('post', '/v1/projects', body).then((response) => response);
     expect(await detailOf(create('[]'))).toBe('The body must be a JSON object.');
     expect(await detailOf(create('{"name":7}'))).toBe('/name: must be a string');
-    const granted = shop.admin('post', shop.at('/roles'), { role: 'viewer' }).then((response) => response);
+    const granted = shop.asAdmin('post', shop.projectPath('/roles'), { role: 'viewer' }).then((response) => response);
     expect(await detailOf(granted)).toBe('The body must have either userId or email.');
-    const listed = shop.admin('get', '/v1/projects?cursor=nonsense').then((response) => response);
+    const listed = shop.asAdmin('get', '/v1/projects?cursor=nonsense').then((response) => response);
     expect(await detailOf(listed)).toBe('cursor: must be a nextCursor returned by this list');
   });
 
   it('list the allowed methods of a path', async () => {
-    const { headers } = await shop.admin('patch', shop.config());
+    const { headers } = await shop.asAdmin('patch', shop.configPath());
     expect(headers['allow']).toBe('DELETE, GET, HEAD, PUT');
   });
 
   it('include the current version', async () => {
-    const stale = shop.admin('put', shop.config(), { content: { port: 1 }, expectedVersion: 7 });
+    const stale = shop.asAdmin('put', shop.configPath(), { content: { port: 1 }, expectedVersion: 7 });
     expect(expectProblem(await stale, 409, 'version-conflict').currentVersion).toBe(1);
-    const mismatch = shop.admin('delete', shop.config()).set('If-Match', '"1"');
+    const mismatch = shop.asAdmin('delete', shop.configPath()).set('If-Match', '"1"');
     expect(expectProblem(await mismatch, 412, 'version-conflict').currentVersion).toBe(1);
   });
 
   it('name an unresolvable reference', async () => {
     const missingUri = 'https://schemas.example.com/lost';
-    const response = shop.admin('post', '/v1/schemas', { name: unique('schema'), content: { $ref: missingUri } });
+    const response = shop.asAdmin('post', '/v1/schemas', { name: unique('schema'), content: { $ref: missingUri } });
     expect(JSON.stringify(expectProblem(await response, 422, 'schema-invalid').errors)).toContain(missingUri);
   });
 
   it('list the configs that a schema change would break', async () => {
     const { schema, project, key } = shop;
-    const response = shop.admin('put', `/v1/schemas/${schema.id}`, { content: { type: 'string' }, expectedVersion: 1 });
+    const response = shop.asAdmin('put', `/v1/schemas/${schema.id}`, { content: { type: 'string' }, expectedVersion: 1 });
     expect(expectProblem(await response, 409, 'schema-breaks-configs').breaks).toEqual([
       { projectId: project.id, key, errors: [expect.objectContaining({ pointer: '/content' })] },
     ]);
@@ -156,7 +156,7 @@ describe('problem details', () => {
 
 it('accepts values that only look dangerous', async () => {
   for (const value of ['1.0', '1E2', '-0', '9007199254740991', '"\\ud83d\\ude00"', '"\\u0000"', nested(100)])
-    await shop.content(value).expect(200);
+    await shop.validateContent(value).expect(200);
 });
 
 it('responds to raw requests that no client library would send', async () => {

@@ -23,7 +23,7 @@ const agents: Agent[] = [];
 /** A running `cg agent`. */
 interface Agent {
   readonly child: ChildProcess;
-  readonly ended: Promise<CommandOutput>;
+  readonly exited: Promise<CommandOutput>;
   readonly log: () => string;
 }
 
@@ -40,7 +40,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   for (const { child } of agents) child.kill('SIGKILL');
-  await Promise.all(agents.splice(0).map(({ ended: exited }) => exited));
+  await Promise.all(agents.splice(0).map(({ exited }) => exited));
   fixture.close();
   shell.remove();
 });
@@ -51,7 +51,7 @@ function startAgentWith(variables: Readonly<Record<string, string>>, ...args: re
   const child = shell.start(['agent', ...args], variables, true);
   let log = '';
   child.stderr?.on('data', (text: Buffer) => (log += text.toString()));
-  const agent = { child, ended: waitForExit(child), log: () => log };
+  const agent = { child, exited: waitForExit(child), log: () => log };
   agents.push(agent);
   return agent;
 }
@@ -93,7 +93,7 @@ describe('cg agent', () => {
     expect(shell.read('reloaded')).toBe('{\n  "port": 81\n}\n');
     expect(readdirSync(shell.folder).sort()).toEqual(['allowed', 'app.json', 'etc', 'key', 'reload.sh', 'reloaded']);
     agent.child.kill('SIGTERM');
-    expect(await agent.ended).toMatchObject({ code: 0, out: '', err: like(/Received SIGTERM, shutting down\.\n$/) });
+    expect(await agent.exited).toMatchObject({ code: 0, out: '', err: like(/Received SIGTERM, shutting down\.\n$/) });
     expect(await appliedIndex()).toBeUndefined();
     expect(agent.log()).not.toContain('"port"');
   });
@@ -104,7 +104,7 @@ describe('cg agent', () => {
     const killed = startAgent(...args);
     await eventually('the reload has failed', () => killed.log().includes('failed with exit code 1'));
     killed.child.kill('SIGKILL');
-    await killed.ended;
+    await killed.exited;
     shell.write('allowed', '');
     const next = startAgent(...args);
     await waitForFile('reloaded', '1\n');
@@ -113,7 +113,7 @@ describe('cg agent', () => {
       () => !readdirSync(shell.folder).includes('.app.json.not-reloaded'),
     );
     next.child.kill('SIGTERM');
-    await next.ended;
+    await next.exited;
     const last = startAgent(...args);
     const { modIndex } = await fixture.update('app', 2);
     await eventually('the change is reported as applied', async () => ((await appliedIndex()) ?? 0) >= modIndex);
@@ -163,7 +163,7 @@ describe('cg agent', () => {
     const [response] = (await once(pending, 'response')) as [IncomingMessage];
     expect(await json(response)).toEqual({ port: 80 });
     agent.child.kill('SIGTERM');
-    expect(await agent.ended).toMatchObject({ code: 0 });
+    expect(await agent.exited).toMatchObject({ code: 0 });
     expect(existsSync(join(shell.folder, 'agent.sock'))).toBe(false);
     expect(await shell.cg('agent', '--check', ...listen)).toMatchObject({
       code: 2,
@@ -181,7 +181,7 @@ describe('cg agent', () => {
     await fixture.update('app', { PORT: 81 });
     await eventually('the service has restarted', () => out === 'started 80\nended 80\nstarted 81\n');
     agent.child.kill('SIGTERM');
-    expect(await agent.ended).toMatchObject({ code: 7, out: 'started 80\nended 80\nstarted 81\nended 81\n' });
+    expect(await agent.exited).toMatchObject({ code: 7, out: 'started 80\nended 80\nstarted 81\nended 81\n' });
     expect(await shell.cg('agent', '--restart', 'sh', '-c', program)).toMatchObject({
       code: 2,
       err: like(/^Unexpected argument "sh"\. Put the command to run after --/),

@@ -93,7 +93,7 @@ describe('webhooks for change requests', () => {
     const key = await requests.aConfig(shop);
     await requests.protect(shop).expect(200);
     const waiting: (() => void)[] = [];
-    receiver.answer = (response, received) =>
+    receiver.respond = (response, received) =>
       receiver.received.length === 1
         ? void waiting.push(() => respondWith(500)(response, received))
         : respondWith(204)(response, received);

@@ -32,7 +32,7 @@ describe('a webhook that includes environments', () => {
   /** Stalls the first delivery, and so all later ones, until the returned function is called. */
   const stallDeliveries = (): (() => void) => {
     let stalled: ServerResponse | undefined;
-    receiver.answer = (response, received) => {
+    receiver.respond = (response, received) => {
       if (receiver.received.length === 1) stalled = response;
       else respondWith(204)(response, received);
     };

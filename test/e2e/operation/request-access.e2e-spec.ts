@@ -1,6 +1,6 @@
 import { ChangeRequestScheduler } from '../../../apps/server/src/change-requests/change-request-scheduler';
 import { update } from '../../support/changesets';
-import type { Item } from '../../support/changesets';
+import type { ChangesetItemBody } from '../../support/changesets';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
@@ -19,7 +19,7 @@ let shop: TestProject;
 let author: Session;
 /** An editor of the shop only. */
 let shopEditor: Session;
-let items: readonly [billing: Item, shop: Item];
+let items: readonly [billing: ChangesetItemBody, shop: ChangesetItemBody];
 
 const scheduledForTomorrow = (): object => ({ publishAt: new Date(Date.now() + 86_400_000).toISOString() });
 const grant = ({ id }: TestProject, { userId }: Session, role: string) =>

@@ -144,7 +144,7 @@ describe('a webhook', () => {
   });
 
   it('retries a failed delivery with the same ID, and records both attempts', async () => {
-    receiver.answer = (response) =>
+    receiver.respond = (response) =>
       respondWith(receiver.received.length === 1 ? 500 : 200)(response, receiver.received[0]!);
     const webhook = await createWebhook();
     await world.aConfig(project, schema);
@@ -168,7 +168,7 @@ describe('a webhook', () => {
 
   it('honours Retry-After, and keeps deliveries in order', async () => {
     const times: number[] = [];
-    receiver.answer = (response) => {
+    receiver.respond = (response) => {
       times.push(Date.now());
       response.writeHead(times.length === 1 ? 429 : 204, { 'Retry-After': '3' }).end();
     };
@@ -185,7 +185,7 @@ describe('a webhook', () => {
   it('is disabled by a 410 until it is re-enabled, which the audit log and other webhooks report', async () => {
     const other = await WebhookReceiver.start();
     await createWebhook({ url: other.url, events: ['webhook.disabled'] });
-    receiver.answer = respondWith(410);
+    receiver.respond = respondWith(410);
     const webhook = await createWebhook();
     await world.aConfig(project, schema);
     const { event } = await other.waitFor('webhook.disabled', () => true);
@@ -196,7 +196,7 @@ describe('a webhook', () => {
     expect(audit.body.items).toMatchObject([{ subject: { id: webhook.id }, summary: expect.stringContaining('410') }]);
     const rejected = await world.asAdmin('post', `${webhook.path}/test`);
     expectProblem(rejected, 409, 'webhook-disabled');
-    receiver.answer = respondWith(200);
+    receiver.respond = respondWith(200);
     await world.asAdmin('patch', webhook.path).send({ enabled: true }).expect(200);
     await world.asAdmin('post', `${webhook.path}/test`).expect(200);
     await receiver.waitFor('a test', (received) => received.event.type === 'webhook.test');

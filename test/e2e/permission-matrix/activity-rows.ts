@@ -4,7 +4,7 @@ import { row } from './row';
 import * as may from './rules';
 
 /** Operations that read the history or propose changes without applying them. */
-export const activity: Readonly<Record<string, Row>> = {
+export const activityRows: Readonly<Record<string, Row>> = {
   compareConfigs: row(may.members, ({ project: { id } }) => ({ query: `?left=${id}&right=${id}` })),
   listActivity: row(may.anyUser),
   'listActivity of a project': row(may.members, ({ project }) => ({ query: `?projectId=${project.id}` })),

@@ -80,7 +80,7 @@ const inEnvironment = async (fixture: MatrixFixture, body: object = {}): Promise
 });
 
 /** A user who may make a change may also open a change request for it, and review one opened by someone else. */
-export const requestsWithApiTokens: Readonly<Record<string, Row>> = {
+export const changeRequestRowsForApiTokens: Readonly<Record<string, Row>> = {
   getProtection: row(may.members),
   listRequests: row(may.anyUser),
   'listRequests of a project': row(may.members, ({ project }) => ({ query: `?projectId=${project.id}` })),
@@ -95,7 +95,7 @@ export const requestsWithApiTokens: Readonly<Record<string, Row>> = {
   publishRequest: row(may.adminsOfRequest, anApprovedRequest),
 };
 
-export const requests: Readonly<Record<string, Row>> = {
+export const changeRequestRows: Readonly<Record<string, Row>> = {
   setProtection: row(may.projectAdmins, (fixture) => inEnvironment(fixture, { approvals: 1 })),
   liftProtection: row(may.systemAdminOfProject, (fixture) => inEnvironment(fixture), 204),
   approveRequest: row(may.editorsOfRequest, aRequestToReview),

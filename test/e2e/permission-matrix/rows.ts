@@ -1,13 +1,13 @@
 import { unique } from '../../support/remote-world';
-import { accounts } from './sso-rows';
-import { activity } from './activity-rows';
+import { ssoRows } from './sso-rows';
+import { activityRows } from './activity-rows';
 import type { MatrixFixture } from './actors';
 import type { Call, Row } from './row';
-import { requests, requestsWithApiTokens } from './change-request-rows';
+import { changeRequestRows, changeRequestRowsForApiTokens } from './change-request-rows';
 import { row } from './row';
 import * as may from './rules';
-import { schemas } from './schema-rows';
-import { webhooks } from './webhook-rows';
+import { schemaRows } from './schema-rows';
+import { webhookRows } from './webhook-rows';
 
 const password = 'a long password';
 
@@ -275,12 +275,12 @@ const cluster: Readonly<Record<string, Row>> = {
 /** All other operations are forbidden for API tokens. */
 const apiTokenRows: Readonly<Record<string, Row>> = {
   ...environments,
-  ...schemas,
+  ...schemaRows,
   ...configs,
   ...secrets,
   ...changesets,
-  ...activity,
-  ...requestsWithApiTokens,
+  ...activityRows,
+  ...changeRequestRowsForApiTokens,
   ...pick(projects, 'listProjects', 'getProject', 'getProjectPermissions', 'listInstances', 'watchProject'),
   ...pick(users, 'getMe'),
 };
@@ -294,9 +294,9 @@ export const rows: Readonly<Record<string, Row>> = {
   ...users,
   ...tokens,
   ...projects,
-  ...accounts,
-  ...webhooks,
-  ...requests,
+  ...ssoRows,
+  ...webhookRows,
+  ...changeRequestRows,
   ...cluster,
   ...others,
   ...Object.fromEntries(

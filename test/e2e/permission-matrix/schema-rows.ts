@@ -20,7 +20,7 @@ async function aDeletedSchema(fixture: MatrixFixture, projectId?: string): Promi
 const content = {};
 const change = { content, expectedVersion: 1 };
 
-export const schemas: Readonly<Record<string, Row>> = {
+export const schemaRows: Readonly<Record<string, Row>> = {
   listSchemas: row(may.anyUser),
   createSchema: row(may.systemAdmin, () => ({ body: { name: unique('schema'), content } })),
   'createSchema of a project': row(may.projectAdmins, ({ project }) => ({

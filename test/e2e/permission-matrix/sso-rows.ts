@@ -12,7 +12,7 @@ async function aGroup({ world, project }: MatrixFixture): Promise<string> {
   return group;
 }
 
-export const accounts: Readonly<Record<string, Row>> = {
+export const ssoRows: Readonly<Record<string, Row>> = {
   listGroupRoles: row(may.members),
   grantGroupRole: row(may.projectAdmins, () => ({ body: { group: unique('group'), role: 'viewer' } })),
   changeGroupRole: row(may.projectAdmins, async (fixture) => ({

@@ -37,7 +37,7 @@ const sharedWebhookCall = async (fixture: MatrixFixture): Promise<Call> => {
   return { parameters: { webhookId, deliveryId } };
 };
 
-export const webhooks: Readonly<Record<string, Row>> = {
+export const webhookRows: Readonly<Record<string, Row>> = {
   listWebhooks: row(may.projectAdmins),
   createWebhook: row(may.projectAdmins, ({ world }) => ({
     body: { url: `${world.url}/hook`, events: ['webhook.disabled'] },

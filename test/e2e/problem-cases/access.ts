@@ -9,7 +9,7 @@ const forbidden = cases(403, 'forbidden');
 const missing = (what: string, code: string, send: Case['send']): Case => cases(404, code)(what, send);
 const wrongMethod = (method: Method, path: string): Case =>
   cases(405, 'method-not-allowed')(`${method.toUpperCase()} ${path}`, (shop) =>
-    shop.admin(method, path.replace('{project}', shop.project.id).replace('{key}', shop.key)),
+    shop.asAdmin(method, path.replace('{project}', shop.project.id).replace('{key}', shop.key)),
   );
 const unknownId = '00000000-0000-4000-8000-000000000000';
 
@@ -33,7 +33,7 @@ export const accessProblems: readonly Case[] = [
   ),
   invalidApiKey('an unknown API key', ({ world }) => world.http('get', '/v1/read/cfg_x/app')),
   invalidApiKey('no API key', ({ world }) => world.http('get', '/v1/read')),
-  forbidden('a delete by a viewer', (shop) => shop.asViewer('delete', shop.config())),
+  forbidden('a delete by a viewer', (shop) => shop.asViewer('delete', shop.configPath())),
   forbidden('listing users as a non-administrator', (shop) => shop.asViewer('get', '/v1/users')),
   forbidden('a user making themselves an administrator', (shop) =>
     shop.asViewer('patch', `/v1/users/${shop.viewer.userId}`, { isAdmin: true }),
@@ -41,34 +41,34 @@ export const accessProblems: readonly Case[] = [
   cases(403, 'login-not-granted')('a CLI login that has not been approved', ({ world }) =>
     world.http('post', '/v1/auth/exchange').send({ secret: 'x'.repeat(43) }),
   ),
-  missing('an unknown route', 'route-not-found', (shop) => shop.admin('get', '/v1/nowhere')),
+  missing('an unknown route', 'route-not-found', (shop) => shop.asAdmin('get', '/v1/nowhere')),
   missing('an unknown route without a token', 'route-not-found', ({ world }) => world.http('post', '/nowhere')),
-  missing('an unknown user', 'user-not-found', (shop) => shop.admin('get', `/v1/users/${unknownId}`)),
-  missing('an unknown project', 'project-not-found', (shop) => shop.admin('get', `/v1/projects/${unknownId}`)),
+  missing('an unknown user', 'user-not-found', (shop) => shop.asAdmin('get', `/v1/users/${unknownId}`)),
+  missing('an unknown project', 'project-not-found', (shop) => shop.asAdmin('get', `/v1/projects/${unknownId}`)),
   missing('a user without a role', 'role-not-found', (shop) =>
-    shop.admin('delete', shop.at(`/roles/${shop.world.admin.userId}`)),
+    shop.asAdmin('delete', shop.projectPath(`/roles/${shop.world.admin.userId}`)),
   ),
-  missing('an unknown schema', 'schema-not-found', (shop) => shop.admin('get', `/v1/schemas/${unknownId}`)),
+  missing('an unknown schema', 'schema-not-found', (shop) => shop.asAdmin('get', `/v1/schemas/${unknownId}`)),
   missing('an unknown schema for a config', 'schema-not-found', (shop) =>
-    shop.admin('post', shop.at('/configs'), { key: 'x', schemaId: unknownId, content: 1 }),
+    shop.asAdmin('post', shop.projectPath('/configs'), { key: 'x', schemaId: unknownId, content: 1 }),
   ),
   missing('an unknown schema version', 'schema-version-not-found', (shop) =>
-    shop.admin('get', `/v1/schemas/${shop.schema.id}/versions/9`),
+    shop.asAdmin('get', `/v1/schemas/${shop.schema.id}/versions/9`),
   ),
-  missing('an unknown config', 'config-not-found', (shop) => shop.admin('get', shop.at('/configs/none'))),
+  missing('an unknown config', 'config-not-found', (shop) => shop.asAdmin('get', shop.projectPath('/configs/none'))),
   missing('the history of a config that never existed', 'config-not-found', (shop) =>
-    shop.admin('get', shop.at('/configs/none/revisions')),
+    shop.asAdmin('get', shop.projectPath('/configs/none/revisions')),
   ),
   missing('an unknown config in the read API', 'config-not-found', ({ world, project }) =>
     world.http('get', '/v1/read/none').set('X-API-Key', project.apiKey),
   ),
-  missing('an unknown changeset', 'changeset-not-found', (shop) => shop.admin('get', '/v1/changesets/nothing')),
-  missing('an unknown revision', 'revision-not-found', (shop) => shop.admin('get', shop.config('/revisions/9'))),
+  missing('an unknown changeset', 'changeset-not-found', (shop) => shop.asAdmin('get', '/v1/changesets/nothing')),
+  missing('an unknown revision', 'revision-not-found', (shop) => shop.asAdmin('get', shop.configPath('/revisions/9'))),
   missing('a rollback to an unknown version', 'revision-not-found', (shop) =>
-    shop.admin('post', shop.config('/rollback'), { targetVersion: 9, expectedVersion: 1 }),
+    shop.asAdmin('post', shop.configPath('/rollback'), { targetVersion: 9, expectedVersion: 1 }),
   ),
-  missing('removing an unknown node', 'member-not-found', (shop) => shop.admin('delete', '/v1/cluster/members/node-9')),
-  missing('an unknown problem', 'problem-not-found', (shop) => shop.admin('get', '/problems/none')),
+  missing('removing an unknown node', 'member-not-found', (shop) => shop.asAdmin('delete', '/v1/cluster/members/node-9')),
+  missing('an unknown problem', 'problem-not-found', (shop) => shop.asAdmin('get', '/problems/none')),
   wrongMethod('delete', '/v1/projects'),
   wrongMethod('post', '/v1/projects/{project}'),
   wrongMethod('put', '/v1/projects/{project}/configs'),

@@ -7,17 +7,17 @@ const invalidBody = (what: string, pointer: string, send: Case['send']): Case =>
 const invalidParameter = (path: string, name: string): Case =>
   invalid(
     `the query parameter in ${path}`,
-    (shop) => shop.admin('get', path.replace('{project}', shop.project.id).replace('{key}', shop.key)),
+    (shop) => shop.asAdmin('get', path.replace('{project}', shop.project.id).replace('{key}', shop.key)),
     [{ parameter: name }],
   );
 
 const unparsableBodies: readonly Case[] = [
-  malformed('a body that is not JSON', (shop) => shop.text('post', '/v1/projects', '{"name":}')),
-  malformed('a blank body', (shop) => shop.text('post', '/v1/projects', ' ')),
+  malformed('a body that is not JSON', (shop) => shop.sendText('post', '/v1/projects', '{"name":}')),
+  malformed('a blank body', (shop) => shop.sendText('post', '/v1/projects', ' ')),
   cases(400, 'malformed-file')('a YAML file indented with a tab', (shop) =>
-    shop.text('post', shop.at('/import'), 'format: 1\n\tproject: shop\n'),
+    shop.sendText('post', shop.projectPath('/import'), 'format: 1\n\tproject: shop\n'),
   ),
-  malformed('two values', (shop) => shop.text('post', '/v1/projects', '{} {}')),
+  malformed('two values', (shop) => shop.sendText('post', '/v1/projects', '{} {}')),
   malformed('bytes that are not UTF-8', ({ world }) =>
     world
       .asAdmin('post', '/v1/projects')
@@ -28,18 +28,18 @@ const unparsableBodies: readonly Case[] = [
 ];
 
 const bodies: readonly Case[] = [
-  invalidBody('a body that is not an object', '', (shop) => shop.text('post', '/v1/projects', '[]')),
-  invalidBody('no body', '', (shop) => shop.admin('post', '/v1/projects')),
+  invalidBody('a body that is not an object', '', (shop) => shop.sendText('post', '/v1/projects', '[]')),
+  invalidBody('no body', '', (shop) => shop.asAdmin('post', '/v1/projects')),
   invalidBody('an unknown field', '/colour', (shop) =>
-    shop.admin('post', '/v1/projects', { name: 'x', colour: 'red' }),
+    shop.asAdmin('post', '/v1/projects', { name: 'x', colour: 'red' }),
   ),
   invalidBody('a field named __proto__', '/__proto__', (shop) =>
-    shop.text('post', '/v1/projects', '{"name":"x","__proto__":{}}'),
+    shop.sendText('post', '/v1/projects', '{"name":"x","__proto__":{}}'),
   ),
-  invalid('a missing field', (shop) => shop.admin('post', '/v1/projects', { description: 'x' }), [
+  invalid('a missing field', (shop) => shop.asAdmin('post', '/v1/projects', { description: 'x' }), [
     { pointer: '/name', keyword: 'required', message: 'is required' },
   ]),
-  invalid('a field of the wrong type', (shop) => shop.admin('post', '/v1/projects', { name: 7 }), [
+  invalid('a field of the wrong type', (shop) => shop.asAdmin('post', '/v1/projects', { name: 7 }), [
     { pointer: '/name', keyword: 'isString', message: 'must be a string' },
   ]),
   ...['/v1/projects', '/v1/schemas', '/v1/users'].map((path) =>
@@ -50,52 +50,52 @@ const bodies: readonly Case[] = [
           '/v1/schemas': { content: {} },
           '/v1/users': { email: 'b@example.com', password: 'x'.repeat(8) },
         };
-        return shop.admin('post', path, { name: ' \t ', ...(extraFields as Record<string, object>)[path] });
+        return shop.asAdmin('post', path, { name: ' \t ', ...(extraFields as Record<string, object>)[path] });
       },
       [{ pointer: '/name', keyword: 'matches', message: 'must not be blank' }],
     ),
   ),
   ...(['/configs/{key}', '', '/roles/{viewer}'] as const).map((path) =>
     invalidBody(`an unknown field when deleting ${path || 'a project'}`, '/nonsense', (shop) =>
-      shop.admin('delete', shop.at(path.replace('{key}', shop.key).replace('{viewer}', shop.viewer.userId)), {
+      shop.asAdmin('delete', shop.projectPath(path.replace('{key}', shop.key).replace('{viewer}', shop.viewer.userId)), {
         nonsense: 1,
       }),
     ),
   ),
-  invalidBody('a delete with an array body', '', (shop) => shop.text('delete', shop.at(''), '[]')),
+  invalidBody('a delete with an array body', '', (shop) => shop.sendText('delete', shop.projectPath(''), '[]')),
   invalidBody('an invalid version in a delete', '/expectedVersion', (shop) =>
-    shop.admin('delete', shop.config(), { expectedVersion: '1' }),
+    shop.asAdmin('delete', shop.configPath(), { expectedVersion: '1' }),
   ),
   invalid(
     'a delete with different versions in the query and the body',
-    (shop) => shop.admin('delete', `${shop.config()}?expectedVersion=1`, { expectedVersion: 2 }),
+    (shop) => shop.asAdmin('delete', `${shop.configPath()}?expectedVersion=1`, { expectedVersion: 2 }),
     [{ parameter: 'expectedVersion' }],
   ),
-  invalidBody('missing content', '/content', (shop) => shop.admin('put', shop.config(), { expectedVersion: 1 })),
+  invalidBody('missing content', '/content', (shop) => shop.asAdmin('put', shop.configPath(), { expectedVersion: 1 })),
   ...[0, 1.5, '1', -1].map((expectedVersion) =>
     invalidBody(`the version ${JSON.stringify(expectedVersion)}`, '/expectedVersion', (shop) =>
-      shop.admin('put', shop.config(), { content: { port: 1 }, expectedVersion }),
+      shop.asAdmin('put', shop.configPath(), { content: { port: 1 }, expectedVersion }),
     ),
   ),
   invalidBody('an invalid key', '/key', (shop) =>
-    shop.admin('post', shop.at('/configs'), { key: '.x', schemaId: shop.schema.id, content: 1 }),
+    shop.asAdmin('post', shop.projectPath('/configs'), { key: '.x', schemaId: shop.schema.id, content: 1 }),
   ),
   invalid(
     'a key with non-Latin letters',
-    (shop) => shop.admin('post', shop.at('/configs'), { key: 'настройки', schemaId: shop.schema.id, content: 1 }),
+    (shop) => shop.asAdmin('post', shop.projectPath('/configs'), { key: 'настройки', schemaId: shop.schema.id, content: 1 }),
     [{ pointer: '/key', keyword: 'matches', message: expect.stringContaining('ASCII letters') }],
   ),
   invalidBody('an invalid role', '/role', (shop) =>
-    shop.admin('post', shop.at('/roles'), { userId: shop.viewer.userId, role: 'owner' }),
+    shop.asAdmin('post', shop.projectPath('/roles'), { userId: shop.viewer.userId, role: 'owner' }),
   ),
-  invalidBody('neither userId nor email', '', (shop) => shop.admin('post', shop.at('/roles'), { role: 'viewer' })),
+  invalidBody('neither userId nor email', '', (shop) => shop.asAdmin('post', shop.projectPath('/roles'), { role: 'viewer' })),
   ...['seven77', 'x'.repeat(129)].map((password) =>
     invalidBody(`a password of ${password.length} characters`, '/password', (shop) =>
-      shop.admin('post', '/v1/users', { email: 'a@example.com', password }),
+      shop.asAdmin('post', '/v1/users', { email: 'a@example.com', password }),
     ),
   ),
   invalidBody('an invalid email address', '/email', (shop) =>
-    shop.admin('post', '/v1/users', { email: 'a', password: 'x'.repeat(8) }),
+    shop.asAdmin('post', '/v1/users', { email: 'a', password: 'x'.repeat(8) }),
   ),
   invalidBody('changing one’s own password without the current one', '/currentPassword', (shop) =>
     shop.asViewer('patch', `/v1/users/${shop.viewer.userId}`, { password: 'another password' }),
@@ -133,37 +133,37 @@ const parameters: readonly Case[] = [
   invalidParameter('/v1/projects/{project}/configs/{key}/revisions/0', 'version'),
   invalid(
     'different versions in the query and the body',
-    (shop) => shop.admin('put', `${shop.config()}?expectedVersion=2`, { content: { port: 1 }, expectedVersion: 1 }),
+    (shop) => shop.asAdmin('put', `${shop.configPath()}?expectedVersion=2`, { content: { port: 1 }, expectedVersion: 1 }),
     [{ parameter: 'expectedVersion' }],
   ),
   invalid(
     'an expectedVersion for an unversioned resource',
-    (shop) => shop.admin('delete', `${shop.at('')}?expectedVersion=1`),
+    (shop) => shop.asAdmin('delete', `${shop.projectPath('')}?expectedVersion=1`),
     [{ parameter: 'expectedVersion' }],
   ),
   ...(['put', 'patch', 'delete'] as const).map((method) =>
     invalid(
       `a read parameter in a ${method}`,
       (shop) => {
-        const path = method === 'patch' ? shop.at('') : shop.config();
+        const path = method === 'patch' ? shop.projectPath('') : shop.configPath();
         const body = { put: { content: { port: 1 }, expectedVersion: 1 }, patch: { description: 'x' }, delete: {} };
-        return shop.admin(method, `${path}?minIndex=999999`, body[method]);
+        return shop.asAdmin(method, `${path}?minIndex=999999`, body[method]);
       },
       [{ parameter: 'minIndex' }],
     ),
   ),
-  invalid('invalid percent-encoding', (shop) => shop.admin('get', '/v1/projects/%ff'), [{ parameter: 'path' }]),
+  invalid('invalid percent-encoding', (shop) => shop.asAdmin('get', '/v1/projects/%ff'), [{ parameter: 'path' }]),
 ];
 
 const headers: readonly Case[] = [
   invalid(
     'an If-Match that is not an ETag',
-    (shop) => shop.admin('put', shop.config(), { content: { port: 1 } }).set('If-Match', '42'),
+    (shop) => shop.asAdmin('put', shop.configPath(), { content: { port: 1 } }).set('If-Match', '42'),
     [{ header: 'If-Match' }],
   ),
   invalid(
     'an Idempotency-Key with a space',
-    (shop) => shop.admin('post', '/v1/projects', { name: 'x' }).set('Idempotency-Key', 'a b'),
+    (shop) => shop.asAdmin('post', '/v1/projects', { name: 'x' }).set('Idempotency-Key', 'a b'),
     [{ header: 'Idempotency-Key' }],
   ),
   invalid(

@@ -2,7 +2,7 @@ import type { Response, Test } from 'supertest';
 import type { Method, Session, TestProject, TestSchema, World } from '../../support/world';
 
 /** The fixture for the problem cases: a project with one config and one viewer. */
-export class Shop {
+export class ProblemFixture {
   private constructor(
     readonly world: World,
     readonly project: TestProject,
@@ -11,23 +11,23 @@ export class Shop {
     readonly key: string,
   ) {}
 
-  static async open(world: World): Promise<Shop> {
+  static async open(world: World): Promise<ProblemFixture> {
     const project = await world.aProject();
     const schema = await world.aSchema();
     const viewer = await world.aMember(project, 'viewer');
     const { key } = await world.aConfig(project, schema);
-    return new Shop(world, project, schema, viewer, key);
+    return new ProblemFixture(world, project, schema, viewer, key);
   }
 
-  at(path: string): string {
+  projectPath(path: string): string {
     return `/v1/projects/${this.project.id}${path}`;
   }
 
-  config(path = ''): string {
-    return this.at(`/configs/${this.key}${path}`);
+  configPath(path = ''): string {
+    return this.projectPath(`/configs/${this.key}${path}`);
   }
 
-  admin(method: Method, path: string, body?: object): Test {
+  asAdmin(method: Method, path: string, body?: object): Test {
     return this.world.asAdmin(method, path).send(body);
   }
 
@@ -36,22 +36,22 @@ export class Shop {
   }
 
   /** Sends the body verbatim. */
-  text(method: Method, path: string, body: string): Test {
+  sendText(method: Method, path: string, body: string): Test {
     return this.world.asAdmin(method, path).type('application/json').send(body);
   }
 
-  content(json: string): Test {
-    return this.text('post', this.config('/validate'), `{"content":${json}}`);
+  validateContent(json: string): Test {
+    return this.sendText('post', this.configPath('/validate'), `{"content":${json}}`);
   }
 }
 
 export interface Case {
-  readonly what: string;
+  readonly description: string;
   readonly status: number;
   readonly code: string;
-  readonly send: (shop: Shop) => Promise<Response>;
+  readonly send: (shop: ProblemFixture) => Promise<Response>;
   /** The exact set of locations that `errors` must list, in any order. */
-  readonly at?: readonly Readonly<Record<string, unknown>>[];
+  readonly errorLocations?: readonly Readonly<Record<string, unknown>>[];
 }
 
 type Send = Case['send'];
@@ -59,10 +59,10 @@ type Send = Case['send'];
 /** Returns a factory for cases with this status and code. */
 export const cases =
   (status: number, code: string) =>
-  (what: string, send: Send, errorLocations?: Case['at']): Case => ({
-    what,
+  (what: string, send: Send, errorLocations?: Case['errorLocations']): Case => ({
+    description: what,
     status,
     code,
     send,
-    ...(errorLocations && { at: errorLocations }),
+    ...(errorLocations && { errorLocations }),
   });

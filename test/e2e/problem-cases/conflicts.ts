@@ -1,5 +1,5 @@
 import { portSchema, unique } from '../../support/remote-world';
-import type { Case, Shop } from './case';
+import type { Case, ProblemFixture } from './case';
 import { cases } from './case';
 
 const conflict = (what: string, code: string, send: Case['send']): Case => cases(409, code)(what, send);
@@ -8,139 +8,139 @@ const uri = 'https://schemas.example.com/taken';
 
 const duplicates: readonly Case[] = [
   conflict('a duplicate email address', 'email-taken', (shop) =>
-    shop.admin('post', '/v1/users', { email: shop.viewer.email.toUpperCase(), password: 'x'.repeat(8) }),
+    shop.asAdmin('post', '/v1/users', { email: shop.viewer.email.toUpperCase(), password: 'x'.repeat(8) }),
   ),
   conflict("another user's email address", 'email-taken', (shop) =>
-    shop.admin('patch', `/v1/users/${shop.viewer.userId}`, { email: shop.world.admin.email }),
+    shop.asAdmin('patch', `/v1/users/${shop.viewer.userId}`, { email: shop.world.admin.email }),
   ),
   conflict('a duplicate key', 'key-taken', (shop) =>
-    shop.admin('post', shop.at('/configs'), { key: shop.key, schemaId: shop.schema.id, content: { port: 1 } }),
+    shop.asAdmin('post', shop.projectPath('/configs'), { key: shop.key, schemaId: shop.schema.id, content: { port: 1 } }),
   ),
   conflict('an import with a different schema of the same name', 'import-differs', async (shop) => {
     const name = unique('schema');
     await shop.world.aSchema({}, name);
-    return shop.admin('post', shop.at('/import'), { format: 1, schemas: { [name]: true } });
+    return shop.asAdmin('post', shop.projectPath('/import'), { format: 1, schemas: { [name]: true } });
   }),
   conflict('a duplicate project name', 'name-taken', (shop) =>
-    shop.admin('post', '/v1/projects', { name: shop.project.name }),
+    shop.asAdmin('post', '/v1/projects', { name: shop.project.name }),
   ),
   conflict('a duplicate schema name', 'name-taken', async (shop) => {
     const name = unique('schema');
     await shop.world.aSchema({}, name);
-    return shop.admin('post', '/v1/schemas', { name, content: {} });
+    return shop.asAdmin('post', '/v1/schemas', { name, content: {} });
   }),
   conflict('a second role', 'role-exists', (shop) =>
-    shop.admin('post', shop.at('/roles'), { email: shop.viewer.email, role: 'admin' }),
+    shop.asAdmin('post', shop.projectPath('/roles'), { email: shop.viewer.email, role: 'admin' }),
   ),
   conflict('a reused login code', 'code-used', async (shop) => {
     const grant = { code: '0123456789abcde', machine: 'laptop' };
-    await shop.admin('post', '/v1/auth/grants', grant).expect(200);
+    await shop.asAdmin('post', '/v1/auth/grants', grant).expect(200);
     return shop.asViewer('post', '/v1/auth/grants', grant);
   }),
   conflict('a duplicate $id', 'schema-id-taken', async (shop) => {
     await shop.world.aSchema({ $id: uri });
-    return shop.admin('post', '/v1/schemas', { name: unique('schema'), content: { $id: uri } });
+    return shop.asAdmin('post', '/v1/schemas', { name: unique('schema'), content: { $id: uri } });
   }),
   conflict('the $id of a meta-schema', 'schema-id-taken', (shop) =>
-    shop.admin('post', '/v1/schemas', {
+    shop.asAdmin('post', '/v1/schemas', {
       name: unique('schema'),
       content: { $id: 'http://json-schema.org/draft-07/schema' },
     }),
   ),
 ];
 
-const createEnvironment = async (shop: Shop): Promise<string> => {
-  const created = await shop.admin('post', shop.at('/environments'), { name: unique('environment') }).expect(201);
+const createEnvironment = async (shop: ProblemFixture): Promise<string> => {
+  const created = await shop.asAdmin('post', shop.projectPath('/environments'), { name: unique('environment') }).expect(201);
   return created.body.id;
 };
 
 const blockedByState: readonly Case[] = [
   conflict('deleting a project with environments', 'project-has-environments', async (shop) => {
     await createEnvironment(shop);
-    return shop.admin('delete', shop.at(''));
+    return shop.asAdmin('delete', shop.projectPath(''));
   }),
   conflict('an environment of an environment', 'nested-environment', async (shop) =>
-    shop.admin('post', `/v1/projects/${await createEnvironment(shop)}/environments`, { name: 'test' }),
+    shop.asAdmin('post', `/v1/projects/${await createEnvironment(shop)}/environments`, { name: 'test' }),
   ),
   conflict('promoting to a project that is not an environment', 'not-an-environment', (shop) =>
-    shop.admin('post', shop.at('/promotions')),
+    shop.asAdmin('post', shop.projectPath('/promotions')),
   ),
   conflict('too many environments', 'too-many-environments', async (shop) => {
     for (;;) {
-      const response = await shop.admin('post', shop.at('/environments'), { name: unique('environment') });
+      const response = await shop.asAdmin('post', shop.projectPath('/environments'), { name: unique('environment') });
       if (response.status !== 201) return response;
     }
   }),
   conflict('deleting a schema in use', 'schema-in-use', (shop) =>
-    shop.admin('delete', `/v1/schemas/${shop.schema.id}`),
+    shop.asAdmin('delete', `/v1/schemas/${shop.schema.id}`),
   ),
   conflict('a schema that breaks configs', 'schema-breaks-configs', (shop) =>
-    shop.admin('put', `/v1/schemas/${shop.schema.id}`, { content: { type: 'string' }, expectedVersion: 1 }),
+    shop.asAdmin('put', `/v1/schemas/${shop.schema.id}`, { content: { type: 'string' }, expectedVersion: 1 }),
   ),
   conflict('deleting the last administrator', 'last-admin', (shop) =>
-    shop.admin('delete', `/v1/users/${shop.world.admin.userId}`),
+    shop.asAdmin('delete', `/v1/users/${shop.world.admin.userId}`),
   ),
   conflict('demoting the last administrator', 'last-admin', (shop) =>
-    shop.admin('patch', `/v1/users/${shop.world.admin.userId}`, { isAdmin: false }),
+    shop.asAdmin('patch', `/v1/users/${shop.world.admin.userId}`, { isAdmin: false }),
   ),
 ];
 
 const node = { id: 'node-2', raftAddress: '127.0.0.1:7402', apiAddress: 'http://127.0.0.1:8082' };
 const clusterConflicts: readonly Case[] = [
-  conflict('removing the only node', 'last-voter', (shop) => shop.admin('delete', '/v1/cluster/members/node-1')),
-  conflict('demoting the only voter', 'last-voter', (shop) => shop.admin('post', '/v1/cluster/members/node-1/demote')),
+  conflict('removing the only node', 'last-voter', (shop) => shop.asAdmin('delete', '/v1/cluster/members/node-1')),
+  conflict('demoting the only voter', 'last-voter', (shop) => shop.asAdmin('post', '/v1/cluster/members/node-1/demote')),
   conflict('transferring leadership without another voter', 'last-voter', (shop) =>
-    shop.admin('post', '/v1/cluster/leader/transfer'),
+    shop.asAdmin('post', '/v1/cluster/leader/transfer'),
   ),
   conflict('adding a node to a cluster without a secret', 'node-not-joinable', (shop) =>
-    shop.admin('post', '/v1/cluster/members', node),
+    shop.asAdmin('post', '/v1/cluster/members', node),
   ),
   conflict('restoring into a cluster that is in use', 'cluster-not-empty', (shop) =>
-    shop.admin('post', '/v1/cluster/restore'),
+    shop.asAdmin('post', '/v1/cluster/restore'),
   ),
-  conflict('rebuilding a disabled mirror', 'mirror-off', (shop) => shop.admin('post', '/v1/cluster/mirror/rebuild')),
+  conflict('rebuilding a disabled mirror', 'mirror-off', (shop) => shop.asAdmin('post', '/v1/cluster/mirror/rebuild')),
 ];
 
 const stale: readonly Case[] = [
   conflict('a stale expectedVersion', 'version-conflict', (shop) =>
-    shop.admin('put', shop.config(), { content: { port: 1 }, expectedVersion: 7 }),
+    shop.asAdmin('put', shop.configPath(), { content: { port: 1 }, expectedVersion: 7 }),
   ),
   conflict('a stale expectedVersion in a query', 'version-conflict', (shop) =>
-    shop.admin('delete', `${shop.config()}?expectedVersion=7`),
+    shop.asAdmin('delete', `${shop.configPath()}?expectedVersion=7`),
   ),
   conflict('a stale expectedVersion in the body of a delete', 'version-conflict', (shop) =>
-    shop.admin('delete', shop.config(), { expectedVersion: 7 }),
+    shop.asAdmin('delete', shop.configPath(), { expectedVersion: 7 }),
   ),
   conflict('a stale expectedVersion in the body of a schema delete', 'version-conflict', (shop) =>
-    shop.admin('delete', `/v1/schemas/${shop.schema.id}`, { expectedVersion: 7 }),
+    shop.asAdmin('delete', `/v1/schemas/${shop.schema.id}`, { expectedVersion: 7 }),
   ),
   conflict('a stale expectedVersion for a schema', 'version-conflict', (shop) =>
-    shop.admin('put', `/v1/schemas/${shop.schema.id}`, { content: portSchema, expectedVersion: 7 }),
+    shop.asAdmin('put', `/v1/schemas/${shop.schema.id}`, { content: portSchema, expectedVersion: 7 }),
   ),
   conflict('a stale expectedVersion for a rollback', 'version-conflict', (shop) =>
-    shop.admin('post', shop.config('/rollback'), { targetVersion: 1, expectedVersion: 7 }),
+    shop.asAdmin('post', shop.configPath('/rollback'), { targetVersion: 1, expectedVersion: 7 }),
   ),
   ...(['config', 'project', 'user', 'schema', 'role'] as const).map((kind) =>
     cases(412, 'version-conflict')(`a stale If-Match for a ${kind}`, (shop) => {
       const path = {
-        config: shop.config(),
-        project: shop.at(''),
+        config: shop.configPath(),
+        project: shop.projectPath(''),
         user: `/v1/users/${shop.viewer.userId}`,
         schema: `/v1/schemas/${shop.schema.id}`,
-        role: shop.at(`/roles/${shop.viewer.userId}`),
+        role: shop.projectPath(`/roles/${shop.viewer.userId}`),
       }[kind];
-      return shop.admin('delete', path).set('If-Match', '"1"');
+      return shop.asAdmin('delete', path).set('If-Match', '"1"');
     }),
   ),
   cases(412, 'version-conflict')('an ETag from another server', (shop) =>
-    shop.admin('put', shop.config(), { content: { port: 1 }, expectedVersion: 1 }).set('If-Match', '"abc"'),
+    shop.asAdmin('put', shop.configPath(), { content: { port: 1 }, expectedVersion: 1 }).set('If-Match', '"abc"'),
   ),
 ];
 
 const missingPreconditions: readonly Case[] = [
-  required('a config PUT', (shop) => shop.admin('put', shop.config(), { content: { port: 1 } })),
-  required('a rollback', (shop) => shop.admin('post', shop.config('/rollback'), { targetVersion: 1 })),
-  required('a schema PUT', (shop) => shop.admin('put', `/v1/schemas/${shop.schema.id}`, { content: portSchema })),
+  required('a config PUT', (shop) => shop.asAdmin('put', shop.configPath(), { content: { port: 1 } })),
+  required('a rollback', (shop) => shop.asAdmin('post', shop.configPath('/rollback'), { targetVersion: 1 })),
+  required('a schema PUT', (shop) => shop.asAdmin('put', `/v1/schemas/${shop.schema.id}`, { content: portSchema })),
 ];
 
 export const conflicts: readonly Case[] = [

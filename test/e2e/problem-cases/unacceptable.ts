@@ -5,24 +5,24 @@ import { cases } from './case';
 const tooLarge = cases(413, 'payload-too-large');
 const unsupportedMedia = cases(415, 'unsupported-media-type');
 const unrepresentable = (what: string, json: string, pointer: string): Case =>
-  cases(422, 'value-not-representable')(what, (shop) => shop.content(json), [{ pointer: `/content${pointer}` }]);
+  cases(422, 'value-not-representable')(what, (shop) => shop.validateContent(json), [{ pointer: `/content${pointer}` }]);
 const invalidSchema = (what: string, content: unknown): Case =>
-  cases(422, 'schema-invalid')(what, (shop) => shop.admin('post', '/v1/schemas', { name: unique('schema'), content }));
+  cases(422, 'schema-invalid')(what, (shop) => shop.asAdmin('post', '/v1/schemas', { name: unique('schema'), content }));
 
 export const nested = (levels: number): string => '['.repeat(levels) + ']'.repeat(levels);
 
 /** These assume MAX_CONTENT_BYTES=2KiB, MAX_SCHEMA_BYTES=3KiB and MAX_REQUEST_BYTES=8KiB. */
 const sizes: readonly Case[] = [
-  tooLarge('a request', (shop) => shop.content(`"${'x'.repeat(9000)}"`)),
-  tooLarge('content to validate', (shop) => shop.content(`"${'x'.repeat(2100)}"`)),
+  tooLarge('a request', (shop) => shop.validateContent(`"${'x'.repeat(9000)}"`)),
+  tooLarge('content to validate', (shop) => shop.validateContent(`"${'x'.repeat(2100)}"`)),
   tooLarge('content to write', (shop) =>
-    shop.admin('put', shop.config(), { content: 'x'.repeat(2100), expectedVersion: 1 }),
+    shop.asAdmin('put', shop.configPath(), { content: 'x'.repeat(2100), expectedVersion: 1 }),
   ),
   tooLarge('a schema', (shop) =>
-    shop.admin('post', '/v1/schemas', { name: 'large', content: { description: 'x'.repeat(3100) } }),
+    shop.asAdmin('post', '/v1/schemas', { name: 'large', content: { description: 'x'.repeat(3100) } }),
   ),
   tooLarge('a schema in an impact preview', (shop) =>
-    shop.admin('post', `/v1/schemas/${shop.schema.id}/impact`, { content: { title: 'x'.repeat(3100) } }),
+    shop.asAdmin('post', `/v1/schemas/${shop.schema.id}/impact`, { content: { title: 'x'.repeat(3100) } }),
   ),
 ];
 
@@ -32,7 +32,7 @@ const types: readonly Case[] = [
     unsupportedMedia(type, ({ world }) => world.asAdmin('post', '/v1/projects').type(type).send('{"name":"x"}')),
   ),
   unsupportedMedia('an unknown encoding', (shop) =>
-    shop.text('post', '/v1/projects', '{"name":"x"}').set('Content-Encoding', 'compress'),
+    shop.sendText('post', '/v1/projects', '{"name":"x"}').set('Content-Encoding', 'compress'),
   ),
 ];
 
@@ -44,7 +44,7 @@ const values: readonly Case[] = [
   unrepresentable('many levels more than MAX_DEPTH', `[1,${nested(2000)}]`, `/1${'/0'.repeat(99)}`),
   cases(422, 'content-invalid')(
     'content that does not match its schema',
-    (shop) => shop.admin('put', shop.config(), { content: { port: 'x', more: 1 }, expectedVersion: 1 }),
+    (shop) => shop.asAdmin('put', shop.configPath(), { content: { port: 'x', more: 1 }, expectedVersion: 1 }),
     [
       { pointer: '/content/more', keyword: 'additionalProperties' },
       { pointer: '/content/port', keyword: 'type' },
@@ -57,12 +57,12 @@ const values: readonly Case[] = [
   invalidSchema('an invalid pattern', { pattern: '(' }),
   cases(422, 'idempotency-mismatch')('an Idempotency-Key reused for a different request', async (shop) => {
     const name = unique('once');
-    await shop.admin('post', '/v1/projects', { name }).set('Idempotency-Key', name).expect(201);
-    return shop.admin('post', '/v1/projects', { name: `${name}!` }).set('Idempotency-Key', name);
+    await shop.asAdmin('post', '/v1/projects', { name }).set('Idempotency-Key', name).expect(201);
+    return shop.asAdmin('post', '/v1/projects', { name: `${name}!` }).set('Idempotency-Key', name);
   }),
   cases(422, 'validation-cut-off')('a pattern that takes exponential time', async (shop) => {
     const { id } = await shop.world.aSchema({ pattern: '^(a+)+$' });
-    const check = () => shop.admin('post', `/v1/schemas/${id}/validate`, { content: `${'a'.repeat(60)}!` });
+    const check = () => shop.asAdmin('post', `/v1/schemas/${id}/validate`, { content: `${'a'.repeat(60)}!` });
     let response = await check();
     // A busy machine returns 503 instead of a verdict, so retry.
     for (let attempt = 0; response.status === 503 && attempt < 10; attempt++) response = await check();

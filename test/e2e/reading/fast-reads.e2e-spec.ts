@@ -19,7 +19,7 @@ beforeAll(async () => {
   project = await world.aProject();
   await world.aConfig(project, await world.aSchema(true), 'app', { port: 8080, text: 'ü😀' });
 });
-beforeEach(() => (fastReadSpy = jest.spyOn(world.app.get(SampledReads, { strict: false }), 'onAnswer')));
+beforeEach(() => (fastReadSpy = jest.spyOn(world.app.get(SampledReads, { strict: false }), 'onResponse')));
 afterEach(() => fastReadSpy.mockRestore());
 
 const fastPath: FastPathFixture = {
@@ -156,7 +156,7 @@ async function withNode(
     await node.close();
   }
 }
-const spyOnFastReads = (node: World) => jest.spyOn(node.app.get(SampledReads, { strict: false }), 'onAnswer');
+const spyOnFastReads = (node: World) => jest.spyOn(node.app.get(SampledReads, { strict: false }), 'onResponse');
 
 describe('a node with a read rate limit', () => {
   it('counts fast and routed reads together, and rejects on the route', () =>

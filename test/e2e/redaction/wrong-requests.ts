@@ -11,11 +11,11 @@ export interface WrongRequest {
 
 interface LeakOptions {
   /** Valid path parameters for the operation. */
-  readonly usual: Readonly<Record<string, string | number>>;
+  readonly validParameters: Readonly<Record<string, string | number>>;
   readonly accessToken: string;
   readonly secret: string;
   /** Whether the secret is a credential issued by this service, which can be recognized anywhere by its format. */
-  readonly isOfKnownForm: boolean;
+  readonly hasKnownFormat: boolean;
 }
 
 const json = { 'Content-Type': 'application/json' };
@@ -35,7 +35,7 @@ export function wrongRequests(
   { method, path, query, members }: Operation,
   options: LeakOptions,
 ): readonly WrongRequest[] {
-  const { usual: validParameters, accessToken, secret, isOfKnownForm: hasKnownFormat } = options;
+  const { validParameters, accessToken, secret, hasKnownFormat } = options;
   const authorized = { Authorization: `Bearer ${accessToken}` };
   const validPath = fillPath(path, validParameters);
   const parameters = [...query, 'password', 'apiKey', 'access_token', 'refreshToken'];
@@ -60,19 +60,19 @@ export function wrongRequests(
     })),
     { what: 'another method', method: 'TRACE', path: validPath, headers: authorized },
   ];
-  if (hasKnownFormat) requests.push(...inPath({ method, path, usual: validParameters, authorized, secret }));
+  if (hasKnownFormat) requests.push(...inPath({ method, path, validParameters, authorized, secret }));
   return method === 'get'
     ? requests
     : [...requests, ...inBody({ method, path: validPath, authorized, secret, members })];
 }
 
-interface PathOptions extends Pick<LeakOptions, 'usual' | 'secret'> {
+interface PathOptions extends Pick<LeakOptions, 'validParameters' | 'secret'> {
   readonly method: string;
   readonly path: string;
   readonly authorized: Readonly<Record<string, string>>;
 }
 
-function inPath({ method, path, usual: validParameters, authorized, secret }: PathOptions): readonly WrongRequest[] {
+function inPath({ method, path, validParameters, authorized, secret }: PathOptions): readonly WrongRequest[] {
   const parameterNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) => name);
   const paths = parameterNames.map((name) => fillPath(path, { ...validParameters, [name]: secret }));
   const variants = [...paths, `${fillPath(path, validParameters)}/${secret}`, `/elsewhere/${secret}`];

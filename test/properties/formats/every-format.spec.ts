@@ -19,7 +19,7 @@ import { jsonValues } from './generated-values';
 
 const isSame = (one: JsonValue, other: JsonValue): boolean => {
   const ids = new StructuralIds();
-  return ids.of(one) === ids.of(other);
+  return ids.idOf(one) === ids.idOf(other);
 };
 /** Values that share some parts, like versions of one config. */
 const versions = fc

@@ -57,7 +57,7 @@ export const waitForStandbyCancelled: Scenario = (pair) =>
     await one.propose('before');
     await pair.standby.follow(undefined);
     const proposed = one.propose('alone');
-    const cancelWaits = (): Promise<number> => pair.primary.endWaits('pg_cancel_backend');
+    const cancelWaits = (): Promise<number> => pair.primary.releaseWaitingCommits('pg_cancel_backend');
     await eventually('a commit waits', async () => (await cancelWaits()) || undefined);
     // The lease commit may be waiting too, so cancel repeatedly.
     const isDone = Promise.race([proposed.then(Boolean, Boolean), delay(10_000, true)]);
@@ -66,7 +66,7 @@ export const waitForStandbyCancelled: Scenario = (pair) =>
     await pair.failOver();
     await one.log.readIndex({ deadlineMs: performance.now() + waitTimeoutMs }).catch(() => undefined);
     await proposed.catch(() => undefined);
-    return applied > 1 || one.behind.length > 0 ? 'an entry was applied that the new primary does not have' : undefined;
+    return applied > 1 || one.reloadReasons.length > 0 ? 'an entry was applied that the new primary does not have' : undefined;
   });
 
 /** An index that clients have seen must not be reused after a failover that lost its entry. */
@@ -75,7 +75,7 @@ export const indexesAfterLoss: Scenario = (pair) =>
     if (!one) return 'there is no replica';
     const { index: keptIndex } = await one.propose('kept');
     await pair.standby.follow(undefined);
-    await pair.primary.waitForStandby(false);
+    await pair.primary.setSynchronousReplication(false);
     let lastLostIndex = keptIndex;
     for (let n = 1; n <= 5; n += 1) lastLostIndex = (await one.propose(`lost ${n}`)).index;
     await one.log.stop();

@@ -57,7 +57,7 @@ export async function run(load: Load, only = ''): Promise<void> {
         process.stdout.write(
           `${JSON.stringify({ name: bug.name, isPlanted: mutant !== null, broken: broken ?? null })}\n`,
         );
-        await pair.complete();
+        await pair.rebuildStandby();
       }
     }
   } finally {

@@ -1,6 +1,6 @@
 import { ApiClient } from '../../support/api-client';
-import { people } from '../people';
-import { large, oddContents } from './odd-contents';
+import { recordedUsers } from '../people';
+import { largeContent, edgeCaseContents } from './odd-contents';
 import type { Created, Seeder } from './seeder';
 
 export interface SeededBasics {
@@ -62,10 +62,10 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
   const { id: adminId } = await admin.call<Created>('GET', '/v1/auth/me');
   const createUser = async (email: string, password: string, fields: object = {}) =>
     (await admin.call<Created>('POST', '/v1/users', { email, password, ...fields })).id;
-  const olga = await createUser(people.olga.email, 'the first of two passwords', { name: 'Ольга 🦉' });
+  const olga = await createUser(recordedUsers.olga.email, 'the first of two passwords', { name: 'Ольга 🦉' });
   const deletedUser = await createUser('gone@example.com', 'somebody who has left', { name: 'Somebody\u2028who left' });
   const secondAdmin = await createUser('UMIT@Example.com', 'the second administrator', { isAdmin: true });
-  await seeder.change('PATCH', `/v1/users/${olga}`, { password: people.olga.password });
+  await seeder.change('PATCH', `/v1/users/${olga}`, { password: recordedUsers.olga.password });
   await seeder.change('PATCH', `/v1/users/${secondAdmin}`, { name: 'Ümit', isAdmin: false });
 
   const shop = await seeder.project('shop', 'What the shop needs.\n\tIn two lines.');
@@ -103,10 +103,10 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
   await seeder.create(shop.id, 'deleted', anything.id, { was: 'here' });
   await seeder.update(shop.id, 'deleted', { content: { was: 'changed' } });
   await seeder.delete(shop.id, 'deleted');
-  for (const [key, content] of Object.entries(oddContents)) await seeder.create(odd.id, key, anything.id, content);
+  for (const [key, content] of Object.entries(edgeCaseContents)) await seeder.create(odd.id, key, anything.id, content);
   await seeder.update(odd.id, 'scripts', { content: { 日本語: '設定', 'é as one and as two': ['e\u0301', '\u00e9'] } });
-  await seeder.create(big.id, 'large', anything.id, large('line'));
-  await seeder.update(big.id, 'large', { content: large('row') });
+  await seeder.create(big.id, 'large', anything.id, largeContent('line'));
+  await seeder.update(big.id, 'large', { content: largeContent('row') });
   await seeder.create(deleted.id, 'with-its-project', anything.id, 1);
 
   const web = `/v1/projects/${shop.id}/configs/web`;
@@ -155,10 +155,10 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
 /** Creates one session that logs out, one that is ended remotely, and one that stays active. */
 async function endSessions(url: string): Promise<void> {
   const olga = new ApiClient(url);
-  const logIn = () => olga.call<{ refreshToken: string }>('POST', '/v1/auth/login', people.olga);
+  const logIn = () => olga.call<{ refreshToken: string }>('POST', '/v1/auth/login', recordedUsers.olga);
   const { refreshToken } = await logIn();
   await olga.call('POST', '/v1/auth/logout', { refreshToken });
-  await olga.logIn(people.olga.email, people.olga.password);
-  await olga.call('POST', '/v1/auth/sessions/end', { currentPassword: people.olga.password });
+  await olga.logIn(recordedUsers.olga.email, recordedUsers.olga.password);
+  await olga.call('POST', '/v1/auth/sessions/end', { currentPassword: recordedUsers.olga.password });
   await logIn();
 }

@@ -1,6 +1,6 @@
 import { ApiClient } from '../../support/api-client';
 import { eventually } from '../../support/eventually';
-import { people } from '../people';
+import { recordedUsers } from '../people';
 import type { SeededBasics } from './basics';
 import type { Created, CreatedProject, Seeder } from './seeder';
 
@@ -104,7 +104,7 @@ export async function seedChangeRequests(
   await seeder.change('DELETE', `/v1/projects/${patisserie}/protection`);
 
   const olga = new ApiClient(admin.url);
-  await olga.logIn(people.olga.email, people.olga.password);
+  await olga.logIn(recordedUsers.olga.email, recordedUsers.olga.password);
   const raisePrice = (key: string, fields: object = {}): Promise<ChangeRequest> =>
     open(olga, `Raise the price of ${key}`, { items: [update(bistro, key, { price: 2, name: key })], ...fields });
   const approved = async (key: string, fields?: object): Promise<ChangeRequest> =>

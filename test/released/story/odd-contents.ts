@@ -4,7 +4,7 @@ const nested = (depth: number): unknown =>
   depth === 0 ? 'the bottom' : depth % 2 ? [nested(depth - 1)] : { a: nested(depth - 1) };
 
 /** Edge-case contents that code might mishandle. */
-export const oddContents: Readonly<Record<string, unknown>> = {
+export const edgeCaseContents: Readonly<Record<string, unknown>> = {
   'a.string': 'text',
   'an.empty-string': '',
   null: null,
@@ -72,6 +72,6 @@ export const oddContents: Readonly<Record<string, unknown>> = {
 };
 
 /** Slightly below the default content limit of 1 MiB. */
-export const large = (word: string) => ({
+export const largeContent = (word: string) => ({
   rows: Array.from({ length: 20_000 }, (_, n) => `${word} ${n} of the large one, ${'x'.repeat(20)}`),
 });

@@ -1,6 +1,6 @@
 import { ApiClient } from '../../support/api-client';
 import { eventually } from '../../support/eventually';
-import { people } from '../people';
+import { recordedUsers } from '../people';
 import type { SeededBasics } from './basics';
 import type { Seeder } from './seeder';
 
@@ -45,7 +45,7 @@ export async function seedTokens(
   const reader = await createToken(admin, adminId, { name: 'читатель 📖', role: 'viewer' });
   const revoked = await createToken(admin, adminId, { name: 'revoked' });
   const olga = new ApiClient(url);
-  await olga.logIn(people.olga.email, people.olga.password);
+  await olga.logIn(recordedUsers.olga.email, recordedUsers.olga.password);
   const olgasToken = await createToken(olga, olgaId, { name: 'a script of Olga', expiresInDays: 365 });
 
   await sendWithToken(url, pipeline.token, 'PUT', `/v1/projects/${teaHouse}/configs/menu`, {

@@ -5,7 +5,7 @@ import { WriteAheadLog } from '../../../libs/raft-node/src/wal/write-ahead-log';
 import { DurableLog } from '../checker/durable-log';
 import type { WatchedDisk } from '../watched-disk';
 import type { SimulatedServer } from './database/server';
-import type { Scene } from './scene';
+import type { SimulationContext } from './scene';
 import { LOG, LOG_DIRECTORY } from './settings';
 import type { ReferenceModel } from './reference-model';
 
@@ -19,7 +19,7 @@ export class Checks {
   private isRecovering = false;
 
   constructor(
-    private readonly context: Scene,
+    private readonly context: SimulationContext,
     private readonly model: ReferenceModel,
     private readonly isSingleVoter: boolean,
   ) {}
@@ -38,7 +38,7 @@ export class Checks {
     }
   }
 
-  marked(installing: number | null): void {
+  onInstallMarker(installing: number | null): void {
     const { counts } = this.context;
     if (installing !== null) counts['installs begun'] += 1;
     this.installing = installing;
@@ -91,7 +91,7 @@ export class Checks {
   replaced(state: NodeState, server: SimulatedServer): void {
     this.context.counts.installs += 1;
     this.checkState(state);
-    this.database(server);
+    this.checkDatabase(server);
   }
 
   applied(entries: readonly CommittedEntry[], state: NodeState): void {
@@ -173,7 +173,7 @@ export class Checks {
     );
   }
 
-  database({ visible }: SimulatedServer): void {
+  checkDatabase({ visible }: SimulatedServer): void {
     const { counts } = this.context;
     const difference = this.model.findDifference(visible, (rows) => (counts['rows compared'] += rows));
     if (difference !== undefined) this.context.reportViolation('Database Matches Replay', difference);

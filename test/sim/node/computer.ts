@@ -7,7 +7,7 @@ import type { DataSource } from 'typeorm';
 import type { CommandRegistry } from '../../../apps/server/src/consensus/command.registry';
 import { HashCheckpoints } from '../../../apps/server/src/consensus/hash-checkpoints';
 import { NodeState } from '../../../apps/server/src/consensus/node-state';
-import type { Applied } from '../../../apps/server/src/consensus/state-machine';
+import type { AppliedEntry } from '../../../apps/server/src/consensus/state-machine';
 import { isTransient } from '../../../apps/server/src/database/transient-error';
 import type { FileSystem } from '../../../libs/raft-node/src/disk/file-system';
 import type { Random } from '../random';
@@ -18,7 +18,7 @@ import { SimulatedServer } from './database/server';
 import type { Schema } from './database/tables';
 import { SteppedDisk } from './disk';
 import { INITIAL_CONFIGURATION, IDENTITY, LIMITS, LOG_DIRECTORY, PERSISTER, TIMING, WINDOW } from './settings';
-import type { Scene } from './scene';
+import type { SimulationContext } from './scene';
 import type { CrashKind, Step } from './steps';
 
 export interface Link {
@@ -27,13 +27,13 @@ export interface Link {
 }
 
 export interface ComputerOptions {
-  readonly scene: Scene;
-  readonly chance: Random;
+  readonly context: SimulationContext;
+  readonly random: Random;
   readonly registry: CommandRegistry;
   readonly layouts: DataSource;
   readonly schema: Schema;
   readonly checks: Checks;
-  readonly isAlone: boolean;
+  readonly isSingleVoter: boolean;
   readonly link: Link;
   /** The snapshot directory. It is on a real disk, because the code under test reads snapshots from there. */
   readonly directory: string;
@@ -41,9 +41,9 @@ export interface ComputerOptions {
   readonly beforeBoot: (computer: Computer) => Promise<void>;
 }
 
-export interface Process {
-  isOver: boolean;
-  node?: { readonly log: RaftLog<Applied>; readonly state: NodeState };
+export interface NodeProcessState {
+  hasExited: boolean;
+  node?: { readonly log: RaftLog<AppliedEntry>; readonly state: NodeState };
 }
 
 /** A machine with a disk, a database and one process, which runs the real log, state and persister. */
@@ -51,52 +51,52 @@ export class Computer {
   readonly disk: WatchedDisk;
   readonly server: SimulatedServer;
   /** A disk error was injected, so a fatal log error is expected. */
-  diskFails = false;
-  life: Process = { isOver: true };
+  hasDiskFault = false;
+  nodeProcess: NodeProcessState = { hasExited: true };
   private readonly diskChance: Random;
 
-  constructor(readonly parts: ComputerOptions) {
-    const { scene: context, chance: random, schema, checks } = parts;
+  constructor(readonly options: ComputerOptions) {
+    const { context, random, schema, checks } = options;
     this.diskChance = random.fork();
     this.disk = new WatchedDisk(random.below(2 ** 31), (bytes) => checks.synced(bytes));
     const die = (crash: CrashKind, step: Step): void => this.die(crash, step);
     const onCommit = (): void => checks.committed(this.server);
-    this.server = new SimulatedServer({ scene: context, chance: random, schema, die, onCommit });
+    this.server = new SimulatedServer({ context, random, schema, die, onCommit });
   }
 
-  get node(): Process['node'] {
-    return this.life.isOver ? undefined : this.life.node;
+  get node(): NodeProcessState['node'] {
+    return this.nodeProcess.hasExited ? undefined : this.nodeProcess.node;
   }
 
   /** Injects a crash. Whatever crashed restarts automatically. */
   die(crash: CrashKind, at?: Step): void {
-    const { scene: context, chance: random } = this.parts;
+    const { context, random } = this.options;
     context.counts[crash] += 1;
     context.trace(`${crash}${at ? ` at ${at}` : ''}`);
     if (crash === 'database-crash') return this.server.crash(random.between(5, 600));
-    if (!this.life.isOver) this.end(crash);
+    if (!this.nodeProcess.hasExited) this.end(crash);
   }
 
   async boot(): Promise<void> {
-    const { scene: context, chance: random, checks, layouts, beforeBoot } = this.parts;
+    const { context, random, checks, layouts, beforeBoot } = this.options;
     await beforeBoot(this);
-    const nodeProcess: Process = { isOver: false };
-    this.life = nodeProcess;
+    const nodeProcess: NodeProcessState = { hasExited: false };
+    this.nodeProcess = nodeProcess;
     context.counts.boots += 1;
     // Clear any pending disk fault left over from the previous process.
     this.disk.kill();
-    this.diskFails = false;
+    this.hasDiskFault = false;
     checks.recovered(this.disk);
     try {
       const { disk } = this;
       const die = (crash: CrashKind, step: Step): void => this.die(crash, step);
       const fileSystem = new SteppedDisk({
-        scene: context,
-        chance: this.diskChance,
+        context,
+        random: this.diskChance,
         disk,
-        life: nodeProcess,
+        nodeProcess,
         die,
-        onMark: (mark) => checks.marked(mark),
+        onMark: (mark) => checks.onInstallMarker(mark),
       });
       const log = await this.openLog(fileSystem, nodeProcess);
       checks.restoring(log.status(), this.server);
@@ -121,23 +121,23 @@ export class Computer {
         ready: () => state.ready(),
       });
     } catch (error) {
-      if (nodeProcess.isOver) context.counts['boots interrupted'] += 1;
+      if (nodeProcess.hasExited) context.counts['boots interrupted'] += 1;
       else this.handleBootError(error, random.between(20, 200));
     }
   }
 
-  openLog(fileSystem: FileSystem, nodeProcess: Process): Promise<RaftLog<Applied>> {
-    const { scene: context, chance: random, link, isAlone: isSingleVoter, directory } = this.parts;
+  openLog(fileSystem: FileSystem, nodeProcess: NodeProcessState): Promise<RaftLog<AppliedEntry>> {
+    const { context, random, link, isSingleVoter, directory } = this.options;
     mkdirSync(directory, { recursive: true });
-    return openRaftLog<Applied>({
+    return openRaftLog<AppliedEntry>({
       directory: LOG_DIRECTORY,
       nodeId: IDENTITY.nodeId,
       begin: { identity: IDENTITY, configuration: INITIAL_CONFIGURATION[isSingleVoter ? 'alone' : 'group'] },
       ...(!isSingleVoter && {
         transport: {
-          send: (message: Message) => void (nodeProcess.isOver || link.send(message)),
+          send: (message: Message) => void (nodeProcess.hasExited || link.send(message)),
           request: (_: string, method: string, body: Uint8Array) =>
-            nodeProcess.isOver
+            nodeProcess.hasExited
               ? Promise.reject(new PeerError('gone', 'the process has exited'))
               : link.request(method, body),
         },
@@ -153,10 +153,10 @@ export class Computer {
     });
   }
 
-  restore(dataSource: DataSource, log: RaftLog<Applied>, nodeProcess: Process): Promise<NodeState> {
-    const { scene: context, chance: random, checks, registry } = this.parts;
+  restore(dataSource: DataSource, log: RaftLog<AppliedEntry>, nodeProcess: NodeProcessState): Promise<NodeState> {
+    const { context, random, checks, registry } = this.options;
     const release = (index: number): void => {
-      if (nodeProcess.isOver) return;
+      if (nodeProcess.hasExited) return;
       checks.released(index, this.server);
       log.release(index);
     };
@@ -180,10 +180,10 @@ export class Computer {
   }
 
   /** The process may only exit after a disk error, or after a database error during a snapshot install. */
-  private handleFatal(error: Error, nodeProcess: Process): void {
-    const { scene: context, chance: random, checks } = this.parts;
-    if (nodeProcess.isOver) return;
-    const isDiskError = this.diskFails && /EIO|simulated fault/.test(String(error));
+  private handleFatal(error: Error, nodeProcess: NodeProcessState): void {
+    const { context, random, checks } = this.options;
+    if (nodeProcess.hasExited) return;
+    const isDiskError = this.hasDiskFault && /EIO|simulated fault/.test(String(error));
     const isInstallError = checks.isInstalling && isTransient(error);
     if (!isDiskError && !isInstallError)
       context.reportViolation('No Unexpected Exit', `the process exits: ${error.stack ?? error.message}`);
@@ -192,9 +192,9 @@ export class Computer {
   }
 
   private handleBootError(error: unknown, pauseMs: number): void {
-    const { scene: context } = this.parts;
+    const { context } = this.options;
     const text = error instanceof Error ? error.message : String(error);
-    const isDiskError = this.diskFails && /EIO|simulated fault/.test(text);
+    const isDiskError = this.hasDiskFault && /EIO|simulated fault/.test(text);
     if (!isTransient(error) && !isDiskError) context.reportViolation('Boots Unattended', text);
     context.trace(`failed to start: ${text}`);
     this.end('kill', pauseMs);
@@ -202,11 +202,11 @@ export class Computer {
 
   private end(
     crash: Exclude<CrashKind, 'database-crash'>,
-    pauseMs = this.parts.chance.between(1, this.parts.chance.happens(0.5) ? 20 : 400),
+    pauseMs = this.options.random.between(1, this.options.random.happens(0.5) ? 20 : 400),
   ): void {
-    const { scene: context, chance: random, directory } = this.parts;
-    this.life.isOver = true;
-    this.diskFails = false;
+    const { context, random, directory } = this.options;
+    this.nodeProcess.hasExited = true;
+    this.hasDiskFault = false;
     if (crash === 'power-loss') {
       if (this.disk.losePower()) context.counts['writes-lost'] += 1;
       this.server.losePower();

@@ -3,7 +3,7 @@ import { DatabaseError } from '../../../apps/server/src/database/open-database';
 import type { FileSystem } from '../../../libs/raft-node/src/disk/file-system';
 import { WriteAheadLog } from '../../../libs/raft-node/src/wal/write-ahead-log';
 import type { Random } from '../random';
-import type { Computer, Process } from './computer';
+import type { Computer, NodeProcessState } from './computer';
 import { createSimulatedDataSource } from './database/client';
 import { SimulatedServer } from './database/server';
 import type { Tables } from './database/tables';
@@ -57,10 +57,10 @@ export class CorruptionInjector {
     if (corruption === undefined) return;
     this.isDue = false;
     this.saved = undefined;
-    const { scene: context, layouts } = computer.parts;
-    const nodeProcess: Process = { isOver: false };
+    const { context, layouts } = computer.options;
+    const nodeProcess: NodeProcessState = { hasExited: false };
     const server = new SimulatedServer(
-      { ...computer.server.parts, die: () => undefined, onCommit: () => undefined },
+      { ...computer.server.options, die: () => undefined, onCommit: () => undefined },
       corruption.tables,
     );
     context.counts[corruption.count] += 1;
@@ -72,7 +72,7 @@ export class CorruptionInjector {
     } catch (error) {
       bootError = error;
     }
-    nodeProcess.isOver = true;
+    nodeProcess.hasExited = true;
     if ([DatabaseError, LogMismatch, LogDamaged].some((errorClass) => bootError instanceof errorClass)) return;
     context.reportViolation(
       'Corruption Is Rejected',

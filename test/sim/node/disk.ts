@@ -3,15 +3,15 @@ import { readFrame } from '../../../libs/raft-node/src/wal/frame';
 import { decodeRecords } from '../../../libs/raft-node/src/wal/record-codec';
 import type { Random } from '../random';
 import type { WatchedDisk } from '../watched-disk';
-import type { Scene } from './scene';
+import type { SimulationContext } from './scene';
 import type { CrashKind, Side, Step } from './steps';
 
 export interface DiskOptions {
-  readonly scene: Scene;
+  readonly context: SimulationContext;
   readonly disk: WatchedDisk;
   /** The process that uses the disk. */
-  readonly life: { readonly isOver: boolean };
-  readonly chance: Random;
+  readonly nodeProcess: { readonly hasExited: boolean };
+  readonly random: Random;
   readonly die: (crash: CrashKind, step: Step) => void;
   /** Called when the start or end marker of a snapshot install becomes durable. */
   readonly onMark: (installing: number | null) => void;
@@ -51,7 +51,7 @@ export class SteppedDisk implements FileSystem {
 
   remove(path: string): void {
     this.step('segment remove', () => this.options.disk.remove(path));
-    this.options.scene.counts['log compactions'] += 1;
+    this.options.context.counts['log compactions'] += 1;
   }
 
   syncDirectory(directory: string): void {
@@ -64,7 +64,7 @@ export class SteppedDisk implements FileSystem {
 
   /** Simulates disk latency, so that work waiting for the disk interleaves with other work. */
   waitWhileStalled(): Promise<void> | undefined {
-    const { scene: context, chance: random } = this.options;
+    const { context, random } = this.options;
     const roll = random.next();
     if (roll < 0.4) return undefined;
     const ms = roll < 0.97 ? random.between(1, 12) : random.between(30, 300);
@@ -99,8 +99,8 @@ export class SteppedDisk implements FileSystem {
   }
 
   private reachCrashPoint(step: Step, side: Side): void {
-    const { scene: context, life: nodeProcess, die } = this.options;
-    if (nodeProcess.isOver) throw shutdownError();
+    const { context, nodeProcess, die } = this.options;
+    if (nodeProcess.hasExited) throw shutdownError();
     const crash = context.plan.take(step, side);
     if (crash === undefined) return;
     context.crashes[step][side] += 1;

@@ -1,10 +1,10 @@
 import type { Configuration, Entry, MemberId, Message } from '@config-guardian/raft';
 import { configuration } from '@config-guardian/raft';
-import { stamp, withHeader } from '../../../libs/raft-node/src/driver/command-header';
+import { writeTimestamp, withHeader } from '../../../libs/raft-node/src/driver/command-header';
 import { toCommittedEntry } from '../../../libs/raft-node/src/driver/apply-queue';
 import type { Random } from '../random';
 import type { Commands } from './registry';
-import type { Scene } from './scene';
+import type { SimulationContext } from './scene';
 import type { OfferedSnapshot } from './snapshot-offer';
 import { SnapshotOffer } from './snapshot-offer';
 import type { ReferenceModel } from './reference-model';
@@ -14,9 +14,9 @@ const LEADERS: readonly MemberId[] = ['l#1', 'm#1'];
 export const GROUP: Configuration = configuration([NODE, ...LEADERS]);
 
 export interface LeaderOptions {
-  readonly scene: Scene;
-  readonly chance: Random;
-  readonly truth: ReferenceModel;
+  readonly context: SimulationContext;
+  readonly random: Random;
+  readonly model: ReferenceModel;
   readonly commands: Commands;
   readonly send: (message: Message) => void;
 }
@@ -43,7 +43,7 @@ export class Leader {
   private silentUntil = 0;
 
   constructor(private readonly options: LeaderOptions) {
-    this.offer = new SnapshotOffer(options.truth, options.chance);
+    this.offer = new SnapshotOffer(options.model, options.random);
     this.append({ type: 'configuration', index: 1, term: 1, configuration: GROUP });
     this.commitTo(1);
     this.scheduleHeartbeat();
@@ -54,7 +54,7 @@ export class Leader {
   }
 
   get commit(): number {
-    return this.options.truth.lastIndex;
+    return this.options.model.lastIndex;
   }
 
   termAt(index: number): number {
@@ -68,7 +68,7 @@ export class Leader {
 
   /** Elects a new leader in a later term, which may drop uncommitted entries. */
   change(): void {
-    const { chance: random, scene: context } = this.options;
+    const { random, context } = this.options;
     this.term += random.between(1, 2);
     this.leader = random.pick(LEADERS)!;
     this.entries.length = random.between(this.commit, this.lastIndex);
@@ -80,7 +80,7 @@ export class Leader {
   }
 
   propose(count: number): void {
-    const { commands, scene: context, chance: random } = this.options;
+    const { commands, context, random } = this.options;
     for (let n = 0; n < count; n += 1) {
       const at = { index: this.lastIndex + 1, term: this.term };
       if (random.happens(0.01)) {
@@ -89,7 +89,7 @@ export class Leader {
         continue;
       }
       const command = withHeader(7, at.index, commands.next(this.commit));
-      stamp(command, context.time.wall);
+      writeTimestamp(command, context.time.wallClockMs);
       this.append({ type: 'command', ...at, data: command });
     }
     context.counts.proposals += count;
@@ -98,8 +98,8 @@ export class Leader {
   }
 
   /** Stops replicating for a while, then compacts the leader's log past the end of the node's log. */
-  leaveBehind(): void {
-    const { chance: random, scene: context } = this.options;
+  leaveNodeBehind(): void {
+    const { random, context } = this.options;
     const until = context.time.now + random.between(50, 500);
     this.silentUntil = until;
     context.time.later(
@@ -128,11 +128,11 @@ export class Leader {
 
   private commitTo(index: number): void {
     if (index < this.termStartIndex) return;
-    while (this.commit < index) this.options.truth.commit(toCommittedEntry(this.entries[this.commit]!));
+    while (this.commit < index) this.options.model.commit(toCommittedEntry(this.entries[this.commit]!));
   }
 
   private scheduleHeartbeat(): void {
-    const { time } = this.options.scene;
+    const { time } = this.options.context;
     time.later(HEARTBEAT_MS, () => {
       const commit = Math.min(this.match, this.commit);
       this.send({ type: 'heartbeat', ...this.envelope, commit, context: 0 });
@@ -142,12 +142,12 @@ export class Leader {
   }
 
   private replicate(): void {
-    const { time } = this.options.scene;
+    const { time } = this.options.context;
     if (this.match >= this.lastIndex || time.now < this.silentUntil || time.now - this.sentAt < RESEND_INTERVAL_MS)
       return;
     this.sentAt = time.now;
     if (this.next < this.firstIndex) return this.sendSnapshot(this.offer.current ?? this.offer.create(this.commit));
-    const { chance: random } = this.options;
+    const { random } = this.options;
     const prevIndex = this.next - 1;
     const entries = this.entries.slice(prevIndex, prevIndex + random.between(1, 40));
     const prevTerm = this.termAt(prevIndex);
@@ -155,7 +155,7 @@ export class Leader {
   }
 
   private sendSnapshot({ index, data }: OfferedSnapshot): void {
-    const { membership } = this.options.truth.at(index)!;
+    const { membership } = this.options.model.at(index)!;
     const snapshot = { index, term: this.termAt(index), configuration: JSON.parse(membership) as Configuration, data };
     this.send({ type: 'snapshot', ...this.envelope, snapshot });
   }

@@ -3,15 +3,15 @@ import type { Computer } from './computer';
 import { pickDisconnectOutcome } from './database/client';
 import type { Leader } from './leader';
 import type { CorruptionInjector } from './corruption-injector';
-import type { Scene } from './scene';
+import type { SimulationContext } from './scene';
 import { CRASH_KINDS, INSTALL_STEPS, SIDES, STEPS } from './steps';
 
 export interface NemesisTargets {
-  readonly scene: Scene;
-  readonly chance: Random;
+  readonly context: SimulationContext;
+  readonly random: Random;
   readonly computer: Computer;
   readonly leader: Leader | undefined;
-  readonly planted: CorruptionInjector;
+  readonly corruption: CorruptionInjector;
 }
 
 /** Transient errors that a running server can return for a statement. */
@@ -26,18 +26,18 @@ export class Nemesis {
     private readonly meanMs: number,
   ) {
     // Some steps only occur during the first boot.
-    if (targets.chance.happens(0.3)) this.arm(['boot insert', 'log write', 'segment create', 'directory sync']);
+    if (targets.random.happens(0.3)) this.arm(['boot insert', 'log write', 'segment create', 'directory sync']);
     this.scheduleNext();
   }
 
   stop(): void {
     this.isStopped = true;
-    this.targets.scene.plan.arm(undefined);
+    this.targets.context.plan.arm(undefined);
   }
 
   private scheduleNext(): void {
-    const { scene: context, chance: random } = this.targets;
-    context.time.later(random.wait(this.meanMs), () => {
+    const { context, random } = this.targets;
+    context.time.later(random.exponentialDelay(this.meanMs), () => {
       if (this.isStopped) return;
       this.injectFault();
       this.scheduleNext();
@@ -45,7 +45,7 @@ export class Nemesis {
   }
 
   private injectFault(): void {
-    const { scene: context, chance: random, computer, leader, planted: corruption } = this.targets;
+    const { context, random, computer, leader, corruption } = this.targets;
     const { server } = computer;
     const roll = random.next();
     if (roll < 0.36) return this.arm(leader && random.happens(0.35) ? INSTALL_STEPS : STEPS);
@@ -59,31 +59,31 @@ export class Nemesis {
       server.injectedErrors = Array.from({ length: random.between(1, 4) }, () => random.pick(TRANSIENT_ERRORS)!);
     } else if (roll < 0.63) {
       context.counts['disk-errors'] += 1;
-      computer.diskFails = true;
+      computer.hasDiskFault = true;
       computer.disk.failNext('sync', 'EIO');
     } else if (roll < 0.69) corruption.save(computer);
     else if (roll < 0.73) corruption.schedule();
-    else if (roll < 0.95) leader?.leaveBehind();
+    else if (roll < 0.95) leader?.leaveNodeBehind();
     else leader?.change();
   }
 
   private arm(steps: readonly (typeof STEPS)[number][]): void {
-    const { scene: context, chance: random } = this.targets;
-    context.plan.arm({ step: random.pick(steps)!, side: random.pick(SIDES)!, death: random.pick(CRASH_KINDS)! });
+    const { context, random } = this.targets;
+    context.plan.arm({ step: random.pick(steps)!, side: random.pick(SIDES)!, crashKind: random.pick(CRASH_KINDS)! });
   }
 
   /**
    * Kills the process while it has unsynced commits, then crashes the database just as the next process starts writing.
    */
   private injectDoubleCrash(): void {
-    const { scene: context, chance: random, computer } = this.targets;
+    const { context, random, computer } = this.targets;
     computer.die('kill');
     const step = random.pick(['batch begin', 'sync commit', 'write-through'] as const)!;
-    context.plan.arm({ step, side: 'before', death: 'database-crash' });
+    context.plan.arm({ step, side: 'before', crashKind: 'database-crash' });
   }
 
   private cutConnections(): void {
-    const { scene: context, computer } = this.targets;
+    const { context, computer } = this.targets;
     for (const backend of computer.server.connections) {
       context.counts['connections-cut'] += 1;
       backend.cut(

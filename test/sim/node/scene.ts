@@ -25,7 +25,7 @@ export const NODE_INVARIANTS = [
 ] as const;
 export type NodeInvariant = (typeof NODE_INVARIANTS)[number];
 
-export interface SceneOptions {
+export interface SimulationOptions {
   readonly seed: number;
   /** Milliseconds of simulated time before all faults are healed. */
   readonly milliseconds: number;
@@ -33,9 +33,9 @@ export interface SceneOptions {
 }
 
 /** The state shared by all parts of the single-node simulation: time, randomness, counters and the result. */
-export class Scene {
+export class SimulationContext {
   readonly time = new VirtualTime();
-  readonly chance: Random;
+  readonly random: Random;
   readonly counts: NodeCounts = emptyNodeCounts();
   readonly crashes: CrashCounts = emptyCrashCounts();
   readonly plan = new CrashPlan();
@@ -43,8 +43,8 @@ export class Scene {
   violation: { readonly invariant: NodeInvariant; readonly detail: string } | undefined;
   private fingerprint = 0;
 
-  constructor(readonly options: SceneOptions) {
-    this.chance = new Random(options.seed);
+  constructor(readonly options: SimulationOptions) {
+    this.random = new Random(options.seed);
   }
 
   reportViolation(invariant: NodeInvariant, detail: string): void {

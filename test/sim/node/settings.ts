@@ -18,9 +18,9 @@ export const PERSISTER: Partial<PersisterOptions> = {
   maxPendingRows: 60,
   maxBatchRows: 24,
   maxBatchBytes: 30_000,
-  gatherMs: 5,
+  batchDelayMs: 5,
   syncIntervalMs: 60,
-  firstPauseMs: 5,
-  longestPauseMs: 200,
+  initialBackoffMs: 5,
+  maxBackoffMs: 200,
   stopTimeoutMs: 400,
 };

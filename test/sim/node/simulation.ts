@@ -14,8 +14,8 @@ import { Leader } from './leader';
 import { Nemesis } from './nemesis';
 import { CorruptionInjector } from './corruption-injector';
 import { aSimulatedRegistry, Commands } from './registry';
-import type { SceneOptions } from './scene';
-import { Scene } from './scene';
+import type { SimulationOptions } from './scene';
+import { SimulationContext } from './scene';
 import { WINDOW } from './settings';
 import type { CrashCounts } from './steps';
 import { ReferenceModel } from './reference-model';
@@ -35,8 +35,8 @@ export interface NodeOutcome {
 const RECOVERY_TIMEOUT_MS = 20_000;
 
 /** Runs one node through many crashes and restarts. The result depends only on the options. */
-export async function simulate(options: SceneOptions): Promise<NodeOutcome> {
-  const context = new Scene(options);
+export async function simulate(options: SimulationOptions): Promise<NodeOutcome> {
+  const context = new SimulationContext(options);
   const parent = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
   const directory = mkdtempSync(join(parent, 'node-simulation-'));
   try {
@@ -56,8 +56,8 @@ export async function simulate(options: SceneOptions): Promise<NodeOutcome> {
   };
 }
 
-async function runScenario(context: Scene, dataSource: DataSource, directory: string): Promise<void> {
-  const { time, chance: random } = context;
+async function runScenario(context: SimulationContext, dataSource: DataSource, directory: string): Promise<void> {
+  const { time, random } = context;
   const registry = aSimulatedRegistry();
   const schema = schemaOf(dataSource, registry.tables);
   const isSingleVoter = context.options.seed % 3 === 0;
@@ -72,7 +72,7 @@ async function runScenario(context: Scene, dataSource: DataSource, directory: st
   };
   const leader = isSingleVoter
     ? undefined
-    : new Leader({ scene: context, chance: random.fork(), truth: model, commands, send: toNode });
+    : new Leader({ context, random: random.fork(), model, commands, send: toNode });
   const link = {
     send: (message: Message): void => {
       if (leader && message.type === 'append-response' && message.term === leader.term) {
@@ -95,28 +95,28 @@ async function runScenario(context: Scene, dataSource: DataSource, directory: st
   };
   const beforeBoot = (bootingComputer: Computer): Promise<void> => corruption.tryOne(bootingComputer);
   const computer = new Computer({
-    scene: context,
-    chance: random.fork(),
+    context,
+    random: random.fork(),
     registry,
     layouts: dataSource,
     schema,
     checks,
-    isAlone: isSingleVoter,
+    isSingleVoter,
     link,
     directory,
     beforeBoot,
   });
   const workload = new Workload({
-    scene: context,
-    chance: random.fork(),
+    context,
+    random: random.fork(),
     computer,
     leader,
     checks,
     commands,
-    truth: model,
+    model,
   });
   const nemesis = new Nemesis(
-    { scene: context, chance: random.fork(), computer, leader, planted: corruption },
+    { context, random: random.fork(), computer, leader, corruption },
     random.between(60, 400),
   );
   void computer.boot();
@@ -126,8 +126,8 @@ async function runScenario(context: Scene, dataSource: DataSource, directory: st
   if (!(await time.until(time.now + RECOVERY_TIMEOUT_MS, () => context.violation !== undefined || workload.isDone))) {
     context.reportViolation('Progress', workload.progressSummary);
   }
-  checks.database(computer.server);
-  computer.life.isOver = true;
+  checks.checkDatabase(computer.server);
+  computer.nodeProcess.hasExited = true;
 }
 
 let cachedLayouts: Promise<DataSource> | undefined;

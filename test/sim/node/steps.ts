@@ -40,7 +40,7 @@ export type CrashKind = (typeof CRASH_KINDS)[number];
 interface CrashPoint {
   readonly step: Step;
   readonly side: Side;
-  readonly death: CrashKind;
+  readonly crashKind: CrashKind;
 }
 
 /** The next crash: the step, whether before or after it, and what crashes. */
@@ -56,7 +56,7 @@ export class CrashPlan {
     const { point } = this;
     if (point?.step !== step || point.side !== side) return undefined;
     this.point = undefined;
-    return point.death;
+    return point.crashKind;
   }
 }
 

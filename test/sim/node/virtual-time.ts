@@ -25,16 +25,16 @@ export class VirtualTime {
     return () => (cancelled = true);
   }
 
-  get wall(): number {
+  get wallClockMs(): number {
     return START_TIME + this.now;
   }
 
   /** A clock for one process. Its timers are dropped when the process dies. */
-  clockOf(nodeProcess: { readonly isOver: boolean }): Clock {
+  clockOf(nodeProcess: { readonly hasExited: boolean }): Clock {
     return {
-      wall: () => this.wall,
+      wall: () => this.wallClockMs,
       monotonic: () => this.now,
-      after: (ms, work) => this.later(ms, () => !nodeProcess.isOver && work()),
+      after: (ms, work) => this.later(ms, () => !nodeProcess.hasExited && work()),
     };
   }
 

@@ -4,18 +4,18 @@ import type { Checks } from './checks';
 import type { Computer } from './computer';
 import type { Leader } from './leader';
 import type { Commands } from './registry';
-import type { Scene } from './scene';
+import type { SimulationContext } from './scene';
 import { IDENTITY } from './settings';
 import type { ReferenceModel } from './reference-model';
 
 export interface WorkloadOptions {
-  readonly scene: Scene;
-  readonly chance: Random;
+  readonly context: SimulationContext;
+  readonly random: Random;
   readonly computer: Computer;
   readonly leader: Leader | undefined;
   readonly checks: Checks;
   readonly commands: Commands;
-  readonly truth: ReferenceModel;
+  readonly model: ReferenceModel;
 }
 
 const peer = { clusterId: IDENTITY.clusterId, raftAddress: '', apiAddress: '', version: '', clusterVersion: 1 };
@@ -41,7 +41,7 @@ export class Workload {
   }
 
   get isDone(): boolean {
-    const { computer, truth: model } = this.options;
+    const { computer, model } = this.options;
     const { node, server } = computer;
     const { lastIndex } = model;
     if (!node || node.state.appliedIndex !== lastIndex || lastIndex < this.acknowledged) return false;
@@ -49,7 +49,7 @@ export class Workload {
   }
 
   get progressSummary(): string {
-    const { computer, truth: model } = this.options;
+    const { computer, model } = this.options;
     const { node, server } = computer;
     return (
       `${model.lastIndex} entries are committed and ${this.acknowledged} acknowledged; the node has applied ` +
@@ -59,8 +59,8 @@ export class Workload {
   }
 
   private scheduleNext(): void {
-    const { scene: context, chance: random, leader } = this.options;
-    context.time.later(random.wait(35), () => {
+    const { context, random, leader } = this.options;
+    context.time.later(random.exponentialDelay(35), () => {
       if (this.isStopped) return;
       const count = random.between(1, 4);
       if (leader) leader.propose(count);
@@ -71,14 +71,14 @@ export class Workload {
   }
 
   private propose(count: number): void {
-    const { scene: context, computer, checks, commands } = this.options;
-    const { life: nodeProcess, node } = computer;
+    const { context, computer, checks, commands } = this.options;
+    const { nodeProcess, node } = computer;
     if (!node) return;
     for (let n = 0; n < count; n += 1) {
       context.counts.proposals += 1;
       node.log.propose(commands.next(node.state.appliedIndex), { deadlineMs: context.time.now + 1_000 }).then(
         ({ index }) => {
-          if (nodeProcess.isOver) return;
+          if (nodeProcess.hasExited) return;
           this.acknowledged = Math.max(this.acknowledged, index);
           checks.acknowledged(index);
         },
@@ -89,11 +89,11 @@ export class Workload {
 
   private awaitFlush(): void {
     const { computer, checks } = this.options;
-    const { life: nodeProcess, node } = computer;
+    const { nodeProcess, node } = computer;
     if (!node) return;
     const index = node.state.appliedIndex;
     node.state.waitForFlush(index).then(
-      () => nodeProcess.isOver || checks.flushed(index, computer.server),
+      () => nodeProcess.hasExited || checks.flushed(index, computer.server),
       () => undefined,
     );
   }

@@ -116,7 +116,7 @@ describeConsole('administration in the console', () => {
     await page.getByText('"type": "webhook.test"').waitFor();
     await page.getByText(/^\d+ ms$/).waitFor();
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-    receiver.answer = respondWith(204);
+    receiver.respond = respondWith(204);
     await button('Redeliver').click();
     await page.getByText('delivered', { exact: true }).waitFor();
 

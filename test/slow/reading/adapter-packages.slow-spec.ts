@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { documentedUrl } from '../../support/documented-session';
 import { InstalledPackage } from '../../support/installed-package';
 import { describeUnless, withoutTools } from '../../support/skip-reasons';
-import { nodeOf, supportedReleases } from '../../support/node-release';
+import { findNodeBinary, supportedReleases } from '../../support/node-release';
 import { sharedWorld } from '../../support/shared-node';
 import { WatchFixture } from '../../support/watch-fixture';
 
@@ -63,7 +63,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapter packages, each installe
     const runOnEachNode = async (program: string): Promise<readonly string[]> => {
       const outputs: string[] = [];
       for (const release of supportedReleases)
-        outputs.push(await type(`timeout 250 ${await nodeOf(release, folder)} ${program}`));
+        outputs.push(await type(`timeout 250 ${await findNodeBinary(release, folder)} ${program}`));
       return outputs;
     };
     return { type, runOnEachNode };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { freePort } from '../../support/free-port';
 import { InstalledPackage } from '../../support/installed-package';
 import { describeUnless, withoutTools } from '../../support/skip-reasons';
-import { nodeOf, supportedReleases } from '../../support/node-release';
+import { findNodeBinary, supportedReleases } from '../../support/node-release';
 import { sharedWorld } from '../../support/shared-node';
 import { WatchFixture } from '../../support/watch-fixture';
 
@@ -50,7 +50,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone
   it.each(supportedReleases)(
     'works on Node %d from ES modules and CommonJS, and lets the process exit after close()',
     async (release) => {
-      const node = await nodeOf(release, installed);
+      const node = await findNodeBinary(release, installed);
       writeProgram(
         'module.mjs',
         `import { connect } from '@config-guardian/client';${sharedSource}
@@ -70,7 +70,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone
   it.each(supportedReleases)(
     'does not keep an idle process alive on Node %d, whether or not a node is reachable',
     async (release) => {
-      const node = await nodeOf(release, installed);
+      const node = await findNodeBinary(release, installed);
       writeProgram(
         'left.mjs',
         `import { connect } from '@config-guardian/client';${sharedSource}

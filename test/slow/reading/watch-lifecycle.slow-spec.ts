@@ -56,7 +56,7 @@ describe('a watch ends', () => {
 
   it('for a client that does not read, without affecting others', async () => {
     const reading = await fixture.watch('?keys=large');
-    const cutOffs = fixture.watchers.cutOffs;
+    const cutOffs = fixture.watchers.slowClientCloses;
     const before = fixture.watchers.counts.stream;
     const { hostname, port } = new URL(world.url);
     const socket = connect(Number(port), hostname);
@@ -67,11 +67,11 @@ describe('a watch ends', () => {
     const text = 'x'.repeat(1_900_000);
     await fixture.create('large', text);
     let version = 1;
-    while (fixture.watchers.cutOffs === cutOffs && version < 30) {
+    while (fixture.watchers.slowClientCloses === cutOffs && version < 30) {
       ({ version } = await fixture.update('large', `${version}${text}`));
       await reading.until('this version', () => reading.events.length === version);
     }
-    expect(fixture.watchers.cutOffs).toBe(cutOffs + 1);
+    expect(fixture.watchers.slowClientCloses).toBe(cutOffs + 1);
     await eventually('the stream is removed', () => fixture.watchers.counts.stream === before);
     expect(reading.events.map(({ data }) => (data as { version: number }).version)).toEqual(
       Array.from({ length: version }, (_, n) => n + 1),

@@ -78,10 +78,10 @@ export class RecordingClient {
   async sendMisplacedSecret(secret: string, validParameters: Readonly<Record<string, string | number>>): Promise<void> {
     for (const operation of operations.filter(({ operationId }) => contentOperations.includes(operationId)))
       for (const { what, ...wrong } of wrongRequests(operation, {
-        usual: validParameters,
+        validParameters,
         accessToken: this.token,
         secret,
-        isOfKnownForm: false,
+        hasKnownFormat: false,
       }))
         await this.#send(`${operation.operationId}, ${what}`, wrong);
   }

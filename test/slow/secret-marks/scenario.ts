@@ -12,7 +12,7 @@ export interface Scenario {
   /** Approves the first user's change requests. */
   readonly approver: RecordingClient;
   /** Appears in secret values, which only services may see. */
-  readonly hidden: Canary;
+  readonly secretCanary: Canary;
   /** Appears next to them in data that everyone can see. */
   readonly publicCanary: Canary;
 }
@@ -40,7 +40,7 @@ const rejectingRules = [
  * creates.
  */
 export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess> {
-  const { admin, shop, hidden: secretCanary, publicCanary } = scenario;
+  const { admin, shop, secretCanary, publicCanary } = scenario;
   const path = `/v1/projects/${shop.id}`;
   const put = (value: unknown, status?: number, projectPath = path): Promise<unknown> =>
     admin.request('put', `${projectPath}/secrets/db`, { value }, status);
@@ -134,7 +134,7 @@ export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess
  * neither.
  */
 async function changeProtectedProject(
-  { admin, approver, hidden: secretCanary, publicCanary }: Scenario,
+  { admin, approver, secretCanary, publicCanary }: Scenario,
   { id }: ProjectAccess,
 ): Promise<void> {
   const path = `/v1/projects/${id}`;

@@ -52,14 +52,14 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   watchByHeader: withApiKey,
   watchByPath: () => [{ headers: { 'last-event-id': '0' } }],
   watchProject: () => [{ headers: { 'last-event-id': '0' } }],
-  listConfigs: ({ earlier }) => [{ query: 'include=content&q=2' }, { query: `include=content&at=${earlier}` }],
-  getConfig: ({ earlier }) => [{}, { query: `at=${earlier}` }],
+  listConfigs: ({ earlierTime: earlier }) => [{ query: 'include=content&q=2' }, { query: `include=content&at=${earlier}` }],
+  getConfig: ({ earlierTime: earlier }) => [{}, { query: `at=${earlier}` }],
   findConfigs: queries('q=2&limit=200', 'q=2%20nnn&match=words&limit=2'),
   listRevisions: queries('changes=true&limit=200'),
   getRevision: plain,
   diffRevisions: queries('from=1&to=2'),
   listOverrides: (state) => [{ at: inEnvironment(state) }],
-  compareConfigs: ({ projectId, environmentId, earlier }) => [
+  compareConfigs: ({ projectId, environmentId, earlierTime: earlier }) => [
     { query: `left=${projectId}&right=${environmentId}` },
     { query: `left=${environmentId}&right=${projectId}@${earlier}&differing=true` },
   ],
@@ -69,7 +69,7 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
     ['7', '7'.repeat(1_000)].map((replace) => ({
       body: JSON.stringify({ find: '2', replace, projectIds: [projectId] }),
     })),
-  proposeRestoration: ({ earlier }) => [{ body: `{"at":"${earlier}"}` }],
+  proposeRestoration: ({ earlierTime: earlier }) => [{ body: `{"at":"${earlier}"}` }],
   listChangesets: queries('limit=200'),
   getChangeset: plain,
   listRequests: queries('limit=200'),
@@ -149,7 +149,7 @@ export const contentFreeOperations: readonly string[] = `
 const oversizedBodyBytes = 1_900_000;
 
 /** Maximum-size invalid bodies that work for any operation with these body fields. */
-export function floodsOf(fields: readonly string[], { dimensions, content }: LargeState): readonly (() => string)[] {
+export function oversizedBodiesFor(fields: readonly string[], { dimensions, content }: LargeState): readonly (() => string)[] {
   const share = Math.floor(oversizedBodyBytes / Math.max(1, fields.length));
   const withEveryField = (value: string): string =>
     `{${[...fields.map((name) => `"${name}":${value}`), '"unknown":1'].join()}}`;

@@ -43,7 +43,7 @@ export interface LargeState extends SecretProject {
   readonly requestId: string;
   readonly requestHash: string;
   /** A point in time at which the config was at version 1. */
-  readonly earlier: string;
+  readonly earlierTime: string;
   readonly dimensions: Dimensions;
   readonly content: (variant: number) => string;
 }
@@ -81,5 +81,5 @@ export async function createLargeState(
   const user = { email: `${randomUUID()}@example.com`, password: 'correct horse battery' };
   const { id: userId } = await client.ok('POST', '/v1/users', user);
   const ids = { userId, changesetId, index, requestId: request.id, requestHash: request.hash };
-  return { ...project, ...ids, earlier: earlierTime, dimensions, content };
+  return { ...project, ...ids, earlierTime, dimensions, content };
 }

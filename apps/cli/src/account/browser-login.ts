@@ -5,7 +5,7 @@ import { ApiError } from '../api/api-error';
 import type { Server } from '../api/send-request';
 import { sendRequest, ConnectionError } from '../api/send-request';
 import type { Context } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { TokenPair } from './access';
 import { listenForCallback } from './callback-listener';
 import { openBrowser } from './browser';
@@ -25,7 +25,7 @@ const routeNotFoundCode = 'route-not-found';
  * console elsewhere and enters a code. Returns undefined if the cluster does not support browser login yet.
  */
 export async function logInWithBrowser(
-  { out, targetFlags, variables: env }: Context,
+  { out, targetFlags, env }: Context,
   server: Server,
   hasLocalBrowser: boolean,
 ): Promise<NewLogin | undefined> {
@@ -59,7 +59,7 @@ export async function logInWithBrowser(
   };
   const timeOut = async (): Promise<never> => {
     await wait(approvalTimeoutMs, undefined, { signal });
-    return stop('failed', 'The login was not approved within five minutes. Run cg login again.');
+    return abortCommand('failed', 'The login was not approved within five minutes. Run cg login again.');
   };
 
   try {

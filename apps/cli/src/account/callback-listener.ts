@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { finished } from 'node:stream/promises';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 
 /**
  * Exchanges the one-time code from the callback's `answer` parameter for a session. Returns undefined if the code
@@ -40,7 +40,7 @@ async function handleCallback<Login>(
   const params = new URLSearchParams(method === 'GET' && path === '/' ? query : '');
   if (params.has('refused')) {
     await sendPage(response, 200, 'Login was denied. You can close this tab.');
-    stop('failed', 'Login was denied in the browser.');
+    abortCommand('failed', 'Login was denied in the browser.');
   }
   const callbackCode = params.get('answer');
   if (callbackCode === null) return void (await sendPage(response, 404, 'Not found.'));

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { ApiError } from '../api/api-error';
 import type { Server } from '../api/send-request';
 import { sendRequest } from '../api/send-request';
@@ -34,11 +34,11 @@ export const loginCommand = (): Command =>
     .addHelpText('after', '\nUse --project to set a default project, and --profile to keep several sessions.')
     .action(
       withContext(async (context, input: string | undefined, options: Options) => {
-        const { out, logins: sessions, profile, variables: env, projectFlag } = context;
+        const { out, sessions, profile, env, projectFlag } = context;
         const url = input ?? (env['CG_URL'] || sessions.get(profile)?.url);
-        if (!url) stop('failed', 'Specify the server URL: cg login https://config.example.com');
+        if (!url) abortCommand('failed', 'Specify the server URL: cg login https://config.example.com');
         if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url))
-          stop('failed', `The URL must start with http:// or https://. Did you mean ${guessUrl(url)}?`);
+          abortCommand('failed', `The URL must start with http:// or https://. Did you mean ${guessUrl(url)}?`);
         if (isInsecure(url))
           out.message(`Warning: ${url} is not encrypted, so your password can be intercepted. Use https:// instead.`);
         const server = withAbsolutePaths(resolveServer(env, url.replace(/\/+$/, '')));
@@ -50,7 +50,7 @@ export const loginCommand = (): Command =>
           (usesPassword ? undefined : await logInWithBrowser(context, server, options.browser && hasBrowser(env))) ??
           (await logInWithPassword(server, options));
         const project = projectFlag ?? sessions.get(profile)?.project;
-        await sessions.change(profile, async () => ({ ...server, email, project, ...toStoredTokens(tokens) }));
+        await sessions.update(profile, async () => ({ ...server, email, project, ...toStoredTokens(tokens) }));
         out.message(`Logged in to ${url} as ${email}.`);
       }),
     );
@@ -64,7 +64,7 @@ async function rejectConsoleUrl(server: Server): Promise<void> {
   if (serverUrl === undefined) return;
   const response = await sendRequest(server, { method: 'GET', path: '/ready', timeoutMs: 30_000 });
   if (response.status === 200 && !response.text.startsWith('{'))
-    stop('failed', `That is the console's URL. Use the server's URL instead: cg login ${serverUrl}`);
+    abortCommand('failed', `That is the console's URL. Use the server's URL instead: cg login ${serverUrl}`);
 }
 
 async function logInWithPassword(server: Server, options: Options): Promise<NewLogin> {

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { ConnectionError, sendRequest } from '../api/send-request';
 import { defineCommand, withContext } from '../command-line/command';
-import { stop, CommandError } from '../command-line/command-error';
+import { abortCommand, CommandError } from '../command-line/command-error';
 import type { Session } from './session-store';
 
 export const logoutCommand = (): Command =>
@@ -9,9 +9,9 @@ export const logoutCommand = (): Command =>
     'cg logout',
     'cg logout --profile staging',
   ]).action(
-    withContext(async ({ out, logins: sessions, profile }) => {
+    withContext(async ({ out, sessions, profile }) => {
       try {
-        await sessions.change(profile, async (session) => {
+        await sessions.update(profile, async (session) => {
           if (!session) out.message('You are not logged in.');
           else if (await revokeSession(session)) out.message(`Logged out of ${session.url}.`);
           else
@@ -25,7 +25,7 @@ export const logoutCommand = (): Command =>
         const session = error instanceof CommandError ? sessions.get(profile) : undefined;
         if (!session || !(await revokeSession(session))) throw error;
         const warning = 'The tokens are revoked, but could not be removed because the session file is not writable.';
-        stop('failed', `Logged out of ${session.url}. ${warning}`);
+        abortCommand('failed', `Logged out of ${session.url}. ${warning}`);
       }
     }),
   );

@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { escapeControls } from '../command-line/terminal-text';
 
 interface PromptOptions {
@@ -18,7 +18,7 @@ const pasteWindowMs = 50;
 /** Prompts for one line on the terminal. */
 export async function promptFor(label: string, { option, isSecret }: PromptOptions): Promise<string> {
   if (process.stdin.isTTY !== true)
-    stop('failed', `Cannot prompt without a terminal. Pass the ${label.toLowerCase()} with ${option}.`);
+    abortCommand('failed', `Cannot prompt without a terminal. Pass the ${label.toLowerCase()} with ${option}.`);
   const output = new Writable({
     write(chunk, _encoding, done) {
       if (!isSecret) process.stderr.write(chunk);
@@ -42,12 +42,12 @@ export async function promptFor(label: string, { option, isSecret }: PromptOptio
     await wait(pasteWindowMs);
     if (extraLines.length === 0 && readline.line === '') return answer;
   } catch {
-    return stop(cancellation.signal.reason === 'interrupted' ? 'interrupted' : 'failed', ['', 'Nothing was changed.']);
+    return abortCommand(cancellation.signal.reason === 'interrupted' ? 'interrupted' : 'failed', ['', 'Nothing was changed.']);
   } finally {
     if (isSecret) process.stderr.write('\n');
     readline.close();
   }
-  return stop(
+  return abortCommand(
     'failed',
     `This prompt accepts only one line, so nothing was changed. Use ${option} for multi-line input.`,
   );

@@ -16,13 +16,13 @@ it('does not refresh a session that it cannot store, because the server would re
   const folder = mkdtempSync(join(tmpdir(), 'logins-'));
   try {
     const sessions = new SessionStore({ XDG_CONFIG_HOME: folder });
-    await sessions.change('default', async () => session);
+    await sessions.update('default', async () => session);
     const file = join(folder, 'config-guardian', 'logins.json');
     const before = readFileSync(file, 'utf8');
     // A directory with the temporary file's name makes the write fail.
     mkdirSync(join(folder, 'config-guardian', `.logins.json.${process.pid}.new`));
     const renew = jest.fn(async () => ({ ...session, refreshToken: 'next' }));
-    await expect(sessions.change('default', renew)).rejects.toThrow();
+    await expect(sessions.update('default', renew)).rejects.toThrow();
     expect(renew).not.toHaveBeenCalled();
     expect(readFileSync(file, 'utf8')).toBe(before);
   } finally {

@@ -3,10 +3,10 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { lock } from 'proper-lockfile';
 import type { Server } from '../api/send-request';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
-import { reasonOf } from '../files/system-error';
+import { systemErrorReason } from '../files/system-error';
 
 export interface Session extends Server {
   readonly email: string;
@@ -39,7 +39,7 @@ export class SessionStore {
    * Replaces a session, or removes it if `update` returns undefined. Holds a lock across processes, because refresh
    * tokens are single-use and reusing one revokes the session.
    */
-  async change(
+  async update(
     profile: string,
     update: (current: Session | undefined) => Promise<Session | undefined>,
   ): Promise<Session | undefined> {
@@ -72,7 +72,7 @@ export class SessionStore {
         onCompromised: () => undefined,
       });
     } catch (error) {
-      return failToSave(`Cannot write to ${this.#folder}: ${reasonOf(error as Error)}.`);
+      return failToSave(`Cannot write to ${this.#folder}: ${systemErrorReason(error as Error)}.`);
     }
   }
 
@@ -90,13 +90,13 @@ export class SessionStore {
       text = readFileSync(this.#file, 'utf8');
     } catch (error) {
       if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return {};
-      return stop('failed', `Cannot read ${this.#file}: ${reasonOf(error as Error)}.`);
+      return abortCommand('failed', `Cannot read ${this.#file}: ${systemErrorReason(error as Error)}.`);
     }
     this.#restrictPermissions();
     try {
       return JSON.parse(text) as Profiles;
     } catch {
-      return stop('login-needed', `${this.#file} is corrupt. Delete it and log in again: cg login`);
+      return abortCommand('login-needed', `${this.#file} is corrupt. Delete it and log in again: cg login`);
     }
   }
 
@@ -111,4 +111,4 @@ export class SessionStore {
 }
 
 const failToSave = (reason: string): never =>
-  stop('failed', `Could not save your session. ${reason} In scripts, set CG_TOKEN and CG_URL instead of logging in.`);
+  abortCommand('failed', `Could not save your session. ${reason} In scripts, set CG_TOKEN and CG_URL instead of logging in.`);

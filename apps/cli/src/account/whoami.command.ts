@@ -8,7 +8,7 @@ export const whoamiCommand = (): Command =>
     '# Include your roles',
     'cg whoami -o json',
   ]).action(
-    withContext(async ({ api, out, variables: env, logins: sessions, profile }) => {
+    withContext(async ({ api, out, env, sessions, profile }) => {
       const me = await api.get<ApiSchemas['MeDto']>('/v1/auth/me');
       const url = env['CG_TOKEN'] ? env['CG_URL'] : sessions.get(profile)?.url;
       const suffix = me.isAdmin ? ' (system administrator)' : '';

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import { defineCommand } from '../command-line/define-command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { AgentOption } from './settings/agent-options';
 import { agentOptions, fileOption } from './settings/agent-options';
 import type { Flags } from './settings/merge-options';
@@ -31,7 +31,7 @@ export function agentCommand(): Command {
       const argv = process.argv.slice(2);
       const serviceCommand = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
       const [unexpected] = words.slice(0, words.length - serviceCommand.length);
-      if (unexpected !== undefined) stop('failed', describeUnexpectedArgument(unexpected));
+      if (unexpected !== undefined) abortCommand('failed', describeUnexpectedArgument(unexpected));
       const { resolveCheckAddress, parseSettings } = await import('./settings/parse-settings.later.js');
       if (flags['check'] === true) {
         const { checkAgent } = await import('./port/check-agent.later.js');

@@ -1,6 +1,6 @@
 import { parseStored } from '@config-guardian/values';
 import { type Signal, withSignalHandler, isStopSignal } from '../command-line/signals';
-import { configVariables } from '../programs/config-variables';
+import { toConfigVariables } from '../programs/config-variables';
 import { initWarning } from '../programs/init-process';
 import { describeUnsafeVariables } from '../programs/unsafe-variables';
 import { AgentLog } from './agent-log';
@@ -8,12 +8,12 @@ import { Backoff, formatSeconds } from './backoff';
 import { type WriteResult, FileSync } from './file-sync';
 import type { openPort } from './port/open-port.later';
 import type { CommandAction } from './reload/command-action.later';
-import { type Action, Reloads } from './reload/reloads';
+import { type ReloadAction, ReloadScheduler } from './reload/reloads';
 import { SignalAction } from './reload/signal-action';
 import type { Service, ServiceVariables } from './service.later';
 import type { AgentSettings } from './settings/agent-settings';
 import { Wakeup } from './wakeup';
-import { type Positions, WatchedProjects } from './watched-projects';
+import { type LogPositions, WatchedProjects } from './watched-projects';
 
 /** Runs asynchronous tasks one at a time, in order. */
 class Mutex {
@@ -56,7 +56,7 @@ class Agent {
   readonly #wakeup = new Wakeup();
   readonly #projects: WatchedProjects;
   readonly #files: FileSync;
-  readonly #reloads: Reloads;
+  readonly #reloads: ReloadScheduler;
   readonly #service: Service | undefined;
   /** Keeps file writes from running while a finished reload checks whether more reloads are pending. */
   readonly #mutex = new Mutex();
@@ -64,7 +64,7 @@ class Agent {
    * Log positions whose values are written to the files but not yet reported to the server as applied. Each waits for
    * the reload with the given sequence number.
    */
-  #unreportedWrites: readonly { readonly positions: Positions; readonly reload: number }[] = [];
+  #unreportedWrites: readonly { readonly positions: LogPositions; readonly reload: number }[] = [];
   #hasUpdates = false;
 
   constructor(
@@ -78,13 +78,13 @@ class Agent {
       this.#wakeup.notify();
     });
     const variables = (): ServiceVariables =>
-      restart ? this.#buildServiceVariables() : { variables: {}, withNul: [] };
+      restart ? this.#buildServiceVariables() : { variables: {}, fieldsWithNul: [] };
     this.#service = service && modules.Service && new modules.Service(service, variables, stopTimeoutMs, log);
     const actions = this.#createActions();
     this.#files = new FileSync(settings, actions.length > 0, log);
     const onDone = (sequence: number): Promise<void> =>
       this.#mutex.runExclusive(async () => this.#onReloaded(sequence));
-    this.#reloads = new Reloads(actions, { log, spreadMs, random: Math.random, onDone });
+    this.#reloads = new ReloadScheduler(actions, { log, spreadMs, random: Math.random, onDone });
   }
 
   async run(): Promise<number> {
@@ -121,7 +121,7 @@ class Agent {
 
   #checkFilesAndNodes(): void {
     this.#projects.logReconnection();
-    if (this.#files.anyDeleted) this.#wakeup.notify();
+    if (this.#files.hasDeletedFile) this.#wakeup.notify();
   }
 
   #handleSignal(signal: Signal): void {
@@ -142,8 +142,8 @@ class Agent {
       if (this.#shutdown.signal.aborted) return;
       const {
         problems,
-        isMissing: hasMissingConfig,
-        isKept: hasKeptNewerFile,
+        hasMissingConfig,
+        hasKeptNewerFile,
       } = await this.#mutex.runExclusive(() => this.#write());
       retryInMs = problems.length > 0 || hasKeptNewerFile ? backoff.next() : Infinity;
       // A stop signal may have arrived during the write.
@@ -164,15 +164,15 @@ class Agent {
     if (result.hasChanged || (hasUpdates && this.settings.port)) this.#service?.markOutdated();
     if (result.hasChanged || (hasUpdates && this.settings.restart && this.#service?.isOutdated()))
       this.#reloads.schedule();
-    if (result.problems.length === 0 && !result.isKept) {
-      this.#unreportedWrites = [...this.#unreportedWrites, { positions, reload: this.#reloads.newest }];
+    if (result.problems.length === 0 && !result.hasKeptNewerFile) {
+      this.#unreportedWrites = [...this.#unreportedWrites, { positions, reload: this.#reloads.latestSequence }];
       this.#reportApplied();
     }
     return result;
   }
 
   #onReloaded(sequence: number): void {
-    if (sequence === this.#reloads.newest) this.#files.clearPendingReload();
+    if (sequence === this.#reloads.latestSequence) this.#files.clearPendingReload();
     this.#reportApplied();
   }
 
@@ -181,10 +181,10 @@ class Agent {
     const applied = this.#unreportedWrites.filter(({ reload }) => this.#reloads.isDone(reload)).at(-1);
     if (!applied) return;
     this.#unreportedWrites = this.#unreportedWrites.filter(({ reload }) => !this.#reloads.isDone(reload));
-    this.#projects.sayApplied(applied.positions);
+    this.#projects.reportApplied(applied.positions);
   }
 
-  #createActions(): readonly Action[] {
+  #createActions(): readonly ReloadAction[] {
     const { signals, commands, reloadTimeoutMs, restart } = this.settings;
     const [service, { CommandAction: Command }] = [this.#service, this.modules];
     const isNeeded = (changedAt: number): boolean => !service?.hasStartedSince(changedAt);
@@ -205,11 +205,11 @@ class Agent {
       variables,
       nested,
       invalidNames,
-      long: tooLong,
-      withNul: fieldsWithNul,
+      tooLong,
+      fieldsWithNul,
       unsafe,
       clashes,
-    } = configVariables(configs, safeEnv);
+    } = toConfigVariables(configs, safeEnv);
     const describeSkipped = (reason: string, fields: readonly string[]): readonly string[] =>
       fields.length > 0 ? [`Skipped environment variables because ${reason}: ${fields.join(', ')}.`] : [];
     this.#log.warnIfNew('variables', [
@@ -219,10 +219,10 @@ class Agent {
       ...describeSkipped('they contain a NUL character', fieldsWithNul),
       ...(unsafe.length > 0 ? [describeUnsafeVariables(unsafe, safeEnv)] : []),
       ...clashes.map(
-        ({ name, first: firstKey, other: secondKey }) =>
+        ({ name, firstKey, secondKey }) =>
           `${firstKey} and ${secondKey} both define ${name}. Using the value from ${firstKey}.`,
       ),
     ]);
-    return { variables, withNul: fieldsWithNul };
+    return { variables, fieldsWithNul };
   }
 }

@@ -13,9 +13,9 @@ export interface WriteResult {
   /** One error message for each output that failed. All other outputs are up to date. */
   readonly problems: readonly string[];
   /** Whether a config is missing and no earlier run left a file for it. */
-  readonly isMissing: boolean;
+  readonly hasMissingConfig: boolean;
   /** Whether a file from an earlier run was kept because it may be newer than the values available now. */
-  readonly isKept: boolean;
+  readonly hasKeptNewerFile: boolean;
 }
 
 /** Manages all files that the agent writes. */
@@ -35,12 +35,12 @@ export class FileSync {
   }
 
   /** Whether files from an earlier run can be used while no node is reachable. */
-  get allExist(): boolean {
+  get allFilesExist(): boolean {
     return this.#outputs.every(({ exists }) => exists);
   }
 
   /** Whether a file that the agent wrote has since been deleted. */
-  get anyDeleted(): boolean {
+  get hasDeletedFile(): boolean {
     return this.#outputs.some(({ isDeleted }) => isDeleted);
   }
 
@@ -71,8 +71,8 @@ export class FileSync {
     return {
       hasChanged: outcomes.has('changed'),
       problems,
-      isMissing: outcomes.has('missing'),
-      isKept: outcomes.has('kept'),
+      hasMissingConfig: outcomes.has('missing'),
+      hasKeptNewerFile: outcomes.has('kept'),
     };
   }
 

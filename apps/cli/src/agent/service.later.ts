@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isStopSignal, toShellExitCode } from '../command-line/signals';
-import { waitForExitCode, fitsInEnvironment, startProgram, tooManyVariables } from '../programs/child-program';
+import { waitForExitCode, fitsInEnvironment, startProgram, environmentTooLargeMessage } from '../programs/child-program';
 import type { ProcessTree } from '../programs/process-tree';
 import type { AgentLog } from './agent-log';
-import type { Action } from './reload/reloads';
+import type { ReloadAction } from './reload/reloads';
 
 const defaultStopTimeoutMs = 30_000;
 const tooManyVariablesHint = 'Select only the configs that it needs with --keys KEY,KEY';
@@ -11,7 +11,7 @@ const tooManyVariablesHint = 'Select only the configs that it needs with --keys 
 export interface ServiceVariables {
   readonly variables: Readonly<Record<string, string>>;
   /** Fields that are missing from `variables` because their values contain a NUL character. */
-  readonly withNul: readonly string[];
+  readonly fieldsWithNul: readonly string[];
 }
 
 /** One run of the service's command. */
@@ -34,7 +34,7 @@ interface Instance {
  * Runs and restarts the service, which is the command after `--`. The agent exits when the service exits, except
  * during a restart.
  */
-export class Service implements Action {
+export class Service implements ReloadAction {
   /** Resolves with the agent's exit code when no process of the service is left. */
   readonly ended: Promise<number>;
   #resolveEnded: (code: number) => void = () => undefined;
@@ -72,7 +72,7 @@ export class Service implements Action {
   /** Whether the values have changed since the service was started. */
   isOutdated(): boolean {
     if (!this.#instance) return false;
-    const { variables, withNul: fieldsWithNul } = this.getVariables();
+    const { variables, fieldsWithNul } = this.getVariables();
     const { hasStaleValues, isReplaced, variables: runningVariables } = this.#instance;
     return hasStaleValues || isReplaced || fieldsWithNul.length > 0 || !isDeepStrictEqual(variables, runningVariables);
   }
@@ -131,11 +131,11 @@ export class Service implements Action {
     return `Restarted ${this.#name}.`;
   }
 
-  #validate({ variables, withNul: fieldsWithNul }: ServiceVariables): string | undefined {
+  #validate({ variables, fieldsWithNul }: ServiceVariables): string | undefined {
     if (fieldsWithNul.length > 0)
       return `A variable cannot contain a NUL character: correct ${fieldsWithNul.join(', ')}.`;
     if (!fitsInEnvironment(this.command, { ...process.env, ...variables }))
-      return `${tooManyVariables} ${tooManyVariablesHint}.`;
+      return `${environmentTooLargeMessage} ${tooManyVariablesHint}.`;
     return undefined;
   }
 

@@ -3,8 +3,8 @@ import type { ConnectOptions, LiveConfigs, Status } from '@config-guardian/clien
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { stop } from '../command-line/command-error';
-import { reasonOf } from '../files/system-error';
+import { abortCommand } from '../command-line/command-error';
+import { systemErrorReason } from '../files/system-error';
 import type { AgentLog } from './agent-log';
 import type { AgentValues } from './agent-values';
 import { Backoff, sleep, formatSeconds } from './backoff';
@@ -19,7 +19,7 @@ const staleAfterMs = 120_000;
 const sourceRanks: Readonly<Record<Status['source'], number>> = { live: 0, cache: 1, defaults: 2 };
 
 /** The log index of each project's values. */
-export type Positions = readonly number[];
+export type LogPositions = readonly number[];
 
 /** Watches all configured projects. If several have the same key, the first project wins. */
 export class WatchedProjects implements AgentValues {
@@ -63,12 +63,12 @@ export class WatchedProjects implements AgentValues {
     return { ...combined, ...(unavailable.length > 0 && { unavailable }) };
   }
 
-  get positions(): Positions {
+  get positions(): LogPositions {
     return this.#projects.map(({ status }) => status.index);
   }
 
   /** Reports to the server that the service has applied everything up to these positions. */
-  sayApplied(positions: Positions): void {
+  reportApplied(positions: LogPositions): void {
     for (const [n, live] of this.#projects.entries()) live.sayApplied(positions[n] ?? 0);
   }
 
@@ -119,7 +119,7 @@ export class WatchedProjects implements AgentValues {
         return await Promise.race([this.#connectOnce(project), aborted]);
       } catch (error) {
         if (!(error instanceof ConfigError)) throw error;
-        if (error.code !== 'no-values') stop('failed', error.message);
+        if (error.code !== 'no-values') abortCommand('failed', error.message);
         const delayMs = backoff.next();
         this.log.warn(`${error.message} Retrying in ${formatSeconds(delayMs)}.`);
         await sleep(delayMs, signal);
@@ -177,10 +177,10 @@ export class WatchedProjects implements AgentValues {
  */
 async function requireApiKey(path: string): Promise<void> {
   const text = await readFile(path, 'utf8').catch((error: unknown) =>
-    stop('failed', `Cannot read the API key file ${path}: ${reasonOf(error as Error)}.`),
+    abortCommand('failed', `Cannot read the API key file ${path}: ${systemErrorReason(error as Error)}.`),
   );
   if (!text.trim().startsWith('cfg_'))
-    stop('failed', `${path} does not contain a project API key. API keys start with cfg_.`);
+    abortCommand('failed', `${path} does not contain a project API key. API keys start with cfg_.`);
 }
 
 /** Returns a file name that is stable across restarts and does not depend on the order of the projects. */

@@ -5,7 +5,7 @@ import { FileSync } from './file-sync';
 import { WatchedProjects } from './watched-projects';
 import { formatSeconds } from './backoff';
 import { CommandAction } from './reload/command-action.later';
-import { NoSuchProcess, SignalAction } from './reload/signal-action';
+import { NoSuchProcessError, SignalAction } from './reload/signal-action';
 import type { AgentSettings } from './settings/agent-settings';
 
 /** Implements `--once`, for an init container, a cron job or systemd's ExecStartPre. Resolves with the exit code. */
@@ -17,13 +17,13 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
     const timeoutMessage = `No node returned the configs within ${formatSeconds(settings.waitMs)}`;
     log.warn(
-      files.allExist
+      files.allFilesExist
         ? `${timeoutMessage}. Keeping the existing files.`
         : `${timeoutMessage}, and there are no existing files.`,
     );
-    return files.allExist ? 0 : exitCodes.failed;
+    return files.allFilesExist ? 0 : exitCodes.failed;
   }
-  const { problems, isMissing: hasMissingConfig } = await files.write(projects);
+  const { problems, hasMissingConfig } = await files.write(projects);
   for (const problem of problems) log.warn(problem);
   await projects.close();
   // The reload marker is set by a change in this run, or by an earlier run whose reload failed.
@@ -59,5 +59,5 @@ async function reload(
   );
   if (shutdown.signal.aborted) dieBySignal(shutdown.signal.reason as NodeJS.Signals);
   if (errors.length === 0) return 'done';
-  return errors.every((error) => error instanceof NoSuchProcess) ? 'pending' : 'failed';
+  return errors.every((error) => error instanceof NoSuchProcessError) ? 'pending' : 'failed';
 }

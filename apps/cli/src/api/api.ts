@@ -13,7 +13,7 @@ import type { ApiResponse, ApiRequest, Server } from './send-request';
 import { openRequest, sendRequest, ConnectionError } from './send-request';
 
 /** How a command authenticates: with `CG_TOKEN` or with a stored session. */
-export interface Access {
+export interface Credentials {
   readonly server: Server;
   authorization(): Promise<string>;
   /** Called after a 401. Resolves with true if the request should be retried with new credentials. */
@@ -42,7 +42,7 @@ export const isId = (text: string): boolean => /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-
  */
 export class Api {
   constructor(
-    private readonly access: Access,
+    private readonly access: Credentials,
     private readonly progress: Progress,
     private readonly retryTimeoutMs: number = lostResponseRetry.timeoutMs,
   ) {}

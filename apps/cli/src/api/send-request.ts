@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib';
 import { beginRequest } from '../../../../libs/client/src/outgoing-request';
 import { findProxy } from '../../../../libs/client/src/proxies';
 import { version } from '../../package.json';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { ConnectionError } from './unreachable';
 
 export { ConnectionError };
@@ -76,7 +76,7 @@ export async function openRequest(server: Server, request: ApiRequest): Promise<
         tls: readTlsFiles(server),
         proxy,
         // Keep the process alive until the response arrives.
-        holds: true,
+        keepsProcessAlive: true,
       };
       const outgoing = beginRequest(url, options).once('response', resolve);
       outgoing.once('socket', (socket) => {
@@ -97,7 +97,7 @@ function proxyFor(url: URL): URL | undefined {
   try {
     return findProxy(url);
   } catch (error) {
-    return stop('failed', (error as Error).message);
+    return abortCommand('failed', (error as Error).message);
   }
 }
 
@@ -106,7 +106,7 @@ function readTlsFiles({ ca, cert, key }: Server): { ca?: Buffer; cert?: Buffer; 
     try {
       return readFileSync(path);
     } catch (error) {
-      return stop('failed', `Cannot read a TLS file: ${(error as Error).message}`);
+      return abortCommand('failed', `Cannot read a TLS file: ${(error as Error).message}`);
     }
   };
   return { ...(ca && { ca: read(ca) }), ...(cert && { cert: read(cert) }), ...(key && { key: read(key) }) };

@@ -3,7 +3,7 @@ import { confirm } from '../account/prompt';
 import type { Context } from '../command-line/command';
 import { defineCommand, noteOption, withContext } from '../command-line/command';
 import type { Examples } from '../command-line/examples';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { findRequest } from './find-request';
 import type { ChangeRequestDetails } from './request';
 import { describeRequest, describeUpdateHint, shortId, showItems } from './request';
@@ -33,7 +33,7 @@ const decide = (
   });
 
 function requireUpToDate(request: ChangeRequestDetails): void {
-  if (request.isBehind) stop('differs', `${request.problem ?? ''} ${describeUpdateHint(request)}`);
+  if (request.isBehind) abortCommand('differs', `${request.problem ?? ''} ${describeUpdateHint(request)}`);
 }
 
 const defineDecisionCommand = (name: string, summary: string, examples: Examples): Command =>
@@ -63,7 +63,7 @@ export const approveCommand = (): Command =>
         // Skip the prompt if the user cannot approve, so that the server's error appears immediately.
         if (!yes && request.actions.includes(isEmergency ? 'seen' : 'approve')) {
           out.differences(request, description);
-          if (process.stdin.isTTY !== true) stop('failed', 'Add --yes to approve this change request.');
+          if (process.stdin.isTTY !== true) abortCommand('failed', 'Add --yes to approve this change request.');
           if (!(await confirm(isEmergency ? 'Acknowledge this emergency change?' : 'Approve this change request?')))
             return out.message('Nothing was changed.');
         }

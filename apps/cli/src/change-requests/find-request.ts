@@ -1,6 +1,6 @@
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { ChangeRequest, ChangeRequestDetails } from './request';
 
@@ -25,12 +25,12 @@ export async function findRequest(api: Api, idOrPrefix: string): Promise<ChangeR
   const candidates = pending.length > 0 ? pending : (await api.list<ChangeRequest>('/v1/requests')).filter(hasPrefix);
   const [match, secondMatch] = candidates;
   if (!match)
-    return stop(
+    return abortCommand(
       'failed',
       `Change request "${idOrPrefix}" was not found. Run \`cg requests\` to list the pending ones.`,
     );
   if (secondMatch)
-    stop(
+    abortCommand(
       'failed',
       hangingIndent([
         `Several change requests start with ${idOrPrefix}:`,

@@ -4,7 +4,7 @@ import { confirm } from '../account/prompt';
 import type { InputError } from '../api/api-error';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import type { ChangeOptions, Schedule } from './change-options';
@@ -43,7 +43,7 @@ const maxTitleLength = 200;
  * Applies a change directly, or opens a change request if the options call for one or the user agrees at the prompt.
  * Resolves with undefined if it opened a change request.
  */
-export async function changeOrRequest<Result>(
+export async function applyOrOpenRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
   buildDraft: () => RequestDraft | Promise<RequestDraft>,
@@ -65,7 +65,7 @@ export async function changeOrRequest<Result>(
     if (!(error instanceof ApiError) || error.code !== 'approval-required' || options.emergency !== undefined)
       throw error;
     if (!(await confirm('This change requires approval. Open a change request?')))
-      return stop('failed', approvalRequiredMessage);
+      return abortCommand('failed', approvalRequiredMessage);
     await openChangeRequest(context, await buildDraft(), {});
     return undefined;
   }
@@ -85,13 +85,13 @@ export const approvalHint = (items: readonly { readonly errors?: readonly InputE
     : '';
 
 /** Like `applyOrOpenRequest`, for a single config. Content errors are thrown as `FormatError`. */
-export function changeOneOrRequest<Result>(
+export function applyOneOrOpenRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
   { item, ...summary }: RequestSummary & { readonly item: () => ChangesetItem | Promise<ChangesetItem> },
   applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
-  return changeOrRequest(context, options, async () => ({ ...summary, items: [await item()] }), applyDirectly).catch(
+  return applyOrOpenRequest(context, options, async () => ({ ...summary, items: [await item()] }), applyDirectly).catch(
     (error: unknown) => {
       if (!(error instanceof ApiError)) throw error;
       error.advice = missingSecretHints(error.errors, context.targetFlags);

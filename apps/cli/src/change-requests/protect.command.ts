@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-word';
 import { findProject } from '../projects/find-project';
 
 type Protection = ApiSchemas['ProtectionDto'];
@@ -43,7 +43,7 @@ export const protectCommand = (): Command =>
         const current = await api.get<Protection>(path);
         if (lift) {
           await api.change('DELETE', path);
-          const protectAgain = `cg protect ${shellWord(projectName)} --approvals ${current.approvals || 1}`;
+          const protectAgain = `cg protect ${quoteForShell(projectName)} --approvals ${current.approvals || 1}`;
           return out.message(`${projectName} is no longer protected. To protect it again, run: ${protectAgain}`);
         }
         const approvals = current.approvals || 1;

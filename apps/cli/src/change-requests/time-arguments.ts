@@ -7,7 +7,7 @@ import {
   parseWallClock,
   wallClockText,
 } from '@config-guardian/values';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { printMessage } from '../command-line/terminal-text';
 import type { TimeZone } from '../time-zones/local-zone';
 import { localZone, namedZone, utc } from '../time-zones/local-zone';
@@ -29,13 +29,13 @@ export function parseFutureTime(text: string, input: TimeFlagContext): Date {
   const [, duration = ''] = /^\+\s*(.*)$/.exec(text) ?? [];
   const time = parseRelative(duration, start, 1) ?? parseWithOffset(text) ?? parseLocal(text, input, 1);
   if (!time)
-    return stop(
+    return abortCommand(
       'failed',
       `${option} ${JSON.stringify(text)} is not a valid time. Use one such as 2026-12-24T18:00, "tomorrow 9:00", "monday 9:00" or +2h.`,
     );
   if (time <= start) {
     const reason = start > now ? 'not after --at' : 'in the past';
-    stop('failed', `${option} ${text} is ${formatTime(time)}, which is ${reason}.`);
+    abortCommand('failed', `${option} ${text} is ${formatTime(time)}, which is ${reason}.`);
   }
   return time;
 }
@@ -46,11 +46,11 @@ export function parsePastTime(text: string, { option, now }: Omit<TimeFlagContex
   const time =
     parseRelative(duration, now, -1) ?? parseWithOffset(text) ?? parseLocal(text, { option, now, start: now }, -1);
   if (!time)
-    return stop(
+    return abortCommand(
       'failed',
       `${option} ${JSON.stringify(text)} is not a valid time. Use one such as 2h (ago), "yesterday 18:00", monday or 2026-12-24T18:00.`,
     );
-  if (time > now) stop('failed', `${option} ${text} is ${formatTime(time)}, which is in the future.`);
+  if (time > now) abortCommand('failed', `${option} ${text} is ${formatTime(time)}, which is in the future.`);
   return time;
 }
 
@@ -96,7 +96,7 @@ function parseLocal(text: string, input: TimeFlagContext, direction: Direction):
   );
   if (firstWallMs === undefined) return undefined;
   if (!zone)
-    return stop(
+    return abortCommand(
       'failed',
       `${argumentLabel} needs a time zone, but TZ=${process.env['TZ']} is not a known time zone. Set TZ to a name such ` +
         'as Europe/Berlin, or add an offset: 2026-12-24T18:00+01:00.',
@@ -111,7 +111,7 @@ function parseLocal(text: string, input: TimeFlagContext, direction: Direction):
     const nearest = new Date(nearestInstant(wallMs, offsetAt));
     // Where clocks go forward at midnight, the day begins at 1:00.
     if (!text.includes(':')) return nearest;
-    return stop(
+    return abortCommand(
       'failed',
       `${argumentLabel} does not exist: the clocks go forward then. Did you mean ${formatTime(nearest)}?`,
     );

@@ -1,12 +1,12 @@
 import { shorten } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
-import { count } from '../command-line/output';
-import { stop } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
+import { abortCommand } from '../command-line/command-error';
 import { loadProjectLabels } from '../projects/project-labels';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest } from '../change-requests/change-options';
-import { approvalHint, changeOrRequest, isApprovalError } from '../change-requests/open-request';
+import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
 import { describeItems } from '../change-requests/request';
 
 /** Changes that the server has computed but not applied. */
@@ -20,7 +20,7 @@ interface ProposalOptions {
   readonly title: string;
   readonly proposal: Proposal;
   /** The change may affect more than the user expects, so it requires `--yes`. */
-  readonly needsYes: boolean;
+  readonly needsConfirmation: boolean;
   /** Previewing is the command's default mode, so a missing `--yes` is not a failure. */
   readonly previewsByDefault?: true;
   /** The message to print if there are no changes. */
@@ -42,7 +42,7 @@ const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.s
 export async function applyProposal(
   context: Pick<Context, 'api' | 'out' | 'targetFlags'>,
   options: ConfirmableOptions,
-  { title, proposal, needsYes: needsConfirmation, previewsByDefault, emptyMessage }: ProposalOptions,
+  { title, proposal, needsConfirmation, previewsByDefault, emptyMessage }: ProposalOptions,
 ): Promise<void> {
   const { api, out } = context;
   const { items, preview, hasMore } = proposal;
@@ -55,17 +55,17 @@ export async function applyProposal(
   if (items.length === 0) return out.message(emptyMessage);
   const moreHint = hasMore ? ' More remain. Run the same command again to continue.' : '';
   if (needsConfirmation && !options.yes && !opensChangeRequest(options)) {
-    const hint = `Nothing was changed. Add --yes to change ${count(validItems.length, 'config')}.${approvalHint(preview)}${moreHint}`;
-    if (!previewsByDefault) stop('failed', hint);
+    const hint = `Nothing was changed. Add --yes to change ${formatCount(validItems.length, 'config')}.${approvalHint(preview)}${moreHint}`;
+    if (!previewsByDefault) abortCommand('failed', hint);
     out.message(hint);
   } else if (validItems.length > 0) {
     const change = (): Promise<object> =>
       api.change('POST', '/v1/changesets', { title: shorten(title, 200), note, emergency, items: validItems });
-    const result = await changeOrRequest(context, options, () => ({ title, note, items: validItems }), change);
-    if (result) out.message(`Changed ${count(validItems.length, 'config')}.${moreHint}`);
+    const result = await applyOrOpenRequest(context, options, () => ({ title, note, items: validItems }), change);
+    if (result) out.message(`Changed ${formatCount(validItems.length, 'config')}.${moreHint}`);
   }
   const invalidItems = preview.filter(isInvalid);
   if (invalidItems.length === 0) return;
   if (opensRequest) out.message(describeItems(invalidItems.map(withoutApprovalErrors), projectLabelOf));
-  stop('differs', `${count(invalidItems.length, 'config')} could not be changed. See the errors above.`);
+  abortCommand('differs', `${formatCount(invalidItems.length, 'config')} could not be changed. See the errors above.`);
 }

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../command-line/command';
-import { shortText } from '../command-line/output';
+import { formatShortValue } from '../command-line/output';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ConfirmableOptions, Proposal } from './proposal';
 import { applyProposal } from './proposal';
@@ -26,12 +26,12 @@ export const replaceCommand = (): Command =>
       withContext(async (context, find: string, replace: string, options: Options) => {
         const projectIds = options.everywhere ? undefined : [(await context.currentProject()).id];
         const proposal = await context.api.check<Proposal>('/v1/replacements', { find, replace, projectIds });
-        const title = `Replace ${shortText(find)} with ${shortText(replace)}`;
-        const emptyMessage = `No value contains ${shortText(find)}.`;
+        const title = `Replace ${formatShortValue(find)} with ${formatShortValue(replace)}`;
+        const emptyMessage = `No value contains ${formatShortValue(find)}.`;
         await applyProposal(context, options, {
           title,
           proposal,
-          needsYes: true,
+          needsConfirmation: true,
           previewsByDefault: true,
           emptyMessage,
         });

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api, Query } from '../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
-import { count } from '../command-line/output';
+import { formatCount } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { describeChanges } from '../configs/describe-changes';
 import { parsePastTime } from '../change-requests/time-arguments';
@@ -64,7 +64,7 @@ function formatActivity(change: Activity): readonly string[] {
   // configs.
   const { index, at, actorName, places, title, note, items, configs, hasMore, isUndone } = change;
   const descriptions = [title, note].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
-  const moreLines = hasMore ? [`… and more (${count(configs, 'config')} in total)`] : [];
+  const moreLines = hasMore ? [`… and more (${formatCount(configs, 'config')} in total)`] : [];
   const entry = [
     `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
     ...descriptions,

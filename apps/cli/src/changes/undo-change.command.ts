@@ -20,7 +20,7 @@ export const undoCommand = (): Command =>
         const proposal = await context.api.check<Proposal>(`/v1/activity/${change}/undo`, {});
         const needsYes = proposal.items.some(({ operation }) => operation === 'delete');
         const emptyMessage = 'Nothing to undo: this change was already undone, or its values have changed since.';
-        await applyProposal(context, options, { title: titleOf(proposal), proposal, needsYes, emptyMessage });
+        await applyProposal(context, options, { title: titleOf(proposal), proposal, needsConfirmation: needsYes, emptyMessage });
       }),
     );
 

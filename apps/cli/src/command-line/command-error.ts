@@ -18,6 +18,6 @@ export class CommandError extends Error {
 }
 
 /** Ends the command: prints the message and exits with the code for `reason`. */
-export function stop(reason: keyof typeof exitCodes, message: Lines): never {
+export function abortCommand(reason: keyof typeof exitCodes, message: Lines): never {
   throw new CommandError(reason, message);
 }

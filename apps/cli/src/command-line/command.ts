@@ -11,7 +11,7 @@ import { getExamples, isComment } from './examples';
 import type { Format } from './output';
 import { Output } from './output';
 import { Progress } from './progress';
-import { shellWord } from './shell-word';
+import { quoteForShell } from './shell-word';
 
 export * from './define-command';
 
@@ -25,8 +25,8 @@ interface GlobalOptions {
 export interface Context {
   readonly out: Output;
   readonly progress: Progress;
-  readonly variables: NodeJS.ProcessEnv;
-  readonly logins: SessionStore;
+  readonly env: NodeJS.ProcessEnv;
+  readonly sessions: SessionStore;
   readonly profile: string;
   /** The value of `--project`. */
   readonly projectFlag: string | undefined;
@@ -71,13 +71,13 @@ export function createContext({ output, profile: profileFlag, project }: GlobalO
   return {
     out: new Output(output),
     progress,
-    variables: env,
-    logins: sessions,
+    env,
+    sessions,
     profile,
     projectFlag: project,
     targetFlags: [
-      project === undefined ? '' : ` -p ${shellWord(project)}`,
-      profileFlag ? ` --profile ${shellWord(profileFlag)}` : '',
+      project === undefined ? '' : ` -p ${quoteForShell(project)}`,
+      profileFlag ? ` --profile ${quoteForShell(profileFlag)}` : '',
     ].join(''),
     get api() {
       return api();

@@ -2,11 +2,11 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import { version } from '../../package.json';
 import type { Examples } from './examples';
 import { withExamples } from './examples';
-import { formats } from './formats';
+import { outputFormatNames } from './formats';
 
 /** Options that every command accepts, before or after its name. */
 const globalOptions = (): readonly Option[] => [
-  new Option('-o, --output <format>', 'Output format').choices(formats),
+  new Option('-o, --output <format>', 'Output format').choices(outputFormatNames),
   new Option('-p, --project <name>', 'Project name, or PROJECT/ENVIRONMENT (CG_PROJECT)'),
   new Option('--profile <name>', 'Login profile to use (CG_PROFILE)'),
 ];

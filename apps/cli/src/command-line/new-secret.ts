@@ -1,6 +1,6 @@
-import { reasonOf } from '../files/system-error';
+import { systemErrorReason } from '../files/system-error';
 import type { Output } from './output';
-import { exitCodes, stop } from './command-error';
+import { exitCodes, abortCommand } from './command-error';
 import { printMessage } from './terminal-text';
 
 /** A key, token or password that the server returns only once. */
@@ -20,7 +20,7 @@ export function exitOnOutputError(): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     // `head` and others close the pipe when they have read enough.
     if (error.code === 'EPIPE' && lostSecretMessage === undefined) process.exit();
-    const reason = error.code === 'EPIPE' ? 'the pipe is closed' : reasonOf(error);
+    const reason = error.code === 'EPIPE' ? 'the pipe is closed' : systemErrorReason(error);
     printMessage([
       `Cannot write the output: ${reason}.`,
       ...(lostSecretMessage === undefined ? [] : [lostSecretMessage]),
@@ -35,7 +35,7 @@ export function exitOnOutputError(): void {
  */
 export async function showOnce(out: Output, created: object, { secret, name, recoveryHint }: NewSecret): Promise<void> {
   if (secret === undefined)
-    return stop('failed', `The response with ${name} was lost, and it cannot be shown again. ${recoveryHint}`);
+    return abortCommand('failed', `The response with ${name} was lost, and it cannot be shown again. ${recoveryHint}`);
   lostSecretMessage = `As a result, ${name} was lost and cannot be shown again. ${recoveryHint}`;
   out.object(created, secret);
   // On failure this never resolves: the stdout error handler exits the process.

@@ -10,13 +10,13 @@ import {
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import { toEnvVariables, envFile } from '../files/env-file';
-import type { formats } from './formats';
-import { stop } from './command-error';
-import { tableLines } from './table';
+import type { outputFormatNames } from './formats';
+import { abortCommand } from './command-error';
+import { formatTable } from './table';
 import type { Lines } from './terminal-text';
 import { printMessage, terminalText } from './terminal-text';
 
-export type Format = (typeof formats)[number];
+export type Format = (typeof outputFormatNames)[number];
 
 /** Maps each column heading to a function that returns an item's cell. */
 export type Columns<Item> = Readonly<Record<string, (item: Item) => string | number | null>>;
@@ -91,22 +91,22 @@ export class Output {
   }
 
   list<Item extends object>(items: readonly Item[], columns: Columns<Item>): void {
-    if (this.format === 'env') stop('failed', '-o env only works for a single config: cg get KEY -o env');
+    if (this.format === 'env') abortCommand('failed', '-o env only works for a single config: cg get KEY -o env');
     if (this.format === 'json' || this.format === 'yaml') return this.value(items as unknown as readonly JsonValue[]);
     const rows = items.map((item) => Object.values(columns).map((cell) => String(cell(item) ?? '')));
-    if (rows.length > 0) this.print(tableLines([Object.keys(columns), ...rows]));
+    if (rows.length > 0) this.print(formatTable([Object.keys(columns), ...rows]));
   }
 }
 
 /** Pluralizes a count: `1 config`, `2 configs`. */
-export const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
+export const formatCount = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 /** Formats a value on one line, truncated. */
-export const shortText = (value: JsonValue | undefined): string =>
+export const formatShortValue = (value: JsonValue | undefined): string =>
   truncate(jsonText(value ?? null), maxLengthOf(value));
 
 /** Formats two values for a one-line comparison, truncated around their difference. */
-export const shortTexts = (
+export const formatShortValuePair = (
   left: JsonValue | undefined,
   right: JsonValue | undefined,
   keepDifference = false,

@@ -1,9 +1,9 @@
-import { tableLines } from './table';
+import { formatTable } from './table';
 
 describe('formatTable', () => {
   it('aligns columns and keeps each cell on one line', () => {
     expect(
-      tableLines([
+      formatTable([
         ['KEY', 'NOTE'],
         ['a', 'two\nlines'],
         ['longer', ''],
@@ -13,7 +13,7 @@ describe('formatTable', () => {
 
   it('stays aligned when a cell has control characters', () => {
     expect(
-      tableLines([
+      formatTable([
         ['\x07', 'a'],
         ['b', 'c'],
       ]),

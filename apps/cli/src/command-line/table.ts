@@ -1,7 +1,7 @@
 import { escapeControls } from './terminal-text';
 
 /** Separates columns with two spaces. The last column is not padded, so that lines can be copied cleanly. */
-export function tableLines(input: readonly (readonly string[])[]): readonly string[] {
+export function formatTable(input: readonly (readonly string[])[]): readonly string[] {
   // Escape before measuring the columns, because escaping changes a cell's length.
   const rows = input.map((row) => row.map((cell) => escapeControls(cell.replace(/\s+/g, ' '))));
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, asOfOption, withContext } from '../command-line/command';
-import { exitCodes, stop } from '../command-line/command-error';
+import { exitCodes, abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
-import { qualifiedName, findRelative } from '../projects/find-project';
+import { qualifiedName, findProjectOrEnvironment } from '../projects/find-project';
 import { describeChanges, describeSchemas } from './describe-changes';
 
 type ComparedConfig = ApiSchemas['ComparedConfigDto'];
@@ -28,9 +28,9 @@ export const compareCommand = (): Command =>
       withContext(async (context, otherName: string | undefined, { asOf }: { readonly asOf?: string }) => {
         const { api, out, currentProject } = context;
         if (otherName === undefined && asOf === undefined)
-          stop('failed', 'Specify a project to compare with, or a point in time such as --as-of 2h');
+          abortCommand('failed', 'Specify a project to compare with, or a point in time such as --as-of 2h');
         const right = await currentProject();
-        const other = otherName === undefined ? right : await findRelative(api, right, otherName);
+        const other = otherName === undefined ? right : await findProjectOrEnvironment(api, right, otherName);
         const left = asOf === undefined ? other.id : `${other.id}@${asOf}`;
         const differingConfigs = await api.list<ComparedConfig>('/v1/compare', {
           left,

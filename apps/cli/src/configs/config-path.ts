@@ -1,6 +1,6 @@
 import { isJsonArray, isJsonObject, pointerOf, setOwnField, tokensOf, valueAt } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 
 /** A config (`checkout`) or a value inside it (`checkout#/port`). */
 export interface ConfigPath {
@@ -14,7 +14,7 @@ export function parseConfigPath(text: string): ConfigPath {
   requireKey(key);
   const tokens = tokensOf(pointer);
   if (!tokens)
-    stop(
+    abortCommand(
       'failed',
       pointer.startsWith('/')
         ? `${key}#${pointer} is not a valid JSON Pointer. Escape ~ as ~0 and / as ~1.`
@@ -27,7 +27,7 @@ export const isKey = (text: string): boolean => /^[A-Za-z0-9][A-Za-z0-9._-]{0,25
 
 export function requireKey(key: string): string {
   if (isKey(key)) return key;
-  return stop(
+  return abortCommand(
     'failed',
     `"${key}" is not a valid config key. Use ASCII letters, digits, dots, dashes and underscores, starting with ` +
       'a letter or digit.',
@@ -37,7 +37,7 @@ export function requireKey(key: string): string {
 export function requireValueAt(content: JsonValue, { key, tokens }: ConfigPath): JsonValue {
   const value = valueAt(content, tokens as string[]);
   if (value !== undefined) return value;
-  return stop('failed', `${key} has no value at ${pointerOf(tokens)}.`);
+  return abortCommand('failed', `${key} has no value at ${pointerOf(tokens)}.`);
 }
 
 /**
@@ -52,13 +52,13 @@ export function withValue(content: JsonValue, { key, tokens }: ConfigPath, value
     const childPointer = `${parentPointer}${pointerOf([token])}`;
     const rest = tokens.slice(depth + 1);
     if (child === undefined && rest.length > 0)
-      stop('failed', `Cannot set ${rest.join('/')} because ${key} has no ${childPointer}. Set #${childPointer} first.`);
+      abortCommand('failed', `Cannot set ${rest.join('/')} because ${key} has no ${childPointer}. Set #${childPointer} first.`);
     return withValue(child ?? null, { key, tokens }, value, depth + 1);
   };
   if (isJsonArray(content)) {
     const index = token === '-' ? content.length : /^(?:0|[1-9]\d*)$/.test(token) ? Number(token) : Infinity;
     if (index > content.length)
-      stop(
+      abortCommand(
         'failed',
         `${key}#${parentPointer} has no index "${token}". Its length is ${content.length}, and indexes start at 0.`,
       );
@@ -67,7 +67,7 @@ export function withValue(content: JsonValue, { key, tokens }: ConfigPath, value
       : content.with(index, updateChild(content[index]));
   }
   if (!isJsonObject(content))
-    return stop('failed', `Cannot set "${token}" because ${key}#${parentPointer} is not an object or array.`);
+    return abortCommand('failed', `Cannot set "${token}" because ${key}#${parentPointer} is not an object or array.`);
   const updatedObject: Record<string, JsonValue> = {};
   for (const name of Object.keys(content)) setOwnField(updatedObject, name, content[name] ?? null);
   setOwnField(updatedObject, token, updateChild(Object.hasOwn(content, token) ? content[token] : undefined));

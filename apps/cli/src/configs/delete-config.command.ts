@@ -4,7 +4,7 @@ import { confirmDeletion } from '../deletions/deletion-preview';
 import { qualifiedName } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
-import { changeOneOrRequest } from '../change-requests/open-request';
+import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireKey } from './config-path';
 import { configUrlPath, requireConfig } from './stored-config';
 
@@ -39,7 +39,7 @@ export const deleteCommand = (): Command =>
           yes,
         });
         const item = () => ({ projectId: project.id, key, operation: 'delete', expectedVersion: version }) as const;
-        const isDeleted = await changeOneOrRequest(
+        const isDeleted = await applyOneOrOpenRequest(
           context,
           options,
           { title: `Delete ${key}`, note, item },

@@ -1,7 +1,7 @@
 import { diffJson, jsonText } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
-import { shortText, shortTexts } from '../command-line/output';
+import { formatShortValue, formatShortValuePair } from '../command-line/output';
 
 /**
  * Formats one line per changed value: `/port 8080 → 9090`. With `isComplete`, only the unchanged parts of a value are
@@ -11,11 +11,11 @@ export const describeChanges = (changes: readonly Change[], { isComplete = false
   changes.map((change) => describeChange(change, isComplete));
 
 function describeChange({ pointer, kind, before, after }: Change, isComplete: boolean): string {
-  const format = (value: JsonValue | undefined): string => (isComplete ? jsonText(value ?? null) : shortText(value));
+  const format = (value: JsonValue | undefined): string => (isComplete ? jsonText(value ?? null) : formatShortValue(value));
   const prefix = pointer === '' ? '' : `${pointer} `;
   if (kind === 'added') return `${prefix}+ ${format(after)}`;
   if (kind === 'removed') return `${prefix}- ${format(before)}`;
-  return prefix + shortTexts(before, after, isComplete).join(' → ');
+  return prefix + formatShortValuePair(before, after, isComplete).join(' → ');
 }
 
 export const changesBetween = (before: JsonValue, after: JsonValue): readonly Change[] =>

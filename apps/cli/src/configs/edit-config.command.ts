@@ -11,18 +11,18 @@ import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Signal } from '../command-line/signals';
 import { toShellExitCode, withSignalHandler } from '../command-line/signals';
-import { exitCodes, stop } from '../command-line/command-error';
+import { exitCodes, abortCommand } from '../command-line/command-error';
 import { hangingIndent, printMessage, terminalText, toLines } from '../command-line/terminal-text';
 import { fileFormats } from '../files/extensions';
 import { decodeFile } from '../files/file-text';
 import { FormatError } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
-import { reasonOf } from '../files/system-error';
+import { systemErrorReason } from '../files/system-error';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
-import { changeOneOrRequest } from '../change-requests/open-request';
+import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { requireKey } from './config-path';
 import type { StoredConfig } from './stored-config';
@@ -50,7 +50,7 @@ export const editCommand = (): Command =>
     )
     .action(
       withContext(async (context, key: string, options: ChangeOptions) => {
-        const { api, out, variables: env } = context;
+        const { api, out, env } = context;
         const project = await context.currentProject();
         const original = await requireConfig(api, project, requireKey(key));
         const extension = out.format === 'yaml' ? 'yaml' : 'jsonc';
@@ -71,7 +71,7 @@ export const editCommand = (): Command =>
           const exitCode = await openEditor(env, file);
           const { text } = decodeFile(readFileSync(file));
           if (exitCode !== 0)
-            stop(
+            abortCommand(
               exitCode === exitCodes.interrupted ? 'interrupted' : 'failed',
               `${exitCode === 127 ? 'Editor not found. Set EDITOR.' : 'The editor exited with an error.'} Nothing ` +
                 `was changed. Your edits are saved in ${file}`,
@@ -80,7 +80,7 @@ export const editCommand = (): Command =>
           const firstBodyLine = lines.findIndex((line) => !line.startsWith(commentPrefix));
           const editedBody = lines.slice(Math.max(firstBodyLine, 0)).join('\n');
           if (editedBody === body && errors.length > 0)
-            stop('differs', [...header.slice(1), `Nothing was changed. Your edits are saved in ${file}`]);
+            abortCommand('differs', [...header.slice(1), `Nothing was changed. Your edits are saved in ${file}`]);
           body = editedBody;
           const outcome = await collectEditErrors(file, () =>
             saveEdit(context, project, { original, extension, body, options }),
@@ -111,7 +111,7 @@ async function saveEdit(
     try {
       const [{ key }, changes] = [original, { content, expectedVersion: current.version }];
       const item = () => ({ projectId: project.id, key, operation: 'update', ...changes }) as const;
-      const updatedConfig = await changeOneOrRequest(context, options, { title: `Change ${key}`, note, item }, () =>
+      const updatedConfig = await applyOneOrOpenRequest(context, options, { title: `Change ${key}`, note, item }, () =>
         api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
       );
       if (!updatedConfig) return;
@@ -134,7 +134,7 @@ function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, ed
   const { content = null, kept: conflicts } = mergeDocuments(original.content, current.content, edited);
   if (conflicts.length === 0) return content;
   const paths = conflicts.map(({ pointer }) => `${current.key}${pointer && `#${pointer}`}`).join(', ');
-  return stop(
+  return abortCommand(
     'differs',
     `Nothing was changed: your edit conflicts with version ${current.version}, which also changed ${paths}.`,
   );
@@ -144,7 +144,7 @@ function createTempFolder(): string {
   try {
     return mkdtempSync(join(tmpdir(), 'cg-edit-'));
   } catch (error) {
-    return stop('failed', `Cannot write to ${tmpdir()}: ${reasonOf(error as Error)}. Set TMPDIR to another directory.`);
+    return abortCommand('failed', `Cannot write to ${tmpdir()}: ${systemErrorReason(error as Error)}. Set TMPDIR to another directory.`);
   }
 }
 
@@ -156,7 +156,7 @@ function writeForEditor(file: string, text: string): void {
     const hasEdits = existsSync(file);
     if (!hasEdits) rmSync(join(file, '..'), { recursive: true });
     const hint = hasEdits ? `Your edits are saved in ${file}` : 'Set TMPDIR to another directory.';
-    stop('failed', `${(error as Error).message} Nothing was changed. ${hint}`);
+    abortCommand('failed', `${(error as Error).message} Nothing was changed. ${hint}`);
   }
 }
 

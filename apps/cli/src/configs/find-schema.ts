@@ -1,7 +1,7 @@
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 
 type Schema = ApiSchemas['SchemaDto'];
 
@@ -11,11 +11,11 @@ export async function findSchema(api: Api, nameOrId: string): Promise<string> {
   const similarSchemas = await api.list<Schema>('/v1/schemas', { q: nameOrId });
   const schema = similarSchemas.find(({ name }) => name === nameOrId);
   if (schema) return schema.id;
-  return stop('failed', `Schema "${nameOrId}" was not found. ${await describeSchemas(api, similarSchemas)}`);
+  return abortCommand('failed', `Schema "${nameOrId}" was not found. ${await describeSchemas(api, similarSchemas)}`);
 }
 
 /** Lists the available schemas for an error message. */
-export const listSchemas = (api: Api): Promise<string> => describeSchemas(api, []);
+export const describeAvailableSchemas = (api: Api): Promise<string> => describeSchemas(api, []);
 
 async function describeSchemas(api: Api, similarSchemas: readonly Schema[]): Promise<string> {
   const { items } = await api.get<ApiSchemas['PageOfSchemaDto']>('/v1/schemas', { limit: 20 });

@@ -5,7 +5,7 @@ import type { Api } from '../api/api';
 import { withTypesOf } from '../files/env-file';
 
 /** Where in a config the values will be written: the whole content or a part of it. */
-export interface Target {
+export interface ValueDestination {
   readonly tokens: readonly string[];
   /** The current value at this path. */
   readonly current: JsonValue | undefined;
@@ -26,7 +26,7 @@ export async function inferTypes(
   api: Api,
   schemaId: string,
   input: JsonValue,
-  { tokens, current, contentWith }: Target,
+  { tokens, current, contentWith }: ValueDestination,
 ): Promise<JsonValue> {
   if (!isJsonObject(input)) return input;
   const typedValues: Record<string, JsonValue> = { ...withTypesOf(input, current ?? null) };
@@ -50,7 +50,7 @@ export async function inferTypes(
 }
 
 /** Returns a destination that is the config's whole content. */
-export const wholeContent = (current: JsonValue | undefined): Target => ({
+export const wholeContent = (current: JsonValue | undefined): ValueDestination => ({
   tokens: [],
   current,
   contentWith: (value) => value,

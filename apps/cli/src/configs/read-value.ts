@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import type { JsonValue } from '@config-guardian/values';
 import { specialSpaceInName } from '@config-guardian/values';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { printMessage } from '../command-line/terminal-text';
 import { detectFormat, fileFormats } from '../files/extensions';
 import { decodeFile } from '../files/file-text';
 import { FormatError } from '../files/file-format';
-import { reasonOf } from '../files/system-error';
+import { systemErrorReason } from '../files/system-error';
 
 interface InputValue {
   readonly value: JsonValue;
@@ -17,9 +17,9 @@ interface InputValue {
 
 /** Reads a value from an argument or a file. */
 export async function readValue(text: string | undefined, file: string | undefined): Promise<InputValue> {
-  if (file !== undefined && text !== undefined) stop('failed', 'Specify either a value or a file, not both.');
+  if (file !== undefined && text !== undefined) abortCommand('failed', 'Specify either a value or a file, not both.');
   if (file === undefined)
-    return { value: parseValue(text ?? stop('failed', 'Specify a value, or a file with -f.')), isUntyped: false };
+    return { value: parseValue(text ?? abortCommand('failed', 'Specify a value, or a file with -f.')), isUntyped: false };
   try {
     const bytes = file === '-' ? await buffer(process.stdin) : readFileSync(file);
     const { text: fileText } = decodeFile(bytes);
@@ -28,8 +28,8 @@ export async function readValue(text: string | undefined, file: string | undefin
   } catch (error) {
     const name = file === '-' ? 'standard input' : file;
     if (error instanceof FormatError)
-      stop('differs', `${name}${error.line ? `, line ${error.line}` : ''}: ${error.message}`);
-    return stop('failed', `Cannot read ${name}: ${reasonOf(error as Error)}.`);
+      abortCommand('differs', `${name}${error.line ? `, line ${error.line}` : ''}: ${error.message}`);
+    return abortCommand('failed', `Cannot read ${name}: ${systemErrorReason(error as Error)}.`);
   }
 }
 
@@ -41,7 +41,7 @@ const commitLikeNumber = /^(?=.{7,64}$)\d+e\d+$/;
 
 /** Shells strip quotes, so anything that is not JSON is treated as a string. */
 function parseValue(text: string): JsonValue {
-  if (text === '') stop('failed', 'The value is empty. For an empty string, use \'""\'.');
+  if (text === '') abortCommand('failed', 'The value is empty. For an empty string, use \'""\'.');
   if (commitLikeNumber.test(text)) return text;
   if (/^\s*[{["]/.test(text) || /^(?:-?\d[\d.eE+-]*|true|false|null)$/.test(text)) {
     try {
@@ -49,13 +49,13 @@ function parseValue(text: string): JsonValue {
     } catch (error) {
       // 1.2.3 and 2026-01-31 look like numbers, but are strings.
       if (error instanceof FormatError && /^\s*[{["]/.test(text))
-        stop('differs', `The value is not valid JSON: ${error.message}`);
+        abortCommand('differs', `The value is not valid JSON: ${error.message}`);
       if (!(error instanceof FormatError)) throw error;
     }
   }
   const space = specialSpaceInName(text.charAt(0) + text.slice(-1));
   if (space !== undefined)
-    stop(
+    abortCommand(
       'failed',
       `The value starts or ends with the special space character ${space}. Use a regular space, or pass a JSON ` +
         'string to keep it: \'"..."\'',

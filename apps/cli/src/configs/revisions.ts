@@ -12,7 +12,7 @@ export type Revision = WithOptional<ApiSchemas['RevisionItemDto'], 'createdByNam
 
 interface RevisionQuery {
   /** The page size. */
-  readonly page?: number;
+  readonly pageSize?: number;
   readonly content: boolean;
 }
 
@@ -21,7 +21,7 @@ export async function* listRevisions(
   api: Api,
   project: Pick<Project, 'id'>,
   key: string,
-  { page: limit = 200, content }: RevisionQuery,
+  { pageSize: limit = 200, content }: RevisionQuery,
 ): AsyncGenerator<Revision, void> {
   let cursor: string | undefined;
   do {

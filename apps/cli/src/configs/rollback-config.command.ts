@@ -6,12 +6,12 @@ import type { ConfirmableOptions, Proposal } from '../changes/proposal';
 import { applyProposal } from '../changes/proposal';
 import type { Context } from '../command-line/command';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangesetItem } from '../change-requests/open-request';
-import { changeOneOrRequest } from '../change-requests/open-request';
+import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
 import type { Revision } from './revisions';
@@ -48,10 +48,10 @@ export const rollbackCommand = (): Command =>
     .action(
       withContext(async (context, key: string | undefined, requestedVersion: number | undefined, options: Options) => {
         if (options.asOf !== undefined && requestedVersion !== undefined)
-          return stop('failed', 'Specify either a version or --as-of, not both.');
+          return abortCommand('failed', 'Specify either a version or --as-of, not both.');
         if (options.asOf !== undefined) return rollBackToTime(context, key, options.asOf, options);
         if (key === undefined)
-          return stop(
+          return abortCommand(
             'failed',
             'Specify a config (cg rollback KEY), or use --as-of TIME to roll back the whole project.',
           );
@@ -63,7 +63,7 @@ export const rollbackCommand = (): Command =>
           const { version, content, schemaId } = await findVersionToRestore(api, project, key, requestedVersion);
           const path = `/v1/projects/${project.id}/configs`;
           const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content }) as const;
-          const created = await changeOneOrRequest(context, options, { title: `Restore ${key}`, note, item }, () =>
+          const created = await applyOneOrOpenRequest(context, options, { title: `Restore ${key}`, note, item }, () =>
             api.change<StoredConfig>('POST', path, { key, schemaId, content, note, emergency }),
           );
           if (!created) return;
@@ -80,7 +80,7 @@ export const rollbackCommand = (): Command =>
           return withSchema ? { ...change, schemaId } : change;
         };
         const title = `Roll back ${key} to version ${targetVersion}`;
-        const updatedConfig = await changeOneOrRequest(context, options, { title, note, item }, () => {
+        const updatedConfig = await applyOneOrOpenRequest(context, options, { title, note, item }, () => {
           const body = { targetVersion, expectedVersion, note, withSchema, emergency };
           return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
         });
@@ -104,7 +104,7 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
   const needsYes = key === undefined || proposal.items.some(({ operation }) => operation === 'delete');
   const title = `Roll back ${key ?? name} to ${at}`;
   const emptyMessage = `${key ?? name} has not changed since then.`;
-  await applyProposal(context, options, { title, proposal, needsYes, emptyMessage });
+  await applyProposal(context, options, { title, proposal, needsConfirmation: needsYes, emptyMessage });
 }
 
 /**
@@ -117,12 +117,12 @@ async function findPreviousVersion(
   { key, version, content, schemaId }: StoredConfig,
   withSchema = false,
 ): Promise<number> {
-  for await (const revision of listRevisions(api, project, key, { page: 20, content: true })) {
+  for await (const revision of listRevisions(api, project, key, { pageSize: 20, content: true })) {
     if (revision.version >= version || revision.operation === 'delete') continue;
     const hasOtherSchema = withSchema && revision.schemaId !== schemaId;
     if (hasOtherSchema || !isSameJsonValue(revision.content ?? null, content)) return revision.version;
   }
-  return stop('failed', `Cannot roll back ${key}: it has never had a different value.`);
+  return abortCommand('failed', `Cannot roll back ${key}: it has never had a different value.`);
 }
 
 async function findVersionToRestore(
@@ -131,9 +131,9 @@ async function findVersionToRestore(
   key: string,
   requestedVersion: number | undefined,
 ): Promise<Revision> {
-  for await (const revision of listRevisions(api, project, key, { page: 20, content: true }))
+  for await (const revision of listRevisions(api, project, key, { pageSize: 20, content: true }))
     if (revision.operation !== 'delete' && (requestedVersion === undefined || revision.version === requestedVersion))
       return revision;
   const missing = requestedVersion === undefined ? `a config "${key}"` : `a version ${requestedVersion} of "${key}"`;
-  return stop('failed', `${project.name} has never had ${missing}. Run \`cg list\` to see its configs.`);
+  return abortCommand('failed', `${project.name} has never had ${missing}. Run \`cg list\` to see its configs.`);
 }

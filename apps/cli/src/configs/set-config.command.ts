@@ -1,21 +1,21 @@
 import type { Command } from 'commander';
 import { isSameJsonValue, valueAt } from '@config-guardian/values';
 import { defineCommand, withContext } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
-import { changeOneOrRequest } from '../change-requests/open-request';
+import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireSecret } from '../secrets/missing-secrets';
 import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
 import type { ConfigPath } from './config-path';
 import { parseConfigPath, withValue } from './config-path';
 import { remindToPromote } from '../environments/sibling-environments';
-import { findSchema, listSchemas } from './find-schema';
+import { findSchema, describeAvailableSchemas } from './find-schema';
 import { readValue } from './read-value';
 import type { StoredConfig } from './stored-config';
 import { describeDeletion, findConfig, configUrlPath } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
-import type { Target } from './infer-types';
+import type { ValueDestination } from './infer-types';
 import { inferTypes, wholeContent } from './infer-types';
 
 interface Options extends ChangeOptions {
@@ -64,17 +64,17 @@ export const setCommand = (): Command =>
         if (!current) {
           const isWholeConfig = configPath.tokens.length === 0;
           const deletionHint = isWholeConfig && schemaId ? undefined : await describeDeletion(api, project, key);
-          if (deletionHint !== undefined) stop('failed', `${project.name} has no config "${key}". ${deletionHint}`);
-          if (!isWholeConfig) stop('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
+          if (deletionHint !== undefined) abortCommand('failed', `${project.name} has no config "${key}". ${deletionHint}`);
+          if (!isWholeConfig) abortCommand('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
           if (!schemaId)
-            stop(
+            abortCommand(
               'failed',
               `${project.name} has no config "${key}". To create it, specify its schema with --schema NAME. ` +
-                `${await listSchemas(api)}`,
+                `${await describeAvailableSchemas(api)}`,
             );
           const path = `/v1/projects/${project.id}/configs`;
           const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content: value }) as const;
-          const created = await changeOneOrRequest(context, options, { title: `Create ${key}`, note, item }, () =>
+          const created = await applyOneOrOpenRequest(context, options, { title: `Create ${key}`, note, item }, () =>
             api.change<StoredConfig>('POST', path, { key, schemaId, content: value, note, emergency }),
           );
           if (!created) return;
@@ -94,7 +94,7 @@ export const setCommand = (): Command =>
         }
         const changes = { content, expectedVersion: current.version, ...(changesSchema && { schemaId }) };
         const item = () => ({ projectId: project.id, key, operation: 'update', ...changes }) as const;
-        const updatedConfig = await changeOneOrRequest(
+        const updatedConfig = await applyOneOrOpenRequest(
           context,
           options,
           { title: `Change ${target}`, note, item },
@@ -111,11 +111,11 @@ export const setCommand = (): Command =>
 
 function readInput(text: string | undefined, { file, secret }: Options): ReturnType<typeof readValue> {
   if (secret === undefined) return readValue(text, file);
-  if (text !== undefined || file !== undefined) stop('failed', 'Specify either a value or --secret, not both.');
+  if (text !== undefined || file !== undefined) abortCommand('failed', 'Specify either a value or --secret, not both.');
   return Promise.resolve({ value: { $secret: secret }, isUntyped: false });
 }
 
-const toDestination = ({ content }: StoredConfig, configPath: ConfigPath): Target => ({
+const toDestination = ({ content }: StoredConfig, configPath: ConfigPath): ValueDestination => ({
   tokens: configPath.tokens,
   current: valueAt(content, configPath.tokens),
   contentWith: (value) => withValue(content, configPath, value),

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { requireKey } from './config-path';
 import { describeChanges, describeSchemas } from './describe-changes';
 import type { Revision } from './revisions';
@@ -31,14 +31,14 @@ export const historyCommand = (): Command =>
           const project = await currentProject();
           const items: Revision[] = [];
           for await (const revision of listRevisions(api, project, requireKey(key), {
-            page: Math.min(200, limit),
+            pageSize: Math.min(200, limit),
             content: false,
           })) {
             items.push(revision);
             if (items.length === limit) break;
           }
           if (items.length === 0)
-            stop('failed', `${project.name} has never had a config "${key}". Run \`cg list\` to see its configs.`);
+            abortCommand('failed', `${project.name} has never had a config "${key}". Run \`cg list\` to see its configs.`);
           out.list(items, {
             VERSION: ({ version }) => version,
             OPERATION: ({ operation }) => operation,

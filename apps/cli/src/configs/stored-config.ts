@@ -1,8 +1,8 @@
 import type { ApiSchemas, Page, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
-import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-word';
+import { abortCommand } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 import { qualifiedName } from '../projects/find-project';
 
@@ -28,7 +28,7 @@ export async function requireConfig(api: Api, project: Project, key: string): Pr
   const config = await findConfig(api, project, key);
   if (config) return config;
   const deletionHint = await describeDeletion(api, project, key);
-  return stop(
+  return abortCommand(
     'failed',
     `${project.name} has no config "${key}". ${deletionHint ?? 'Run `cg list` to see its configs.'}`,
   );
@@ -42,7 +42,7 @@ export async function describeDeletion(api: Api, project: Project, key: string):
       `${configUrlPath(project, key)}/revisions`,
       query,
     );
-    const projectLabel = shellWord(await qualifiedName(api, project));
+    const projectLabel = quoteForShell(await qualifiedName(api, project));
     return (
       items[0] &&
       `It was deleted by ${items[0].createdByName ?? 'an unknown user'}. To restore it, run: cg rollback ${key} -p ${projectLabel}`

@@ -8,7 +8,7 @@ import { ApiError } from '../api/api-error';
 import { ConnectionError } from '../api/send-request';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Output } from '../command-line/output';
-import { count } from '../command-line/output';
+import { formatCount } from '../command-line/output';
 import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
 
@@ -75,7 +75,7 @@ class WatchedConfigs {
       for (const key of this.keys)
         if (!current.has(key)) this.out.message(`${this.projectName} has no config "${key}" yet.`);
       return this.out.message(
-        `Watching ${count(items.length, 'config')} in ${this.projectName}. Press Ctrl-C to stop.`,
+        `Watching ${formatCount(items.length, 'config')} in ${this.projectName}. Press Ctrl-C to stop.`,
       );
     }
     for (const config of items) if (previous.get(config.key)?.version !== config.version) this.#printChange(config);

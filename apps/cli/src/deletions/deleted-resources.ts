@@ -2,7 +2,7 @@ import type { Api } from '../api/api';
 import type { ApiSchemas } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
 import type { Output } from '../command-line/output';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { DeletionPreview } from './deletion-preview';
 
 /** The fields that every deleted project, schema, user or webhook has. */
@@ -53,12 +53,12 @@ export async function findDeleted<Item extends DeletedResource>(
     [item.id, name].includes(nameOrId) ? item : [],
   );
   if (!match)
-    return stop(
+    return abortCommand(
       'failed',
       `No deleted ${resourceType.noun} "${nameOrId}" can be restored. To see those that can, run: ${listCommand}`,
     );
   return secondMatch
-    ? stop('failed', `Several deleted ${resourceType.noun}s are named ${nameOrId}. Specify one by ID: ${listCommand}`)
+    ? abortCommand('failed', `Several deleted ${resourceType.noun}s are named ${nameOrId}. Specify one by ID: ${listCommand}`)
     : match;
 }
 
@@ -73,7 +73,7 @@ export async function restoreAs<Item>(
     return await api.change<Item>('POST', `${path}/restore`, { [option]: newValue });
   } catch (error) {
     if (error instanceof ApiError && ['name-taken', 'email-taken'].includes(error.code))
-      stop('failed', `That ${option} is now in use. To restore it under another one, add --${option} NEW`);
+      abortCommand('failed', `That ${option} is now in use. To restore it under another one, add --${option} NEW`);
     throw error;
   }
 }

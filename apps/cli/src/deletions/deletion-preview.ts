@@ -1,8 +1,8 @@
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
-import { count } from '../command-line/output';
-import { stop } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 
 /** The server's preview of what a deletion would remove. `configs` and `instances` are counts. */
@@ -23,10 +23,10 @@ export async function previewDeletion(api: Api, path: string): Promise<DeletionP
  * Determines what a preview reports: service instances only use projects and configs, and only projects contain
  * configs.
  */
-export type Kind = 'project' | 'config' | 'other';
+export type ResourceKind = 'project' | 'config' | 'other';
 
 /** Describes what else is deleted with a resource, and how many instances use it. */
-export function describeUsage(preview: DeletionPreview | undefined, kind: Kind): readonly string[] {
+export function describeUsage(preview: DeletionPreview | undefined, kind: ResourceKind): readonly string[] {
   if (kind === 'other') return [];
   if (!preview) return ['This server cannot report usage.'];
   const { configs, environments, unreachableNodes = [] } = preview;
@@ -41,10 +41,10 @@ export function describeUsage(preview: DeletionPreview | undefined, kind: Kind):
       ...warnings,
     ];
   return [
-    ...(configs > 0 ? [`It has ${count(configs, 'config')}.`] : []),
+    ...(configs > 0 ? [`It has ${formatCount(configs, 'config')}.`] : []),
     ...environments.map(
       (environment) =>
-        `${environment.name}: ${count(environment.configs, 'config')}, ${describeInstances(environment.instances)}.`,
+        `${environment.name}: ${formatCount(environment.configs, 'config')}, ${describeInstances(environment.instances)}.`,
     ),
     `In use by ${describeInstances(preview.instances)}.`,
     ...warnings,
@@ -73,7 +73,7 @@ interface Deletion {
   readonly path: string;
   /** A description for messages, such as `the project shop`. */
   readonly description: string;
-  readonly kind: Kind;
+  readonly kind: ResourceKind;
   readonly yes: true | undefined;
 }
 
@@ -87,7 +87,7 @@ export async function confirmDeletion(
 ): Promise<DeletionPreview | undefined> {
   const preview = await previewDeletion(api, path);
   if (!yes)
-    stop(
+    abortCommand(
       'failed',
       hangingIndent([`This would delete ${description}.`, ...describeUsage(preview, kind), 'Add --yes to confirm.']),
     );

@@ -1,5 +1,5 @@
 import type { Api } from '../api/api';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { listRevisions } from '../configs/revisions';
 import type { Project } from '../projects/find-project';
 import type { GitFolder } from './git-folder';
@@ -16,10 +16,10 @@ export const maxNoteLength = 500;
 export function formatCommitNote(commit: string, note: string | undefined): string {
   if (note === undefined || note === '') return `Commit ${commit}`;
   const combined = `${note} (commit ${commit})`;
-  return commitIn(note) === commit || combined.length > maxNoteLength ? note : combined;
+  return parseCommitNote(note) === commit || combined.length > maxNoteLength ? note : combined;
 }
 
-export const commitIn = (note: string | null): string | undefined =>
+export const parseCommitNote = (note: string | null): string | undefined =>
   /(?:^C|\(c)ommit ([0-9a-f]{40}(?:[0-9a-f]{24})?)\)?$/.exec(note ?? '')?.[1];
 
 /**
@@ -33,15 +33,15 @@ export class AppliedCommits {
     private readonly folder: GitFolder,
     /** Called when the server has a config from a newer commit than the one that is checked out. */
     private readonly onStaleCheckout: (reason: string) => void = (reason) =>
-      stop('differs', `Nothing was changed. ${reason}`),
+      abortCommand('differs', `Nothing was changed. ${reason}`),
   ) {}
 
   /** Returns the latest ancestor of HEAD that this config was applied from, and the version that it created. */
   async findLatest(key: string): Promise<AppliedCommit | undefined> {
     const { head, headTime } = this.folder;
-    const revisions = listRevisions(this.api, this.project, key, { page: 50, content: false });
+    const revisions = listRevisions(this.api, this.project, key, { pageSize: 50, content: false });
     for await (const { note, createdAt, version } of revisions) {
-      const commit = commitIn(note);
+      const commit = parseCommitNote(note);
       if (commit === undefined) continue;
       const isAncestor = await this.folder.isAncestor(commit, head);
       if (isAncestor) return { commit, version };

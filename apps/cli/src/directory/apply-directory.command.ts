@@ -3,18 +3,18 @@ import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Output } from '../command-line/output';
-import { count } from '../command-line/output';
+import { formatCount } from '../command-line/output';
 import { configUrlPath } from '../configs/stored-config';
 import { describeInstances, countBaseInstances, previewDeletion } from '../deletions/deletion-preview';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import type { ChangesetItem, RequestDraft } from '../change-requests/open-request';
-import { approvalHint, changeOrRequest } from '../change-requests/open-request';
+import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { formatCommitNote } from './applied-commits';
 import type { Comparison, Difference } from './compare-directory';
-import { compareDirectory, listDifferences, describeDifferences, convertSteps } from './compare-directory';
+import { compareDirectory, listDifferences, describeDifferences, convertEnvValues } from './compare-directory';
 import { requireNoConflict } from './conflicts';
 import { parseDirectory, readDirectory } from './local-configs';
 import {
@@ -22,7 +22,7 @@ import {
   formatMergeNote,
   describeOrigin,
   applyTitlePrefix,
-  withdrawEarlier,
+  withdrawEarlierRequest,
 } from './merged-commits';
 import { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
@@ -104,13 +104,13 @@ async function planApply(
     isRequest,
   });
   const schemas = new SchemasFile(directory);
-  if (prune) await requireSafePrune(comparison, { directory, unread: skippedFiles, hasExplicitKeys });
+  if (prune) await requireSafePrune(comparison, { directory, skippedFiles, hasExplicitKeys });
   requireNoConflict(comparison, directory, prune);
   const selectedSteps = selectSteps(comparison, prune, out);
   await warnAboutDeletionsInUse(context, comparison, selectedSteps);
-  const steps = await convertSteps(api, selectedSteps, schemas);
+  const steps = await convertEnvValues(api, selectedSteps, schemas);
   const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
-  const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps, newer: [], conflicts: [] } });
+  const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps, outdatedKeys: [], conflicts: [] } });
   return { directory, keys, comparison, steps, items, differences };
 }
 
@@ -119,7 +119,7 @@ async function reportNoChanges(context: Context, { comparison, items }: ApplyPla
   if (!dryRun) recordApplied(comparison, [], { items: [] }, out);
   out.object({ items }, '');
   out.message(`Nothing to change in ${comparison.project.name}.`);
-  if (!dryRun) await withdrawEarlier(context, comparison.merge);
+  if (!dryRun) await withdrawEarlierRequest(context, comparison.merge);
 }
 
 /** Implements `--dry-run`: the server validates the changes, and nothing is written. */
@@ -144,7 +144,7 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
     ...(await describeOrigin(comparison, directory, keys)),
   });
   return withFileLocations(steps, context.targetFlags, () =>
-    changeOrRequest(context, options, buildDraft, () => {
+    applyOrOpenRequest(context, options, buildDraft, () => {
       recordSent(comparison, steps);
       return sendChangeset(context.api, { ...body, emergency });
     }),
@@ -157,7 +157,7 @@ async function reportApplied(
 ): Promise<void> {
   const { out, targetFlags } = context;
   for (const { key, changes } of differences) warnAboutExposedValues(context, key, changes);
-  out.message(`Changed ${count(items.length, 'config')} in ${project.name}.`);
+  out.message(`Changed ${formatCount(items.length, 'config')} in ${project.name}.`);
   for (const key of deletedKeys(steps))
     out.message(`Deleted ${key} from ${project.name}. To restore it, run: cg rollback ${key}${targetFlags}`);
   const changedKeys = items.map(({ key }) => key);
@@ -189,8 +189,8 @@ const deletedKeys = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
 
 /** Returns the steps to send, and reports those that are skipped. */
-function selectSteps({ plan, server: serverConfigs }: Comparison, prune: boolean, out: Output): readonly Step[] {
-  for (const key of plan.newer)
+function selectSteps({ plan, serverConfigs }: Comparison, prune: boolean, out: Output): readonly Step[] {
+  for (const key of plan.outdatedKeys)
     out.message(`Skipped ${key}: it was only ${serverConfigs.has(key) ? 'changed' : 'deleted'} on the server.`);
   if (prune) return plan.steps;
   for (const key of deletedKeys(plan.steps))

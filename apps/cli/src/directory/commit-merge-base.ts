@@ -1,6 +1,6 @@
 import type { JsonValue } from '@config-guardian/values';
 import { isJsonObject, isSameJsonValue } from '@config-guardian/values';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { StoredConfig } from '../configs/stored-config';
 import { withTypesOf } from '../files/env-file';
 import type { AppliedCommits } from './applied-commits';
@@ -78,22 +78,22 @@ export function committedValue(
 
 /** Resolves a revision to its hash. Fails unless it is an ancestor of HEAD. */
 async function resolveBaseCommit(folder: GitFolder, revision: string): Promise<string> {
-  if (revision === '' || revision.startsWith('-')) stop('failed', '--base must be a commit, such as origin/main.');
+  if (revision === '' || revision.startsWith('-')) abortCommand('failed', '--base must be a commit, such as origin/main.');
   const commit = await folder.resolveCommit(revision);
   if (commit === undefined)
-    return stop(
+    return abortCommand(
       'failed',
       `Commit "${revision}" was not found. If this is a shallow clone, fetch the full history (fetch-depth: 0).`,
     );
   if (await folder.isAncestor(commit, folder.head)) return commit;
   const [base, headHash] = [`${revision} (${commit.slice(0, 10)})`, folder.head.slice(0, 10)];
   if (await folder.isAncestor(folder.head, commit))
-    stop(
+    abortCommand(
       'failed',
       `Nothing was changed. The checked-out commit ${headHash} is older than the base ${base}, so applying it would ` +
         'revert later changes. Check out the newest commit, or rerun its job.',
     );
-  return stop(
+  return abortCommand(
     'failed',
     `Nothing was changed. The base ${base} is not an ancestor of the checked-out commit ${headHash}. ` +
       ((await folder.isShallow())

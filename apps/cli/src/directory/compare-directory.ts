@@ -2,7 +2,7 @@ import { isJsonObject } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
@@ -14,7 +14,7 @@ import { AppliedCommits } from './applied-commits';
 import { CommitMergeBase } from './commit-merge-base';
 import { GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
-import type { Merge } from './merged-commits';
+import type { MergeRange } from './merged-commits';
 import { findUnpublished } from './merged-commits';
 import type { SchemasFile } from './schemas-file';
 import type { MergeBase, Plan, Step } from './plan';
@@ -26,16 +26,16 @@ import { PulledVersions } from './pulled-versions';
 export interface Comparison {
   readonly project: Project;
   /** The flags to append to suggested commands. */
-  readonly target: string;
+  readonly targetFlags: string;
   readonly plan: Plan;
   readonly files: ReadonlyMap<string, LocalConfig>;
-  readonly server: ReadonlyMap<string, StoredConfig>;
+  readonly serverConfigs: ReadonlyMap<string, StoredConfig>;
   /** Undefined when the base is a commit. */
   readonly pulledVersions: PulledVersions | undefined;
   /** The git checkout that contains the files, or the reason why there is none. */
   readonly folder: GitFolder | string;
   /** The commits that are being applied. Undefined when the base is the last pull. */
-  readonly merge: Merge | undefined;
+  readonly merge: MergeRange | undefined;
 }
 
 export interface ComparisonOptions {
@@ -64,9 +64,9 @@ export async function compareDirectory(
   const pulledVersions = base === undefined ? new PulledVersions(directory, project.id) : undefined;
   const folder = await GitFolder.open(directory);
   let mergeBase: MergeBase;
-  let merge: Merge | undefined;
+  let merge: MergeRange | undefined;
   if (pulledVersions) mergeBase = new PulledMergeBase(api, project, folder, pulledVersions);
-  else if (typeof folder === 'string') stop('failed', `--base requires a git checkout, but ${folder}`);
+  else if (typeof folder === 'string') abortCommand('failed', `--base requires a git checkout, but ${folder}`);
   else {
     const onStaleCheckout = isDryRun ? (reason: string): void => out.message(reason) : undefined;
     const earlierRequest =
@@ -76,7 +76,7 @@ export async function compareDirectory(
       earlierRequest?.base ?? base ?? '',
       new AppliedCommits(api, project, folder, onStaleCheckout),
     );
-    merge = { folder, base: commitBase.commit, earlier: earlierRequest };
+    merge = { folder, base: commitBase.commit, earlierRequest };
     mergeBase = commitBase;
   }
   const storedConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, {
@@ -95,14 +95,14 @@ export async function compareDirectory(
   const baseKeys = [...mergeBase.keys].filter(isSelected);
   const unknownKey = keys.find((key) => !files.has(key) && !serverConfigs.has(key) && !baseKeys.includes(key));
   if (unknownKey !== undefined)
-    stop('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
+    abortCommand('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
   const plan = await createPlan(selectedFiles, serverConfigs, baseKeys, mergeBase);
   return {
     project,
-    target: targetFlags,
+    targetFlags,
     plan,
     files: selectedFiles,
-    server: serverConfigs,
+    serverConfigs,
     pulledVersions,
     folder,
     merge,
@@ -116,7 +116,7 @@ const withStoredTypes = (local: LocalConfig, stored: StoredConfig | undefined): 
     : local;
 
 /** Converts values from .env files to the types that the schema expects. */
-export async function convertSteps(api: Api, steps: readonly Step[], schemas: SchemasFile): Promise<readonly Step[]> {
+export async function convertEnvValues(api: Api, steps: readonly Step[], schemas: SchemasFile): Promise<readonly Step[]> {
   const convertedSteps: Step[] = [];
   for (const step of steps) {
     if (step.kind === 'delete' || step.local.extension !== 'env') {
@@ -156,7 +156,7 @@ const stateLabels: Readonly<Record<Difference['state'], string>> = {
   conflict: '  (changed on both sides, or never pulled)',
 };
 
-export function listDifferences({ plan, files, server: serverConfigs }: Comparison): readonly Difference[] {
+export function listDifferences({ plan, files, serverConfigs }: Comparison): readonly Difference[] {
   const toDifference = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
     const [serverValue, localValue] = [serverConfigs.get(key)?.content, local?.value];
     const [before, after] = state === 'newer' ? [localValue, serverValue] : [serverValue, localValue];
@@ -171,7 +171,7 @@ export function listDifferences({ plan, files, server: serverConfigs }: Comparis
         ? toDifference(step.stored.key, 'deleted')
         : toDifference(step.local.key, states[step.kind], step.local),
     ),
-    ...plan.newer.map((key) => toDifference(key, 'newer')),
+    ...plan.outdatedKeys.map((key) => toDifference(key, 'newer')),
     ...plan.conflicts.map(({ key }) => toDifference(key, 'conflict')),
   ].sort((a, b) => (a.key < b.key ? -1 : 1));
 }

@@ -1,14 +1,14 @@
 import { jsonText } from '@config-guardian/values';
-import { shortText, shortTexts } from '../command-line/output';
-import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/command-error';
+import { formatShortValue, formatShortValuePair } from '../command-line/output';
+import { quoteForShell } from '../command-line/shell-word';
+import { abortCommand } from '../command-line/command-error';
 import type { Comparison } from './compare-directory';
 import type { Conflict } from './plan';
 import { backupDirectory } from './replaced-files';
 
 /** Fails if there are conflicts, describing each one and how to resolve it. */
 export function requireNoConflict(
-  { plan, pulledVersions, project, target: targetFlags }: Comparison,
+  { plan, pulledVersions, project, targetFlags }: Comparison,
   directory: string,
   prune: boolean,
 ): void {
@@ -20,7 +20,7 @@ export function requireNoConflict(
     ? `changed in ${project.name} since the last pull, or never pulled.`
     : `the content in ${project.name} matches neither the base nor the files.`;
   const locationHint = pulledVersions ? '' : 'in a local clone ';
-  stop('differs', [
+  abortCommand('differs', [
     `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff\` for details. To take ` +
       `the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
       `${directory} ${keys} --force${targetFlags}`,
@@ -31,7 +31,7 @@ export function requireNoConflict(
 
 /** Describes both sides of a conflict, and how to keep the local one. */
 export function describeConflict(
-  { key, local, stored, places: conflictingPaths }: Conflict,
+  { key, local, stored, conflictingPaths }: Conflict,
   targetFlags: string,
 ): readonly string[] {
   if (!local)
@@ -50,14 +50,14 @@ export function describeConflict(
   return conflictingPaths.map(({ pointer, value, parentValue }) => {
     const [localText, serverText] =
       value === undefined || parentValue === undefined
-        ? [value, parentValue].map((side) => (side === undefined ? 'nothing' : shortText(side)))
-        : shortTexts(value, parentValue);
+        ? [value, parentValue].map((side) => (side === undefined ? 'nothing' : formatShortValue(side)))
+        : formatShortValuePair(value, parentValue);
     const path = pointer === '' ? key : `${key}#${pointer}`;
     const text = value === undefined ? undefined : jsonText(value);
     const keepHint =
       text === undefined
         ? ''
-        : ` To keep yours: cg set ${shellWord(path)} ${text.length > maxInlineValueLength ? 'VALUE' : shellWord(text)}${targetFlags}`;
+        : ` To keep yours: cg set ${quoteForShell(path)} ${text.length > maxInlineValueLength ? 'VALUE' : quoteForShell(text)}${targetFlags}`;
     return `${path} is ${localText} in the file, but ${serverText} on the server.${keepHint}`;
   });
 }

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../command-line/command';
-import { exitCodes, stop } from '../command-line/command-error';
-import { compareDirectory, listDifferences, describeDifferences, convertSteps } from './compare-directory';
+import { exitCodes, abortCommand } from '../command-line/command-error';
+import { compareDirectory, listDifferences, describeDifferences, convertEnvValues } from './compare-directory';
 import { parseDirectory, readDirectory } from './local-configs';
 import { SchemasFile } from './schemas-file';
 import { warnAboutSkippedFiles, findSkippedFiles } from './skipped-files';
@@ -19,14 +19,14 @@ export const diffCommand = (): Command =>
     .action(
       withContext(async (context, directory: string, keys: readonly string[], { base }: { readonly base?: string }) => {
         if (!existsSync(directory) && keys.length > 0 && keys.every((key) => /^\d+$/.test(key)))
-          stop('failed', `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`);
+          abortCommand('failed', `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`);
         const comparison = await compareDirectory(context, directory, readDirectory(directory, keys), {
           keys,
           base,
           isDryRun: true,
         });
         if (keys.length === 0) warnAboutSkippedFiles(context.out, directory, findSkippedFiles(directory));
-        const steps = await convertSteps(context.api, comparison.plan.steps, new SchemasFile(directory));
+        const steps = await convertEnvValues(context.api, comparison.plan.steps, new SchemasFile(directory));
         const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } });
         if (differences.length > 0) process.exitCode = exitCodes.differs;
         else context.out.message(`No differences from ${comparison.project.name}.`);

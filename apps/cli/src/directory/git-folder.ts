@@ -16,8 +16,8 @@ export interface CommittedConfig {
 
 interface GitResult {
   readonly code: number;
-  readonly out: Buffer;
-  readonly err: string;
+  readonly stdout: Buffer;
+  readonly stderr: string;
 }
 
 /**
@@ -34,12 +34,12 @@ const runGit = (directory: string, args: readonly string[], input = ''): Promise
   new Promise((resolve) => {
     const options = { cwd: directory, env: gitEnvironment(), encoding: 'buffer', maxBuffer: 1024 ** 3 } as const;
     // `execFile` throws synchronously for some invalid working directories.
-    if (!existsSync(directory)) return resolve({ code: 128, out: Buffer.alloc(0), err: `${directory} does not exist` });
+    if (!existsSync(directory)) return resolve({ code: 128, stdout: Buffer.alloc(0), stderr: `${directory} does not exist` });
     const child = execFile('git', args, options, (error, stdout, stderr) =>
       resolve({
         code: error ? (typeof error.code === 'number' ? error.code : 127) : 0,
-        out: stdout,
-        err: stderr.toString(),
+        stdout,
+        stderr: stderr.toString(),
       }),
     );
     // git may exit before it has read all input.
@@ -71,15 +71,15 @@ export class GitFolder {
       runGit(directory, ['show', '--no-patch', '--format=%H %ct', 'HEAD']),
     ]);
     if (prefix.code === 127) return 'git is not installed';
-    const [, hash, seconds] = /^(\w+) (\d+)\n$/.exec(head.out.toString()) ?? [];
-    if (hash === undefined) return `git failed: ${(prefix.err || head.err).trim().replace(/\s+/g, ' ')}`;
-    const path = prefix.out.toString().replace(/\/?\n$/, '');
+    const [, hash, seconds] = /^(\w+) (\d+)\n$/.exec(head.stdout.toString()) ?? [];
+    if (hash === undefined) return `git failed: ${(prefix.stderr || head.stderr).trim().replace(/\s+/g, ' ')}`;
+    const path = prefix.stdout.toString().replace(/\/?\n$/, '');
     return new GitFolder(directory, path, hash, Number(seconds) * 1_000);
   }
 
   /** Resolves a revision to a commit hash, or to undefined if it is not in this clone. */
   async resolveCommit(commit: string): Promise<string | undefined> {
-    const { code, out: stdout } = await runGit(this.directory, [
+    const { code, stdout } = await runGit(this.directory, [
       'rev-parse',
       '--verify',
       '--quiet',
@@ -95,7 +95,7 @@ export class GitFolder {
   }
 
   async isShallow(): Promise<boolean> {
-    return (await runGit(this.directory, ['rev-parse', '--is-shallow-repository'])).out.toString().trim() === 'true';
+    return (await runGit(this.directory, ['rev-parse', '--is-shallow-repository'])).stdout.toString().trim() === 'true';
   }
 
   /** Identifies the repository, branch and directory in a way that is the same for every clone. */
@@ -105,7 +105,7 @@ export class GitFolder {
       runGit(this.directory, ['rev-parse', '--show-toplevel']),
       runGit(this.directory, ['symbolic-ref', '--quiet', '--short', 'HEAD']),
     ]);
-    const remoteUrl = (remote.out.toString() || root.out.toString()).trim();
+    const remoteUrl = (remote.stdout.toString() || root.stdout.toString()).trim();
     // Normalize, so that `https://name:token@example.com/shop/configs.git` equals `git@example.com:shop/configs`.
     const repository = remoteUrl
       .replace(/^\w+:\/\/|\.git$/g, '')
@@ -113,7 +113,7 @@ export class GitFolder {
       .replace(':', '/');
     const { GITHUB_REF_NAME, CI_COMMIT_REF_NAME, BRANCH_NAME } = process.env;
     // Some CI systems check out a detached HEAD.
-    const branch = head.out.toString().trim() || GITHUB_REF_NAME || CI_COMMIT_REF_NAME || BRANCH_NAME || '';
+    const branch = head.stdout.toString().trim() || GITHUB_REF_NAME || CI_COMMIT_REF_NAME || BRANCH_NAME || '';
     return [repository, branch, this.path].filter((part) => part !== '').join(' ');
   }
 
@@ -121,7 +121,7 @@ export class GitFolder {
   async authorsSince(commit: string | undefined): Promise<readonly string[]> {
     const range = commit === undefined ? this.head : `${commit}..${this.head}`;
     const format = '--format=<%aE>%n%(trailers:key=Co-authored-by,valueonly)';
-    const { out: stdout } = await runGit(this.directory, ['log', format, range, '--', '.']);
+    const { stdout } = await runGit(this.directory, ['log', format, range, '--', '.']);
     return [
       ...new Set(Array.from(stdout.toString().matchAll(/<([^<>\s]+)>/g), ([, address = '']) => address.toLowerCase())),
     ];
@@ -138,7 +138,7 @@ export class GitFolder {
     const path = (await this.#namesAt(commit, this.path)) ? this.path : await this.#formerPath(commit);
     const names = ((await this.#namesAt(commit, path)) ?? []).filter((name) => parseConfigFileName(name));
     const objectNames = names.map((name) => `${commit}:${path === '' ? '' : `${path}/`}${name}\n`).join('');
-    const { out: stdout } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
+    const { stdout } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
     const configs = new Map<string, CommittedConfig>();
     for (const [index, blob] of [...parseBlobs(stdout)].entries()) {
       const fileName = parseConfigFileName(names[index] ?? '');
@@ -155,7 +155,7 @@ export class GitFolder {
 
   /** Returns undefined if the directory does not exist in the commit. */
   async #namesAt(commit: string, path: string): Promise<readonly string[] | undefined> {
-    const { code, out: stdout } = await runGit(this.directory, [
+    const { code, stdout } = await runGit(this.directory, [
       'ls-tree',
       '--full-tree',
       '-z',
@@ -170,7 +170,7 @@ export class GitFolder {
    * moved from.
    */
   async #formerPath(commit: string): Promise<string> {
-    const { out: stdout } = await runGit(this.directory, [
+    const { stdout } = await runGit(this.directory, [
       'diff',
       '--name-status',
       '-z',
@@ -200,11 +200,11 @@ export class GitFolder {
       ...names.map((name) => `:(literal)${name}`),
     ]);
     const [ignored, tracked] = await Promise.all([
-      runGit(this.directory, ['check-ignore', '-z', '--stdin'], removed.out.toString()),
+      runGit(this.directory, ['check-ignore', '-z', '--stdin'], removed.stdout.toString()),
       runGit(this.directory, ['ls-files', '-t', '-z', '.']),
     ]);
-    const sparse = splitOnNul(tracked.out).flatMap((line) => (line.startsWith('S ') ? [line.slice(2)] : []));
-    return new Set([...splitOnNul(ignored.out), ...sparse]);
+    const sparse = splitOnNul(tracked.stdout).flatMap((line) => (line.startsWith('S ') ? [line.slice(2)] : []));
+    return new Set([...splitOnNul(ignored.stdout), ...sparse]);
   }
 }
 

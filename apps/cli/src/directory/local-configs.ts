@@ -2,14 +2,14 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import type { JsonValue } from '@config-guardian/values';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { Extension } from '../files/extensions';
 import { fileFormats, isExtension } from '../files/extensions';
 import type { FileText } from '../files/file-text';
 import { decodeFile, encodeFile } from '../files/file-text';
 import { FormatError } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
-import { reasonOf } from '../files/system-error';
+import { systemErrorReason } from '../files/system-error';
 
 /** A config stored in a local file. The file name, without its extension, is the key. */
 export interface LocalConfig {
@@ -46,9 +46,9 @@ export interface InvalidFile {
 
 /** Reads the given configs, or all configs in the directory if `keys` is empty. Fails with a list of all errors. */
 export function readDirectory(directory: string, keys: readonly string[]): ReadonlyMap<string, LocalConfig> {
-  const { configs, refused: invalidFiles } = readFiles(directory, keys);
+  const { configs, invalidFiles } = readFiles(directory, keys);
   if (invalidFiles.length > 0)
-    stop(
+    abortCommand(
       'differs',
       invalidFiles.map(({ message }) => message),
     );
@@ -59,7 +59,7 @@ export function readDirectory(directory: string, keys: readonly string[]): Reado
 export function readFiles(
   directory: string,
   keys: readonly string[],
-): { readonly configs: ReadonlyMap<string, LocalConfig>; readonly refused: readonly InvalidFile[] } {
+): { readonly configs: ReadonlyMap<string, LocalConfig>; readonly invalidFiles: readonly InvalidFile[] } {
   const configs = new Map<string, LocalConfig>();
   const invalidFiles: InvalidFile[] = [];
   for (const name of listDirectory(directory)) {
@@ -82,7 +82,7 @@ export function readFiles(
       addError(`${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
     }
   }
-  return { configs, refused: invalidFiles };
+  return { configs, invalidFiles };
 }
 
 /** Updates the file's content, preserving comments and unchanged parts. Throws if the format cannot represent it. */
@@ -99,8 +99,8 @@ function listDirectory(directory: string): readonly string[] {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT')
-      stop('failed', `Directory "${directory}" does not exist. To create it, run: cg pull ${directory}`);
-    if (code === 'ENOTDIR') stop('failed', `${directory} is not a directory.`);
-    return stop('failed', `Cannot read ${directory}: ${reasonOf(error as Error)}.`);
+      abortCommand('failed', `Directory "${directory}" does not exist. To create it, run: cg pull ${directory}`);
+    if (code === 'ENOTDIR') abortCommand('failed', `${directory} is not a directory.`);
+    return abortCommand('failed', `Cannot read ${directory}: ${systemErrorReason(error as Error)}.`);
   }
 }

@@ -5,12 +5,12 @@ import { shorten } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import type { ChangeRequestDetails } from '../change-requests/request';
 import { shortId, showItems } from '../change-requests/request';
-import { commitIn, maxNoteLength } from './applied-commits';
+import { parseCommitNote, maxNoteLength } from './applied-commits';
 import { isNullCommit } from './commit-merge-base';
 import type { GitFolder } from './git-folder';
 
@@ -24,7 +24,7 @@ const shortHashLength = 12;
  * without a reason. `findUnpublished` parses the base commit from it, so that the next merge can include the same
  * changes if this change request is never published.
  */
-export function formatMergeNote({ base, folder: { head } }: Merge, note: string | undefined): string {
+export function formatMergeNote({ base, folder: { head } }: MergeRange, note: string | undefined): string {
   // The leading "S" or "s" is added below.
   const rangeSuffix = `ince ${base.slice(0, shortHashLength)} (commit ${head})`;
   // Remove the commit from the user's note if it is already there.
@@ -35,11 +35,11 @@ export function formatMergeNote({ base, folder: { head } }: Merge, note: string 
 }
 
 /** The commits that a CI run applies: everything after `base`. */
-export interface Merge {
+export interface MergeRange {
   readonly folder: GitFolder;
   readonly base: string;
   /** An unpublished change request from an earlier run. Set only if this run also opens a change request. */
-  readonly earlier: EarlierRequest | undefined;
+  readonly earlierRequest: EarlierRequest | undefined;
 }
 
 /** A change request opened by an earlier run, with the commit range that it covers. */
@@ -59,7 +59,7 @@ export async function findUnpublished(
   api: Api,
   { id: projectId }: Project,
   folder: GitFolder,
-  onStaleCheckout: (reason: string) => void = (reason) => stop('differs', `Nothing was changed. ${reason}`),
+  onStaleCheckout: (reason: string) => void = (reason) => abortCommand('differs', `Nothing was changed. ${reason}`),
 ): Promise<EarlierRequest | undefined> {
   const query = { projectId, limit: maxRequests };
   const { items } = await api.get<ApiSchemas['PageOfRequestDto']>('/v1/requests', query);
@@ -68,7 +68,7 @@ export async function findUnpublished(
     const request = await api.get<ChangeRequestDetails>(`/v1/requests/${id}`);
     // The first event has the original note. Later events have the notes of editors and reviewers.
     const note = request.events[0]?.note ?? null;
-    const [head, shortBase] = [commitIn(note), /(?:^S|, s)ince ([0-9a-f]{12}) \(commit \w+\)$/.exec(note ?? '')?.[1]];
+    const [head, shortBase] = [parseCommitNote(note), /(?:^S|, s)ince ([0-9a-f]{12}) \(commit \w+\)$/.exec(note ?? '')?.[1]];
     if (head === undefined || shortBase === undefined) continue;
     const base = /^0+$/.test(shortBase) ? '0'.repeat(head.length) : await folder.resolveCommit(shortBase);
     if (base === undefined || !(await belongsToFolder(request, folder, base))) continue;
@@ -93,10 +93,10 @@ type MergeContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
  */
 export async function isAlreadyRequested(
   { out }: MergeContext,
-  merge: Merge | undefined,
+  merge: MergeRange | undefined,
   { at, until }: ChangeOptions,
 ): Promise<boolean> {
-  const { request, head } = merge?.earlier ?? {};
+  const { request, head } = merge?.earlierRequest ?? {};
   if (!request || head !== merge?.folder.head || at !== undefined || until !== undefined) return false;
   if (request.isBehind || !['open', 'approved'].includes(request.state)) return false;
   showItems(out, request);
@@ -108,8 +108,8 @@ export async function isAlreadyRequested(
  * Withdraws the change request of an earlier merge when a later merge leaves nothing to change, so that the outdated
  * change request cannot be published.
  */
-export async function withdrawEarlier({ api, out }: MergeContext, merge: Merge | undefined): Promise<void> {
-  const { request } = merge?.earlier ?? {};
+export async function withdrawEarlierRequest({ api, out }: MergeContext, merge: MergeRange | undefined): Promise<void> {
+  const { request } = merge?.earlierRequest ?? {};
   if (!request || request.state === 'withdrawn') return;
   await api.change('POST', `/v1/requests/${request.id}/withdraw`, {
     note: 'Superseded by a later merge that leaves nothing to change.',
@@ -141,7 +141,7 @@ const hashOf = (parts: readonly string[]): string => createHash('sha256').update
  * same source.
  */
 export async function describeOrigin(
-  { folder, merge }: { readonly folder: GitFolder | string; readonly merge: Merge | undefined },
+  { folder, merge }: { readonly folder: GitFolder | string; readonly merge: MergeRange | undefined },
   directory: string,
   keys: readonly string[],
 ): Promise<{ readonly authors?: readonly string[]; readonly source: string }> {

@@ -41,7 +41,7 @@ export interface Conflict {
   /** Undefined when the config was deleted. */
   readonly stored: StoredConfig | undefined;
   /** The paths that both sides changed differently. Undefined if the base is unknown. */
-  readonly places?: readonly Override[];
+  readonly conflictingPaths?: readonly Override[];
 }
 
 type Outcome =
@@ -56,9 +56,9 @@ export interface Plan {
   readonly steps: readonly Step[];
   readonly conflicts: readonly Conflict[];
   /** Keys that changed only on the server. */
-  readonly newer: readonly string[];
+  readonly outdatedKeys: readonly string[];
   /** Configs whose file matches the server. */
-  readonly same: readonly StoredConfig[];
+  readonly unchangedConfigs: readonly StoredConfig[];
 }
 
 /** The maximum number of concurrent lookups on the server and in git. */
@@ -88,8 +88,8 @@ export async function createPlan(
       (outcome) => outcome.kind === 'create' || outcome.kind === 'update' || outcome.kind === 'delete',
     ),
     conflicts: classified.filter((outcome) => outcome.kind === 'conflict'),
-    newer: classified.flatMap((outcome) => (outcome.kind === 'newer' ? [outcome.key] : [])),
-    same: classified.flatMap((outcome) => (outcome.kind === 'same' ? [outcome.stored] : [])),
+    outdatedKeys: classified.flatMap((outcome) => (outcome.kind === 'newer' ? [outcome.key] : [])),
+    unchangedConfigs: classified.flatMap((outcome) => (outcome.kind === 'same' ? [outcome.stored] : [])),
   };
 }
 
@@ -105,7 +105,7 @@ async function classify(
   const conflict: Conflict = { kind: 'conflict', key, local, stored };
   if (!local) {
     if (!stored || base === undefined) return undefined;
-    return isSameJsonValue(base, stored.content) ? { kind: 'delete', stored } : { ...conflict, places: [] };
+    return isSameJsonValue(base, stored.content) ? { kind: 'delete', stored } : { ...conflict, conflictingPaths: [] };
   }
   if (!stored) {
     if (base !== undefined) return isSameJsonValue(base, local.value) ? { kind: 'newer', key } : conflict;
@@ -115,7 +115,7 @@ async function classify(
   // If the server is unchanged, skip the merge to keep the file's field order.
   if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, isMerged: false };
   const { content = null, kept: conflictingPaths } = mergeDocuments(base, stored.content, local.value);
-  if (conflictingPaths.length > 0) return { ...conflict, places: conflictingPaths };
+  if (conflictingPaths.length > 0) return { ...conflict, conflictingPaths };
   if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key };
   return {
     kind: 'update',

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import { defineCommand, asOfOption, withContext } from '../command-line/command';
-import { count } from '../command-line/output';
-import { stop } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
+import { abortCommand } from '../command-line/command-error';
 import type { Lines } from '../command-line/terminal-text';
 import { hangingIndent, toLines } from '../command-line/terminal-text';
 import { fetchSchemaNames } from '../configs/find-schema';
@@ -30,7 +30,7 @@ interface Options {
   readonly asOf?: string;
 }
 
-const noFiles: ReturnType<typeof readFiles> = { configs: new Map(), refused: [] };
+const noFiles: ReturnType<typeof readFiles> = { configs: new Map(), invalidFiles: [] };
 
 export const pullCommand = (): Command =>
   defineCommand('pull', "Write a project's configs to files, preserving comments and local changes", [
@@ -49,10 +49,10 @@ export const pullCommand = (): Command =>
     .action(
       withContext(async (context, directory: string, keys: readonly string[], options: Options) => {
         const { format, force = false, asOf } = options;
-        const { configs: files, refused: invalidFiles } = existsSync(directory) ? readFiles(directory, keys) : noFiles;
+        const { configs: files, invalidFiles } = existsSync(directory) ? readFiles(directory, keys) : noFiles;
         const replaceableFiles = requireReplaceable(invalidFiles, files, force);
         const comparison = await compareDirectory(context, directory, files, { keys, asOf });
-        const { project, server: serverConfigs, pulledVersions, plan } = comparison;
+        const { project, serverConfigs, pulledVersions, plan } = comparison;
         const schemas = new SchemasFile(directory);
         const schemaNames = await fetchSchemaNames(
           context.api,
@@ -97,7 +97,7 @@ export const pullCommand = (): Command =>
           if (isMerged) write(stored.key, () => updateFile(local, local.value));
           if (!skipReasons.has(stored.key)) pulledVersions?.record(stored);
         }
-        for (const stored of plan.same) pulledVersions?.record(stored);
+        for (const stored of plan.unchangedConfigs) pulledVersions?.record(stored);
         try {
           pulledVersions?.save();
           schemas.save();
@@ -105,7 +105,7 @@ export const pullCommand = (): Command =>
           abortPull(error, writtenCount, comparison, directory);
         }
         context.out.message(
-          `Wrote ${count(writtenCount, 'file')}. ${project.name} ${asOf === undefined ? 'has' : 'had'} ${count(serverConfigs.size, 'config')}.`,
+          `Wrote ${formatCount(writtenCount, 'file')}. ${project.name} ${asOf === undefined ? 'has' : 'had'} ${formatCount(serverConfigs.size, 'config')}.`,
         );
         if (!force)
           for (const conflict of plan.conflicts)
@@ -124,7 +124,7 @@ export const pullCommand = (): Command =>
         const hint =
           `Run \`cg diff ${directory}${context.targetFlags}\` to see the differences, or add --force to take the server's ` +
           `version and ${backupHint}.`;
-        if (skipReasons.size > 0) stop('differs', [...[...skipReasons].flatMap(describeSkipped), hint]);
+        if (skipReasons.size > 0) abortCommand('differs', [...[...skipReasons].flatMap(describeSkipped), hint]);
       }),
     );
 
@@ -149,7 +149,7 @@ function requireReplaceable(
   const hint = hasNoDuplicates
     ? ["Use --force to replace them with the server's version. A copy of each is kept."]
     : [];
-  return stop('differs', [...invalidFiles.map(({ message }) => message), ...hint]);
+  return abortCommand('differs', [...invalidFiles.map(({ message }) => message), ...hint]);
 }
 
 /** Errors that only affect one file, so the pull can continue. */
@@ -171,7 +171,7 @@ const describeFileError = (error: unknown): string | undefined =>
 function abortPull(
   error: unknown,
   writtenCount: number,
-  { pulledVersions, target: targetFlags }: Comparison,
+  { pulledVersions, targetFlags }: Comparison,
   directory: string,
 ): never {
   if ((error as NodeJS.ErrnoException).code === undefined) throw error;
@@ -181,9 +181,9 @@ function abortPull(
     // The disk may be too full even to save the versions. That is harmless: the next pull finds that the files match
     // the server.
   }
-  return stop('failed', [
+  return abortCommand('failed', [
     (error as Error).message,
-    `Wrote ${count(writtenCount, 'file')} before the error. The others are unchanged. To continue, run: cg pull ` +
+    `Wrote ${formatCount(writtenCount, 'file')} before the error. The others are unchanged. To continue, run: cg pull ` +
       `${directory}${targetFlags}`,
   ]);
 }
@@ -197,11 +197,11 @@ const deletedKeys = ({ plan }: Comparison): readonly string[] =>
  * conflicts and removed files.
  */
 function keysToWrite(comparison: Comparison, force: boolean): readonly string[] {
-  const { plan, files, server: serverConfigs } = comparison;
+  const { plan, files, serverConfigs } = comparison;
   const locallyChanged = new Set([...plan.steps.map(keyOf), ...plan.conflicts.map(({ key }) => key)]);
   const newKeys = [...serverConfigs.keys()].filter((key) => !files.has(key) && !locallyChanged.has(key));
   return [
-    ...plan.newer,
+    ...plan.outdatedKeys,
     ...newKeys,
     ...(force ? [...plan.conflicts.map(({ key }) => key), ...deletedKeys(comparison)] : []),
   ];

@@ -52,7 +52,7 @@ export class PulledMergeBase implements MergeBase {
 
   /** A config that has a history on the server was deleted, possibly by a colleague after its file arrived through git. */
   async mayBeDeleted(key: string): Promise<boolean> {
-    const { done } = await listRevisions(this.api, this.project, key, { page: 1, content: false }).next();
+    const { done } = await listRevisions(this.api, this.project, key, { pageSize: 1, content: false }).next();
     return done !== true;
   }
 

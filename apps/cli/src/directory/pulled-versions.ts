@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isJsonArray, isJsonObject, jsonText, getOwnField, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { StoredConfig } from '../configs/stored-config';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
@@ -113,7 +113,7 @@ function readStateFile(file: string): StateFile {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as StateFile;
   } catch {
-    return stop('failed', `${file} is corrupt. Delete it and run cg pull to recreate it.`);
+    return abortCommand('failed', `${file} is corrupt. Delete it and run cg pull to recreate it.`);
   }
 }
 

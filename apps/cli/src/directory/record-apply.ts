@@ -39,8 +39,8 @@ export function recordApplied(
   changeset: Changeset,
   out: Output,
 ): void {
-  if (!pulledVersions || (steps.length === 0 && plan.same.every((stored) => pulledVersions.isCurrent(stored)))) return;
-  for (const stored of plan.same) pulledVersions.record(stored);
+  if (!pulledVersions || (steps.length === 0 && plan.unchangedConfigs.every((stored) => pulledVersions.isCurrent(stored)))) return;
+  for (const stored of plan.unchangedConfigs) pulledVersions.record(stored);
   const versions = new Map(changeset.items.map(({ key, version }) => [key, version]));
   for (const step of steps) {
     if (step.kind === 'delete') {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { fileFormats } from '../files/extensions';
 import type { Comparison } from './compare-directory';
 import { guessKey, configFileRule } from './skipped-files';
@@ -7,7 +7,7 @@ import { guessKey, configFileRule } from './skipped-files';
 /** What a scan of the directory found besides the config files. */
 interface DirectoryScan {
   readonly directory: string;
-  readonly unread: readonly string[];
+  readonly skippedFiles: readonly string[];
   /** Whether the user passed explicit keys. */
   readonly hasExplicitKeys: boolean;
 }
@@ -17,8 +17,8 @@ interface DirectoryScan {
  * moved, ignored or excluded from the checkout, and then its config must not be deleted.
  */
 export async function requireSafePrune(
-  { plan, files, server: serverConfigs, folder, project, target: targetFlags }: Comparison,
-  { directory, unread: skippedFiles, hasExplicitKeys }: DirectoryScan,
+  { plan, files, serverConfigs, folder, project, targetFlags }: Comparison,
+  { directory, skippedFiles, hasExplicitKeys }: DirectoryScan,
 ): Promise<void> {
   const keys = [
     ...plan.steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : [])),
@@ -41,7 +41,7 @@ export async function requireSafePrune(
       if (excluded.has(name)) warnings.push(`${join(directory, name)} is excluded by git and may exist elsewhere.`);
   }
   if (warnings.length > 0)
-    stop('differs', [
+    abortCommand('differs', [
       `Nothing was changed: --prune would delete ${keys.join(', ')}, which may be unintended.`,
       ...warnings,
       configFileRule,

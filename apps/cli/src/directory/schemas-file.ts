@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isJsonObject, setOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { decodeFile, encodeFile } from '../files/file-text';
 import { FormatError } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
@@ -51,6 +51,6 @@ function readNames(path: string): Record<string, JsonValue> {
     throw new FormatError('Expected lines of the form KEY: SCHEMA_NAME.');
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    return stop('differs', `${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
+    return abortCommand('differs', `${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
   }
 }

@@ -3,8 +3,8 @@ import type { InputError } from '../api/api-error';
 import type { Api } from '../api/api';
 import type { ApiSchemas } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
-import { count } from '../command-line/output';
-import { stop } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
+import { abortCommand } from '../command-line/command-error';
 import { findSchema } from '../configs/find-schema';
 import type { ChangesetItem } from '../change-requests/open-request';
 import { isApprovalError } from '../change-requests/open-request';
@@ -50,7 +50,7 @@ export async function toChangesetItems(
   }
   const bytes = items.reduce((sum, item) => sum + Buffer.byteLength(jsonText(item)), 0);
   if (items.length > limits.items || bytes > limits.bytes)
-    stop(
+    abortCommand(
       'failed',
       `Cannot apply ${items.length} configs (${bytes} bytes) at once: the limit is ${limits.items} configs and ` +
         `${limits.bytes} bytes. Nothing was sent. Apply them in batches: cg apply DIR KEY...`,
@@ -67,8 +67,8 @@ function requireSchemas(steps: readonly Step[], schemas: SchemasFile): void {
   const [subject, pronoun] =
     withoutSchema.length === 1
       ? [`${first.path} is a new config`, 'it']
-      : [`${first.path} and ${count(withoutSchema.length - 1, 'other file')} are new configs`, 'them'];
-  stop('differs', [
+      : [`${first.path} and ${formatCount(withoutSchema.length - 1, 'other file')} are new configs`, 'them'];
+  abortCommand('differs', [
     `${subject}. Specify the schema for ${pronoun} in ${schemas.path}:`,
     ...yamlFile
       .write(Object.fromEntries(withoutSchema.map(({ key }) => [key, 'NAME'])))
@@ -92,11 +92,11 @@ export async function withFileLocations<Result extends Changeset | undefined>(
 ): Promise<Result> {
   const result = await send().catch((error: unknown) => {
     if (!(error instanceof ApiError) || error.errors.length === 0) throw error;
-    return stop(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, targetFlags));
+    return abortCommand(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, targetFlags));
   });
   // Only a dry run returns errors in its items.
   const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isApprovalError(error)) ?? [];
-  return errors.length === 0 ? result : stop('differs', describeErrors(errors, steps, targetFlags));
+  return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
 }
 
 function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {

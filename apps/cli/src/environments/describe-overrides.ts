@@ -1,5 +1,5 @@
 import type { ApiSchemas } from '../api/api-schemas';
-import { shortText, shortTexts } from '../command-line/output';
+import { formatShortValue, formatShortValuePair } from '../command-line/output';
 
 /**
  * A value that an environment overrides. `parentValue` is the base project's value, `combines` is the number of
@@ -16,12 +16,12 @@ export function describeKeptOverride(
   { key, pointer, value, parentValue, combines, isCut }: Override,
 ): string {
   if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${describeCount(combines)}.`;
-  const values = isCut ? '(values omitted)' : shortTexts(value, parentValue).join(', not ');
+  const values = isCut ? '(values omitted)' : formatShortValuePair(value, parentValue).join(', not ');
   return `${environment} keeps its override of ${key}${pointer}${isCut ? '' : ':'} ${values}.`;
 }
 
 /** Describes an override that a promotion removes because the base project now has the same value. */
 export function describeRemovedOverride({ key, pointer, value, combines, isCut }: Override): string {
   if (combines !== undefined) return `Overrides in ${key} now match the base project: ${describeCount(combines)}.`;
-  return `Removed the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${shortText(value)}`}.`;
+  return `Removed the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${formatShortValue(value)}`}.`;
 }

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-word';
 import type { Project } from '../projects/find-project';
 import { showKey } from '../projects/show-key';
 
@@ -37,7 +37,7 @@ const createCommand = (): Command =>
         });
         await showKey(context.out, created, { id: created.id, projectLabel: `${name}/${environmentName}` });
         context.out.message(
-          `Created ${name}/${environmentName}. It is empty. To copy the configs of ${name} into it, run: cg promote ${shellWord(environmentName)}`,
+          `Created ${name}/${environmentName}. It is empty. To copy the configs of ${name} into it, run: cg promote ${quoteForShell(environmentName)}`,
         );
       }),
     );

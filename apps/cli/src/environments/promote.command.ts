@@ -3,8 +3,8 @@ import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-word';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
 import { describeChanges, describeSchemas } from '../configs/describe-changes';
@@ -13,7 +13,7 @@ import type { Project } from '../projects/find-project';
 import { findEnvironment } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
-import { approvalHint, changeOrRequest, isApprovalError } from '../change-requests/open-request';
+import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import { describeRemovedOverride, describeKeptOverride } from './describe-overrides';
 import { findBaseProject } from './environments.command';
@@ -60,8 +60,8 @@ export const promoteCommand = (): Command =>
           api.change('POST', `/v1/projects/${environment.id}/promotions`, { ...selection, note, dryRun, emergency });
         const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
         const buildDraft = () => ({ title, note, promotion: { projectId: environment.id, ...selection } });
-        const projectArgument = shellWord(`${baseProject.name}/${name}`);
-        const promotion = await (dryRun ? promote() : changeOrRequest(context, options, buildDraft, promote)).catch(
+        const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
+        const promotion = await (dryRun ? promote() : applyOrOpenRequest(context, options, buildDraft, promote)).catch(
           (error: unknown) => {
             if (error instanceof ApiError) error.advice = missingSecretHints(error.errors, ` -p ${projectArgument}`);
             if (!(error instanceof ApiError) || error.code !== 'request-not-ready') throw error;
@@ -82,7 +82,7 @@ export const promoteCommand = (): Command =>
           items.flatMap((item) => item.errors ?? []),
           ` -p ${projectArgument}`,
         );
-        if (errors.length > 0) stop('differs', [...errors, ...hints]);
+        if (errors.length > 0) abortCommand('differs', [...errors, ...hints]);
         if (items.length === 0) return out.message(`${name} is already up to date.`);
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
@@ -106,7 +106,7 @@ async function suggestPromotingFrom(context: Context, baseProject: Project, envi
   if (!sibling) return;
   const { name } = sibling;
   context.out.message(
-    `These versions come directly from ${baseProject.name}. To promote only the versions in ${name}, use --from ${shellWord(name)}`,
+    `These versions come directly from ${baseProject.name}. To promote only the versions in ${name}, use --from ${quoteForShell(name)}`,
   );
 }
 

@@ -1,5 +1,5 @@
 import type { Context } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-word';
 import type { Project } from '../projects/find-project';
 
 /** Lists the project's environments in which the user has a role. */
@@ -21,7 +21,7 @@ export async function remindToPromote(
   const names = [first, ...others].map(({ name }) => name).join(', ');
   const keyArguments = keys.length > maxListedKeys ? '' : ` ${keys.join(' ')}`;
   context.out.message(
-    `Not yet promoted to any environment (${names}). To promote it, run: cg promote ${shellWord(first.name)}${keyArguments} ` +
-      `-p ${shellWord(project.name)}`,
+    `Not yet promoted to any environment (${names}). To promote it, run: cg promote ${quoteForShell(first.name)}${keyArguments} ` +
+      `-p ${quoteForShell(project.name)}`,
   );
 }

@@ -9,7 +9,7 @@ import {
 } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
-import { lineAt, FormatError, cannotEditInPlace, parsesTo } from './file-format';
+import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
 
 /** One NAME=value line. `offset` and `end` delimit the whole line. */
 interface Entry {
@@ -60,7 +60,7 @@ export const envFile: FileFormat = {
     const added = Object.fromEntries(Object.entries(newVariables).filter(([name]) => !existingNames.has(name)));
     const lines = Object.keys(added).length === 0 ? '' : envFile.write(added);
     const edited = updatedText + (lines === '' || updatedText === '' || updatedText.endsWith('\n') ? '' : '\n') + lines;
-    if (!parsesTo(envFile, edited, newVariables)) throw new FormatError(cannotEditInPlace);
+    if (!parsesTo(envFile, edited, newVariables)) throw new FormatError(cannotEditInPlaceMessage);
     return edited;
   },
   lineOf: (text, [name]) => lineAt(text, parseEntries(text).find((entry) => entry.name === name)?.offset ?? 0),

@@ -31,7 +31,7 @@ export class FormatError extends Error {
 
 export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
-export const cannotEditInPlace =
+export const cannotEditInPlaceMessage =
   'Cannot apply the change while preserving the rest of the file. Edit the file manually, or delete it first.';
 
 /** Whether the text parses to this value. Used to verify an edit before it is written. */

@@ -12,7 +12,7 @@ import {
 import type { JsonValue, PatchOperation } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
 import { insertChildren, removeChild } from './json-edits';
-import { lineAt, FormatError, cannotEditInPlace, parsesTo } from './file-format';
+import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
 
 /** The limit is higher than the server's, so that the server reports a value that is nested too deeply. */
 const limits = { maxDepth: 1_000 };
@@ -42,7 +42,7 @@ export const jsonFile: FileFormat = {
       edited = batch[0]?.op === 'replace' ? replaceValues(edited, batch) : addOrRemove(edited, batch);
       at += batch.length;
     }
-    if (!parsesTo(jsonFile, edited, value)) throw new FormatError(cannotEditInPlace);
+    if (!parsesTo(jsonFile, edited, value)) throw new FormatError(cannotEditInPlaceMessage);
     return edited;
   },
   lineOf(text, tokens) {

@@ -2,7 +2,7 @@ import { readlinkSync, realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
 /** Resolves the file that a write to `path` would reach. Unlike `realpath`, this also follows dangling symlinks. */
-export function linkTarget(path: string): string {
+export function resolveLinkTarget(path: string): string {
   try {
     return realpathSync.native(path);
   } catch (error) {
@@ -10,7 +10,7 @@ export function linkTarget(path: string): string {
   }
   try {
     // A symlink cycle fails above with ELOOP, so this recursion terminates.
-    return linkTarget(resolve(realpathSync.native(dirname(path)), readlinkSync(path)));
+    return resolveLinkTarget(resolve(realpathSync.native(dirname(path)), readlinkSync(path)));
   } catch {
     return path;
   }

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { reasonOf } from './system-error';
+import { systemErrorReason } from './system-error';
 
 /** Creates a directory and its parents if needed. A thrown error keeps the file system's error code. */
 export function makeFolder(path: string, mode = 0o777): void {
@@ -13,7 +13,7 @@ export function makeFolder(path: string, mode = 0o777): void {
     // Another process created it first.
     if (isFolder(path)) return;
     const { code } = error as NodeJS.ErrnoException;
-    const reason = code === 'EEXIST' ? 'a file with that name exists' : reasonOf(error as Error);
+    const reason = code === 'EEXIST' ? 'a file with that name exists' : systemErrorReason(error as Error);
     throw Object.assign(new Error(`Cannot create the directory ${path}: ${reason}.`), { code });
   }
 }

@@ -1,13 +1,13 @@
 import { chmodSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { linkTarget } from './link-target';
-import { reasonOf } from './system-error';
+import { resolveLinkTarget } from './link-target';
+import { systemErrorReason } from './system-error';
 
 /**
  * Replaces a file atomically, preserving symlinks and permissions. A thrown error keeps the file system's error code.
  */
 export function replaceFile(path: string, text: string | Buffer, mode?: number): void {
-  const target = linkTarget(path);
+  const target = resolveLinkTarget(path);
   const existingMode = statSync(target, { throwIfNoEntry: false })?.mode;
   const tempPath = join(dirname(target), `.${basename(target).slice(0, 200)}.${process.pid}.new`);
   try {
@@ -23,5 +23,5 @@ export function replaceFile(path: string, text: string | Buffer, mode?: number):
 
 /** Node's message names the temporary file or no file at all, so name the user's file instead. */
 function toWriteError(path: string, error: NodeJS.ErrnoException): Error {
-  return Object.assign(new Error(`Cannot write ${path}: ${reasonOf(error)}.`), { code: error.code });
+  return Object.assign(new Error(`Cannot write ${path}: ${systemErrorReason(error)}.`), { code: error.code });
 }

@@ -43,7 +43,7 @@ function* candidateEdits(
   const document = parseDocument(text, { ...parseOptions, keepSourceTokens: true });
   if (document.errors.length > 0 || !document.contents) return;
   for (const allowsBlockScalars of [true, false]) {
-    const style = { ...baseStyle, hasBlocks: allowsBlockScalars };
+    const style = { ...baseStyle, allowsBlockScalars };
     const editor = new YamlEditor(text, document, style, new Set());
     const edited = editor.edit(before, after);
     if (edited !== undefined) yield edited;
@@ -117,7 +117,7 @@ class YamlEditor {
   }
 
   #isSame(a: JsonValue, b: JsonValue): boolean {
-    return this.#ids.of(a) === this.#ids.of(b);
+    return this.#ids.idOf(a) === this.#ids.idOf(b);
   }
 
   #editValue(entry: Entry, column: number, isFlow: boolean, before: JsonValue, after: JsonValue): void {
@@ -182,7 +182,7 @@ class YamlEditor {
 
   #editSequence(list: YAMLSeq, before: readonly JsonValue[], after: readonly JsonValue[]): boolean {
     const entries = entriesOf(list);
-    const ids = (items: readonly JsonValue[]): number[] => items.map((item) => this.#ids.of(item));
+    const ids = (items: readonly JsonValue[]): number[] => items.map((item) => this.#ids.idOf(item));
     const { steps } = alignItems(ids(before), ids(after), maxAlignmentCells);
     if (!steps.some((step) => step === 'keep' || step === 'change')) return steps.length === 0;
     const isFlow = list.flow === true;

@@ -3,7 +3,7 @@ import { isMap, isPair, isScalar, isSeq, parseDocument } from 'yaml';
 import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
 import { isSameJsonValue } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
-import { lineAt, FormatError, cannotEditInPlace, parsesTo } from './file-format';
+import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
 import { editYaml } from './yaml-edits';
 
 /** The failsafe schema leaves all scalars as strings. */
@@ -31,7 +31,7 @@ export const yamlFile: FileFormat = {
       const validText = [edited, `${edited}\n`].find((candidate) => parsesTo(yamlFile, candidate, value));
       if (validText !== undefined) return endsInBlock(validText) ? `${validText}\n` : validText;
     }
-    throw new FormatError(cannotEditInPlace);
+    throw new FormatError(cannotEditInPlaceMessage);
   },
   lineOf(text, tokens) {
     const document = parse(text);

@@ -10,7 +10,7 @@ export interface Style {
   /** Whether sequence items are indented relative to their key. */
   readonly indentSeq: boolean;
   /** Whether multi-line strings may be written as block scalars, which can absorb the lines that follow them. */
-  readonly hasBlocks: boolean;
+  readonly allowsBlockScalars: boolean;
 }
 
 export function detectStyle(text: string): Pick<Style, 'indent' | 'indentSeq'> {
@@ -35,7 +35,7 @@ export function renderAfterIndicator(indicator: ':' | '-', value: JsonValue, col
 }
 
 /** Renders a whole document, ending with a line break. */
-export function renderDocument(value: JsonValue, { hasBlocks: allowsBlockScalars, ...style }: Style): string {
+export function renderDocument(value: JsonValue, { allowsBlockScalars, ...style }: Style): string {
   const document = parseDocument(yamlText(value), { schema: 'failsafe' });
   if (!allowsBlockScalars) quoteBlocks(document);
   return escapeLegacyLineBreaks(document.toString({ lineWidth: 0, ...style }));

@@ -2,11 +2,11 @@ import type { ChildProcess } from 'node:child_process';
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { toShellExitCode } from '../command-line/signals';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { printMessage } from '../command-line/terminal-text';
 import { ProcessTree } from './process-tree';
 
-export const tooManyVariables = 'The environment variables are too large for this system to pass to a program.';
+export const environmentTooLargeMessage = 'The environment variables are too large for this system to pass to a program.';
 
 /** Starts a program that inherits stdio. `advice` is appended to the error if the environment is too large. */
 export function startProgram(
@@ -19,7 +19,7 @@ export function startProgram(
     return new ProcessTree(name, args, { env: variables, stdio: 'inherit', sharesTerminal: hasTerminal() });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'E2BIG') throw error;
-    return stop('failed', `${tooManyVariables} ${advice}`);
+    return abortCommand('failed', `${environmentTooLargeMessage} ${advice}`);
   }
 }
 

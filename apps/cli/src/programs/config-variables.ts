@@ -11,12 +11,12 @@ export interface ConfigVariables {
   readonly variables: Readonly<Record<string, string>>;
   readonly nested: readonly string[];
   readonly invalidNames: readonly string[];
-  readonly long: readonly string[];
-  readonly withNul: readonly string[];
+  readonly tooLong: readonly string[];
+  readonly fieldsWithNul: readonly string[];
   /** Fields that control how programs start. They are in `variables` unless `safeEnv` is set. */
   readonly unsafe: readonly string[];
   /** Variables that two configs define with different values. `variables` has the first config's value. */
-  readonly clashes: readonly { readonly name: string; readonly first: string; readonly other: string }[];
+  readonly clashes: readonly { readonly name: string; readonly firstKey: string; readonly secondKey: string }[];
 }
 
 /** Linux refuses to start a program with a longer variable. The limit includes the name and two extra bytes. */
@@ -27,7 +27,7 @@ const isTooLong = (name: string, text: string): boolean =>
   Buffer.byteLength(name) + Buffer.byteLength(text) + 2 > maxVariableBytes;
 
 /** Turns each top-level field into a variable of the same name. A scalar config uses its key as the name. */
-export function configVariables(
+export function toConfigVariables(
   configs: Iterable<{ readonly key: string; readonly content: JsonValue }>,
   safeEnv: boolean,
 ): ConfigVariables {
@@ -38,7 +38,7 @@ export function configVariables(
   const tooLong: string[] = [];
   const fieldsWithNul: string[] = [];
   const unsafe: string[] = [];
-  const clashes: { name: string; first: string; other: string }[] = [];
+  const clashes: { name: string; firstKey: string; secondKey: string }[] = [];
   for (const { key, content } of configs) {
     const converted = toEnvVariables(isJsonObject(content) ? content : { [key]: content });
     nested.push(...converted.nested.map((name) => `${key}#/${name}`));
@@ -54,8 +54,8 @@ export function configVariables(
       else if (firstKey === undefined) {
         setOwnField(variables, name, text);
         keyByVariable.set(name, key);
-      } else if (variables[name] !== text) clashes.push({ name, first: firstKey, other: key });
+      } else if (variables[name] !== text) clashes.push({ name, firstKey, secondKey: key });
     }
   }
-  return { variables, nested, invalidNames, long: tooLong, withNul: fieldsWithNul, unsafe, clashes };
+  return { variables, nested, invalidNames, tooLong, fieldsWithNul, unsafe, clashes };
 }

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { defineCommand, withContext } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { ConfigItem } from '../configs/stored-config';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
@@ -33,7 +33,7 @@ export const typesCommand = (): Command =>
         if (existsSync(file) && readFileSync(file, 'utf8').replaceAll('\r\n', '\n') === text)
           return out.message(`${file} is up to date with ${name}.`);
         if (check)
-          stop('differs', `${file} is out of date with ${name}. To regenerate it, run: cg types --out ${file}`);
+          abortCommand('differs', `${file} is out of date with ${name}. To regenerate it, run: cg types --out ${file}`);
         makeFolder(dirname(file));
         replaceFile(file, text);
         out.message(`Wrote the types for ${name} to ${file}.`);

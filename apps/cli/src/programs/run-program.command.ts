@@ -3,18 +3,18 @@ import { extname } from 'node:path';
 import { setOwnField, type JsonValue, tokensOf } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { Output } from '../command-line/output';
 import { dieBySignal, withSignalHandler, isStopSignal, toShellExitCode } from '../command-line/signals';
 import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
 import { type StoredConfig, readConfigs } from '../configs/stored-config';
 import { fileFormats, isExtension } from '../files/extensions';
-import { reasonOf } from '../files/system-error';
+import { systemErrorReason } from '../files/system-error';
 import type { Project } from '../projects/find-project';
-import { type SecretReference, formatReferencePath, usedSecrets } from '../secrets/secrets';
+import { type SecretReference, formatReferencePath, findActiveSecretReferences } from '../secrets/secrets';
 import { waitForExitCode, startProgram } from './child-program';
-import { configVariables } from './config-variables';
+import { toConfigVariables } from './config-variables';
 import { initWarning } from './init-process';
 import type { ProcessTree } from './process-tree';
 import { describeUnsafeVariables, withoutUnsafeVariables } from './unsafe-variables';
@@ -35,7 +35,7 @@ function requireSecretValues(secrets: readonly SecretReference[], { name }: Proj
   const variable = variableOf(first);
   const [predicate, valuePhrase] =
     missing.length === 1 ? ['is a secret', 'its value'] : ['are secrets', 'their values'];
-  stop(
+  abortCommand(
     'failed',
     hangingIndent([
       `${missing.map(formatReferencePath).join(', ')} ${predicate}. Only services can read ${valuePhrase}, using the API key of ${name}.`,
@@ -78,11 +78,11 @@ export const runCommand = (): Command =>
         const commandLine = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
         const [name, ...args] = commandLine;
         if (name === undefined)
-          stop('failed', 'Specify the command after --, for example: cg run checkout --safe-env -- node server.js');
+          abortCommand('failed', 'Specify the command after --, for example: cg run checkout --safe-env -- node server.js');
         const keys = words.slice(0, words.length - commandLine.length).map(requireKey);
         const project = await currentProject();
         const configs = await readConfigs(api, project, keys);
-        const secrets = await usedSecrets(api, project, configs);
+        const secrets = await findActiveSecretReferences(api, project, configs);
         requireSecretValues(secrets, project, mount !== undefined);
         const variables = { ...process.env, ...buildVariables(configs, secrets, out, options) };
         if (mount !== undefined) writeMount(mount, configs, keys.length === 1, safeEnv === true);
@@ -112,27 +112,27 @@ function buildVariables(
     variables,
     nested,
     invalidNames,
-    long: tooLong,
-    withNul: fieldsWithNul,
+    tooLong,
+    fieldsWithNul,
     unsafe,
     clashes,
-  } = configVariables(configs, safeEnv === true);
+  } = toConfigVariables(configs, safeEnv === true);
   const [clash] = clashes;
   if (clash)
-    stop(
+    abortCommand(
       'failed',
-      `${clash.first} and ${clash.other} define ${clash.name} with different values. Select one of them: cg run ` +
-        `${clash.other} --safe-env -- ...`,
+      `${clash.firstKey} and ${clash.secondKey} define ${clash.name} with different values. Select one of them: cg run ` +
+        `${clash.secondKey} --safe-env -- ...`,
     );
   if (tooLong.length > 0 && !hasMountFile)
-    stop(
+    abortCommand(
       'failed',
       `Too long for an environment variable: ${tooLong.join(', ')}. Use --mount FILE to pass them in a file.`,
     );
   if (tooLong.length > 0)
     out.message(`Written only to the file because they are too long for variables: ${tooLong.join(', ')}.`);
   if (fieldsWithNul.length > 0 && !hasMountFile)
-    stop(
+    abortCommand(
       'failed',
       `A variable cannot contain a NUL character: ${fieldsWithNul.join(', ')}. Correct the value, or use --mount FILE.`,
     );
@@ -159,7 +159,7 @@ function buildVariables(
 /** Writes the configs to a file that only this user can read. Never replaces an existing file. */
 function writeMount(file: string, configs: readonly StoredConfig[], isSingleConfig: boolean, safeEnv: boolean): void {
   const extension = extname(file).slice(1);
-  if (!isExtension(extension)) stop('failed', `${file} must end in .json, .yaml or .env.`);
+  if (!isExtension(extension)) abortCommand('failed', `${file} must end in .json, .yaml or .env.`);
   const contentByKey: Record<string, JsonValue> = {};
   for (const { key, content } of configs) setOwnField(contentByKey, key, content);
   const value = isSingleConfig ? (configs[0]?.content ?? null) : contentByKey;
@@ -172,9 +172,9 @@ function writeMount(file: string, configs: readonly StoredConfig[], isSingleConf
     // A full disk may leave a partial file.
     if (descriptor !== undefined) rmSync(file);
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'EEXIST') stop('failed', `${file} already exists and will not be overwritten.`);
-    const reason = reasonOf(error as Error);
-    stop('failed', code === undefined ? `${file}: ${reason}` : `Cannot write ${file}: ${reason}.`);
+    if (code === 'EEXIST') abortCommand('failed', `${file} already exists and will not be overwritten.`);
+    const reason = systemErrorReason(error as Error);
+    abortCommand('failed', code === undefined ? `${file}: ${reason}` : `Cannot write ${file}: ${reason}.`);
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }

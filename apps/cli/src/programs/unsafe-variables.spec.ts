@@ -1,4 +1,4 @@
-import { configVariables } from './config-variables';
+import { toConfigVariables } from './config-variables';
 import { isUnsafeVariable } from './unsafe-variables';
 
 describe('unsafe variables', () => {
@@ -23,7 +23,7 @@ describe('unsafe variables', () => {
 
   it('include a config with a single value whose key is such a name', () => {
     const configs = [{ key: 'PATH', content: '/tmp' }];
-    expect(configVariables(configs, false)).toMatchObject({ variables: { PATH: '/tmp' }, unsafe: ['PATH#/PATH'] });
-    expect(configVariables(configs, true).variables).toEqual({});
+    expect(toConfigVariables(configs, false)).toMatchObject({ variables: { PATH: '/tmp' }, unsafe: ['PATH#/PATH'] });
+    expect(toConfigVariables(configs, true).variables).toEqual({});
   });
 });

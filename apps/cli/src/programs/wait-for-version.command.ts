@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../command-line/command';
-import { count } from '../command-line/output';
-import { stop } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
 import { configUrlPath, requireConfig } from '../configs/stored-config';
@@ -49,14 +49,14 @@ export const waitCommand = (): Command =>
             if (blockers.length === 0)
               return out.message(
                 hangingIndent([
-                  `All instances have version ${targetVersion} of ${key} (${count(instances.items.length, 'instance')}).`,
+                  `All instances have version ${targetVersion} of ${key} (${formatCount(instances.items.length, 'instance')}).`,
                   ...instances.items.flatMap(({ app, instance, refused }) =>
                     refused ? [`${app} ${instance} will not receive further updates: its API key was rotated`] : [],
                   ),
                 ]),
               );
             if (Date.now() > deadline)
-              stop(
+              abortCommand(
                 'differs',
                 hangingIndent([`Timed out waiting for version ${targetVersion} of ${key}:`, ...blockers]),
               );

@@ -2,7 +2,7 @@ import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
 import { ApiError } from '../api/api-error';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 
 export type Project = ApiSchemas['ProjectDto'];
 
@@ -20,7 +20,7 @@ export async function findProject(api: Api, nameOrId: string | undefined): Promi
     const parent = await findByName(api, nameOrId.slice(0, slash));
     if (parent) return findEnvironment(api, parent, nameOrId.slice(slash + 1));
   }
-  return stop(
+  return abortCommand(
     'failed',
     `Project "${nameOrId}" was not found, or you have no role in it. ${await describeProjects(api)}`,
   );
@@ -34,7 +34,7 @@ export async function findEnvironment(api: Api, parent: Project, name: string): 
   const match = environments.find((environment) => environment.name === name || environment.id === name);
   if (match) return match;
   const names = environments.map((environment) => environment.name).join(', ');
-  return stop(
+  return abortCommand(
     'failed',
     `${parent.name} has no environment "${name}". ` +
       `${names === '' ? 'It has no environments.' : `Available environments: ${names}.`}`,
@@ -45,7 +45,7 @@ export async function findEnvironment(api: Api, parent: Project, name: string): 
  * Like `findProject`, but also accepts the bare name of an environment of `current`. A project with that name takes
  * precedence.
  */
-export async function findRelative(api: Api, current: Project, nameOrId: string): Promise<Project> {
+export async function findProjectOrEnvironment(api: Api, current: Project, nameOrId: string): Promise<Project> {
   const project = isId(nameOrId) ? undefined : await findByName(api, nameOrId);
   if (project) return project;
   const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
@@ -62,7 +62,7 @@ async function findOnlyProject(api: Api): Promise<Project> {
   const { items } = await api.get<ApiSchemas['PageOfProjectDto']>('/v1/projects', { limit: 2 });
   const [firstProject, secondProject] = items;
   if (firstProject && !secondProject) return firstProject;
-  return stop(
+  return abortCommand(
     'failed',
     firstProject
       ? `Specify a project with --project or CG_PROJECT. ${await describeProjects(api)}`

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { defineCommand, defineGroup, parseDurationMs, withContext } from '../command-line/command';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
@@ -96,7 +96,7 @@ const newKeyCommand = (): Command =>
         async (
           { api, out },
           projectName: string,
-          { grace: graceMs, yes }: { readonly grace?: number; readonly yes?: true },
+          { graceMs, yes }: { readonly graceMs?: number; readonly yes?: true },
         ) => {
           const project = await findProject(api, projectName);
           if (graceMs === undefined && !yes) await requireUnused(api, project, projectName);
@@ -123,7 +123,7 @@ async function requireUnused(api: Api, project: Project, projectName: string): P
     ...unreachableNodes.map(describeUnreachableNode),
     'Use --grace 24h to keep it valid for a day, or --yes to revoke it now.',
   ];
-  stop('failed', hangingIndent(lines));
+  abortCommand('failed', hangingIndent(lines));
 }
 
 const deleteCommand = (): Command =>

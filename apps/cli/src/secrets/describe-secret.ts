@@ -1,7 +1,7 @@
 import { findSecretReferences } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-word';
 import { requireConfig } from '../configs/stored-config';
 import { describeInstances } from '../deletions/deletion-preview';
 import type { Project } from '../projects/find-project';
@@ -26,7 +26,7 @@ export async function reportSecretUsage(
   if (first === undefined) {
     if (secret.namedBy.length === 0)
       out.message(
-        `No config references it yet. To use it, run: cg set 'KEY#/PATH' --secret ${shellWord(name)}${targetFlags}`,
+        `No config references it yet. To use it, run: cg set 'KEY#/PATH' --secret ${quoteForShell(name)}${targetFlags}`,
       );
     return;
   }
@@ -53,10 +53,10 @@ export async function warnAboutUnresolvedReferences(
     const { content } = await requireConfig(api, project, key);
     const reference = [...findSecretReferences(content)].find((candidate) => candidate.name === name);
     if (!reference) continue;
-    const path = shellWord(formatReferencePath({ key, ...reference }));
+    const path = quoteForShell(formatReferencePath({ key, ...reference }));
     out.message(
       `${key} references ${name} but predates this project's first secret, so services get the unresolved ` +
-        `reference. To republish it, run: cg set ${path} --secret ${shellWord(name)}${targetFlags}`,
+        `reference. To republish it, run: cg set ${path} --secret ${quoteForShell(name)}${targetFlags}`,
     );
   }
   if (namedBy.length > maxListed) out.message(`The same applies to ${namedBy.length - maxListed} more configs.`);

@@ -1,7 +1,7 @@
 import type { InputError } from '../api/api-error';
 import type { Context } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-word';
+import { abortCommand } from '../command-line/command-error';
 import { qualifiedName } from '../projects/find-project';
 import type { Project } from '../projects/find-project';
 import { listSecrets } from './secrets';
@@ -18,13 +18,13 @@ export function missingSecretHints(errors: readonly InputError[], targetFlags: s
 }
 
 const missingSecretHint = (name: string, targetFlags: string): string =>
-  `To create it, run: cg secret set ${shellWord(name)}${targetFlags}`;
+  `To create it, run: cg secret set ${quoteForShell(name)}${targetFlags}`;
 
 /** Fails if the project has no secrets at all, because the server would then store a reference as ordinary content. */
 export async function requireSecret({ api, targetFlags }: Context, project: Project, name: string): Promise<void> {
   if ((await listSecrets(api, project)).length > 0) return;
   const projectLabel = await qualifiedName(api, project);
-  stop('differs', [
+  abortCommand('differs', [
     `${projectLabel} has no secrets yet, so services would get the unresolved reference.`,
     missingSecretHint(name, targetFlags),
   ]);

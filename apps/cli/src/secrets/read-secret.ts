@@ -3,8 +3,8 @@ import { buffer } from 'node:stream/consumers';
 import { describeOuterWhitespace } from '@config-guardian/values';
 import { promptFor } from '../account/prompt';
 import type { Output } from '../command-line/output';
-import { stop } from '../command-line/command-error';
-import { reasonOf } from '../files/system-error';
+import { abortCommand } from '../command-line/command-error';
+import { systemErrorReason } from '../files/system-error';
 
 /** Reads a secret's value from a file, from standard input, or from a hidden prompt. */
 export async function readSecret(name: string, file: string | undefined, out: Output): Promise<string> {
@@ -34,13 +34,13 @@ async function readValue(name: string, file: string | undefined, out: Output): P
 }
 
 const requireNonEmpty = (value: string, reason: string): string =>
-  value === '' ? stop('failed', `${reason} Nothing was changed.`) : value;
+  value === '' ? abortCommand('failed', `${reason} Nothing was changed.`) : value;
 
 function readBytes(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (error) {
-    return stop('failed', `Cannot read ${file}: ${reasonOf(error as Error)}.`);
+    return abortCommand('failed', `Cannot read ${file}: ${systemErrorReason(error as Error)}.`);
   }
 }
 
@@ -55,7 +55,7 @@ function decodeText(bytes: Buffer, source: string, out: Output): string {
     if (utf16 !== undefined) out.message(`${source} is UTF-16. Services receive the text in UTF-8.`);
     return text;
   } catch {
-    return stop(
+    return abortCommand(
       'differs',
       `${source} is not valid UTF-8, which secrets must be. Encode it as Base64: base64 FILE | cg secret set NAME`,
     );

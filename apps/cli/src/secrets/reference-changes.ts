@@ -1,12 +1,12 @@
 import { referencedSecretName, findSecretReferences, tokensOf, valueAt } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Context } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-word';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
-import { formatReferencePath, listSecrets, usedSecrets } from './secrets';
+import { formatReferencePath, listSecrets, findActiveSecretReferences } from './secrets';
 
 type ApiContext = Pick<Context, 'api' | 'targetFlags'>;
 type CurrentConfig = Pick<StoredConfig, 'key' | 'content'>;
@@ -24,14 +24,14 @@ export async function requireReferencesKept(
   const becomesString = ({ pointer }: { readonly pointer: string }): boolean =>
     typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string';
   if (![...findSecretReferences(current.content)].some(becomesString)) return;
-  const replacedReference = (await usedSecrets(api, project, [current])).find(becomesString);
+  const replacedReference = (await findActiveSecretReferences(api, project, [current])).find(becomesString);
   if (!replacedReference) return;
   const { name } = replacedReference;
-  stop(
+  abortCommand(
     'failed',
     hangingIndent([
       `${formatReferencePath(replacedReference)} references the secret ${name}. Nothing was changed.`,
-      `To rotate the secret, run: cg secret set ${shellWord(name)}${targetFlags}`,
+      `To rotate the secret, run: cg secret set ${quoteForShell(name)}${targetFlags}`,
       'To replace the reference with plain text that all project members can read, add --plain.',
     ]),
   );
@@ -59,7 +59,7 @@ export function warnAboutExposedValues(
     const path = formatReferencePath({ key, pointer, name });
     out.message(
       `The previous value of ${path} is still visible in the history. Change that password or key, then run: cg ` +
-        `secret set ${shellWord(name)}${targetFlags}`,
+        `secret set ${quoteForShell(name)}${targetFlags}`,
     );
   }
 }

@@ -4,8 +4,8 @@ import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-word';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { Project } from '../projects/find-project';
 import { warnAboutUnresolvedReferences, reportSecretUsage } from './describe-secret';
@@ -98,7 +98,7 @@ const setCommand = (): Command =>
     .addHelpText('after', setHelp)
     // Reject extra arguments here, because commander's error would echo the secret.
     .allowExcessArguments()
-    .hook('preAction', (_, { args }) => void (args.length > 1 && stop('failed', valueAsArgumentError)))
+    .hook('preAction', (_, { args }) => void (args.length > 1 && abortCommand('failed', valueAsArgumentError)))
     .action(
       withContext(async (context, name: string, { file, create, expectedVersion }: SetOptions) => {
         const { api, out, targetFlags } = context;
@@ -108,7 +108,7 @@ const setCommand = (): Command =>
         const body = { value, expectedVersion: create ? 0 : expectedVersion };
         const secret = await api.change<Secret>('PUT', path, body).catch((error: unknown) => {
           if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
-          return stop('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
+          return abortCommand('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
         });
         out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
         await reportSecretUsage(context, project, secret);
@@ -125,18 +125,18 @@ const deleteCommand = (): Command =>
         const project = await currentProject();
         const existingSecret = (await api.list<Secret>(secretsPath(project))).find((secret) => secret.name === name);
         if (!existingSecret)
-          return stop('failed', `${project.name} has no secret ${name}. Run \`cg secret list\` to see its secrets.`);
+          return abortCommand('failed', `${project.name} has no secret ${name}. Run \`cg secret list\` to see its secrets.`);
         const { usedBy, version: expectedVersion } = existingSecret;
         if (usedBy.length > 0)
-          stop(
+          abortCommand(
             'failed',
             `${name} is referenced by ${usedBy.join(', ')}. Remove the references in ${project.name} first.`,
           );
         if (!yes)
-          stop(
+          abortCommand(
             'failed',
             hangingIndent([
-              `This would delete secret ${shellWord(name)} from ${project.name}.`,
+              `This would delete secret ${quoteForShell(name)} from ${project.name}.`,
               'No config references it. Its value cannot be restored.',
               'Add --yes to confirm.',
             ]),

@@ -29,7 +29,7 @@ export interface SecretReference extends SecretReferenceSite {
 }
 
 /** Lists the active secret references in the configs. Content that only looks like a reference is omitted. */
-export async function usedSecrets(
+export async function findActiveSecretReferences(
   api: Api,
   project: Pick<Project, 'id'>,
   configs: readonly Pick<StoredConfig, 'key' | 'content'>[],

@@ -1,5 +1,5 @@
-import type { SchemaLocation, StoredDocuments } from './stored-documents';
-import { isObject, memberOf, refStandsAlone } from './stored-documents';
+import type { SchemaLocation, SchemaRegistry } from './stored-documents';
+import { isObject, getOwnProperty, ignoresRefSiblings } from './stored-documents';
 import type { Comment, Member, Type, TypeName } from './type';
 import { intersection, isUnknown, never, noComment, quote, text, union, unknown } from './type';
 
@@ -37,7 +37,7 @@ export class TypeReader {
   readonly #typeNamesBySchema = new Map<unknown, Map<number, TypeName>>();
   readonly #kindSetBySchema = new Map<unknown, number>();
 
-  constructor(private readonly documents: StoredDocuments) {}
+  constructor(private readonly documents: SchemaRegistry) {}
 
   /** Returns a named type for the schema, shared by all references to it. */
   declare(location: SchemaLocation, allowedKinds = allKinds): Type {
@@ -65,7 +65,7 @@ export class TypeReader {
     const kindSet = allowedKinds & this.#kindsOf(location);
     if (kindSet === 0) return never;
     const reference = this.#readReference(schema, draft, kindSet);
-    if (reference && refStandsAlone(draft)) return reference;
+    if (reference && ignoresRefSiblings(draft)) return reference;
     const literals = literalsOf(schema, draft);
     if (literals)
       return union(literals.filter((value) => (kindBits[kindOf(value)] & kindSet) !== 0).map(typeOfLiteral));
@@ -87,7 +87,7 @@ export class TypeReader {
   #readReference(schema: JsonObject, draft: string, kindSet: number): Type | undefined {
     const keyword = referenceKeywords.find((name) => Object.hasOwn(schema, name));
     if (!keyword) return undefined;
-    const target = this.documents.target(schema, keyword, draft);
+    const target = this.documents.resolveReference(schema, keyword, draft);
     return target ? this.declare(target, kindSet) : widestTypeOf(kindSet);
   }
 
@@ -95,7 +95,7 @@ export class TypeReader {
   #readApplicators(schema: JsonObject, draft: string, kindSet: number): readonly Type[] {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: '' }, kindSet);
     const listIn = (keyword: string): readonly unknown[] => {
-      const list = memberOf(schema, keyword);
+      const list = getOwnProperty(schema, keyword);
       return Array.isArray(list) ? list : [];
     };
     const alternatives = [listIn('anyOf'), listIn('oneOf'), branchesOf(schema, draft)].filter(
@@ -117,12 +117,12 @@ export class TypeReader {
 
   #readObject(schema: JsonObject, draft: string): Type {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: '' });
-    const properties = memberOf(schema, 'properties');
-    const patterns = memberOf(schema, 'patternProperties');
+    const properties = getOwnProperty(schema, 'properties');
+    const patterns = getOwnProperty(schema, 'patternProperties');
     const patternTypes = isObject(patterns) ? Object.values(patterns).map(read) : [];
     const additional = remainderSchema(schema, draft, 'additionalProperties', 'unevaluatedProperties');
     const others = additional === false ? patternTypes : [...patternTypes, read(additional)];
-    const required = memberOf(schema, 'required');
+    const required = getOwnProperty(schema, 'required');
     const requiredNames = new Set<unknown>(Array.isArray(required) ? required : []);
     const cached = isObject(properties) ? Object.entries(properties) : [];
     const members: Member[] = cached.map(([name, part]) => ({
@@ -140,13 +140,13 @@ export class TypeReader {
 
   #readArray(schema: JsonObject, draft: string): Type {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: 'item' });
-    const items = memberOf(schema, 'items');
-    const prefixItems = draft === '2020-12' ? memberOf(schema, 'prefixItems') : items;
+    const items = getOwnProperty(schema, 'items');
+    const prefixItems = draft === '2020-12' ? getOwnProperty(schema, 'prefixItems') : items;
     const others = Array.isArray(items) ? 'additionalItems' : 'items';
     if (!Array.isArray(prefixItems))
       return { is: 'list', items: read(remainderSchema(schema, draft, 'items', 'unevaluatedItems')) };
     const rest = remainderSchema(schema, draft, others, 'unevaluatedItems');
-    const [minItems, maxItems] = [memberOf(schema, 'minItems'), memberOf(schema, 'maxItems')];
+    const [minItems, maxItems] = [getOwnProperty(schema, 'minItems'), getOwnProperty(schema, 'maxItems')];
     const isClosed = rest === false || (typeof maxItems === 'number' && maxItems <= prefixItems.length);
     return {
       is: 'tuple',
@@ -172,20 +172,20 @@ export class TypeReader {
   #findKinds(schema: JsonObject, draft: string): number {
     const kindsOf = (part: unknown): number => this.#kindsOf({ schema: part, draft, name: '' });
     const keyword = referenceKeywords.find((name) => Object.hasOwn(schema, name));
-    const target = keyword && this.documents.target(schema, keyword, draft);
+    const target = keyword && this.documents.resolveReference(schema, keyword, draft);
     const referencedKinds = target ? this.#kindsOf(target) : allKinds;
-    if (keyword && refStandsAlone(draft)) return referencedKinds;
+    if (keyword && ignoresRefSiblings(draft)) return referencedKinds;
     let kindSet = referencedKinds & typesOf(schema);
-    for (const list of [memberOf(schema, 'anyOf'), memberOf(schema, 'oneOf')])
+    for (const list of [getOwnProperty(schema, 'anyOf'), getOwnProperty(schema, 'oneOf')])
       if (Array.isArray(list)) kindSet &= list.reduce((foundKinds: number, part) => foundKinds | kindsOf(part), 0);
-    const allOfSchemas = memberOf(schema, 'allOf');
+    const allOfSchemas = getOwnProperty(schema, 'allOf');
     if (Array.isArray(allOfSchemas)) for (const part of allOfSchemas) kindSet &= kindsOf(part);
     return kindSet;
   }
 }
 
 function typesOf(schema: JsonObject): number {
-  const type = memberOf(schema, 'type');
+  const type = getOwnProperty(schema, 'type');
   if (type === undefined) return allKinds;
   const names = [type].flat().map((name) => (name === 'integer' ? 'number' : name));
   return kindOrder.filter((kind) => names.includes(kind)).reduce((kindSet, kind) => kindSet | kindBits[kind], 0);
@@ -214,12 +214,12 @@ const inPlaceApplicators = ['allOf', 'anyOf', 'oneOf', 'if', 'dependentSchemas',
  * applicators such as `allOf`, so it is ignored if the schema has any.
  */
 function remainderSchema(schema: JsonObject, draft: string, keyword: string, unevaluated: string): unknown {
-  const others = memberOf(schema, keyword);
+  const others = getOwnProperty(schema, keyword);
   if (others !== undefined && !Array.isArray(others)) return others;
   const hasNoApplicators =
     supports(draft, 'unevaluated') && !inPlaceApplicators.some((name) => Object.hasOwn(schema, name));
   const dependsOnContains = unevaluated === 'unevaluatedItems' && Object.hasOwn(schema, 'contains');
-  return (hasNoApplicators && !dependsOnContains ? memberOf(schema, unevaluated) : undefined) ?? true;
+  return (hasNoApplicators && !dependsOnContains ? getOwnProperty(schema, unevaluated) : undefined) ?? true;
 }
 
 const objectKeywords = ['properties', 'patternProperties', 'additionalProperties', 'required', 'unevaluatedProperties'];
@@ -233,7 +233,7 @@ const hasStructureKeywords = (schema: JsonObject): boolean =>
   hasKeywordsFor(schema, 'object') || hasKeywordsFor(schema, 'array');
 
 function literalsOf(schema: JsonObject, draft: string): readonly unknown[] | undefined {
-  const enumValues = memberOf(schema, 'enum');
+  const enumValues = getOwnProperty(schema, 'enum');
   if (Object.hasOwn(schema, 'const') && supports(draft, 'const')) return [schema['const']];
   return Array.isArray(enumValues) ? enumValues : undefined;
 }
@@ -257,7 +257,7 @@ const typeOfLiteral = (value: unknown): Type => {
 const missingTypeNote = 'The schema also takes what is no object, because it has no "type": "object".';
 
 function commentOf(schema: JsonObject, isTypeMissing = false): Comment {
-  const [description, title] = [memberOf(schema, 'description'), memberOf(schema, 'title')];
+  const [description, title] = [getOwnProperty(schema, 'description'), getOwnProperty(schema, 'title')];
   const foundKinds = [description, title].find((candidate) => typeof candidate === 'string' && candidate.trim() !== '');
   const texts = [
     ...(typeof foundKinds === 'string' ? [foundKinds.trim()] : []),
@@ -265,6 +265,6 @@ function commentOf(schema: JsonObject, isTypeMissing = false): Comment {
   ];
   return {
     text: texts.length === 0 ? null : texts.join('\n\n'),
-    isDeprecated: memberOf(schema, 'deprecated') === true,
+    isDeprecated: getOwnProperty(schema, 'deprecated') === true,
   };
 }

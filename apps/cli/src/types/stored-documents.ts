@@ -59,7 +59,7 @@ export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Ignores inherited properties, because a schema may use a name such as `constructor`. */
-export const memberOf = (object: JsonObject, name: string): unknown =>
+export const getOwnProperty = (object: JsonObject, name: string): unknown =>
   Object.hasOwn(object, name) ? object[name] : undefined;
 
 const draftByMetaSchema: readonly (readonly [RegExp, string])[] = [
@@ -71,10 +71,10 @@ const draftByMetaSchema: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Up to draft-07, keywords next to `$ref` are ignored. */
-export const refStandsAlone = (draft: string): boolean => draft.startsWith('draft-');
+export const ignoresRefSiblings = (draft: string): boolean => draft.startsWith('draft-');
 
 /** Resolves references between a project's schemas. Never reads files or the network. */
-export class StoredDocuments {
+export class SchemaRegistry {
   readonly #resources = new Map<string, Resource>();
   readonly #resourceBySchema = new Map<object, Resource>();
   readonly #dynamicAnchors = new Map<string, unknown[]>();
@@ -97,12 +97,12 @@ export class StoredDocuments {
   }
 
   /** Resolves a reference keyword of `from`. Returns undefined if the target depends on the value being validated. */
-  target(
+  resolveReference(
     from: JsonObject,
     keyword: '$ref' | '$dynamicRef' | '$recursiveRef',
     draft: string,
   ): SchemaLocation | undefined {
-    const reference = memberOf(from, keyword);
+    const reference = getOwnProperty(from, keyword);
     const resource = this.#resourceBySchema.get(from);
     if (typeof reference !== 'string' || !resource) return undefined;
     const targetSchema = this.#resolve(reference, resource);
@@ -116,7 +116,7 @@ export class StoredDocuments {
     if (keyword === '$recursiveRef')
       return isObject(target) && target['$recursiveAnchor'] === true && this.#candidates('$recursiveAnchor').length > 1;
     const anchor = /#([^/].*)$/.exec(reference)?.[1] ?? '';
-    const isAnchored = isObject(target) && memberOf(target, '$dynamicAnchor') === anchor;
+    const isAnchored = isObject(target) && getOwnProperty(target, '$dynamicAnchor') === anchor;
     return keyword === '$dynamicRef' && isAnchored && this.#candidates(anchor).length > 1;
   }
 
@@ -146,7 +146,7 @@ export class StoredDocuments {
       const name = unescapeToken(token);
       if (isObject(current)) {
         currentResource = this.#resourceBySchema.get(current) ?? currentResource;
-        current = memberOf(current, name);
+        current = getOwnProperty(current, name);
       } else if (Array.isArray(current)) current = current[Number(name)] as unknown;
       else return undefined;
     }
@@ -175,11 +175,11 @@ export class StoredDocuments {
   }
 
   #resourceFor(schema: JsonObject, parentResource: Resource): Resource {
-    const id = memberOf(schema, parentResource.draft === 'draft-04' ? 'id' : '$id');
+    const id = getOwnProperty(schema, parentResource.draft === 'draft-04' ? 'id' : '$id');
     const isRoot = schema === parentResource.root;
     if (typeof id !== 'string' || id.startsWith('#') || isRoot) return parentResource;
-    if (refStandsAlone(parentResource.draft) && Object.hasOwn(schema, '$ref')) return parentResource;
-    const metaSchema = memberOf(schema, '$schema');
+    if (ignoresRefSiblings(parentResource.draft) && Object.hasOwn(schema, '$ref')) return parentResource;
+    const metaSchema = getOwnProperty(schema, '$schema');
     const draft =
       draftByMetaSchema.find(([uri]) => typeof metaSchema === 'string' && uri.test(metaSchema))?.[1] ??
       parentResource.draft;
@@ -187,12 +187,12 @@ export class StoredDocuments {
   }
 
   #registerAnchors(schema: JsonObject, { anchors, draft }: Resource): void {
-    const id = memberOf(schema, draft === 'draft-04' ? 'id' : '$id');
-    const legacyAnchor = refStandsAlone(draft) && typeof id === 'string' ? /#(.+)$/.exec(id)?.[1] : undefined;
-    const dynamicAnchorValue = memberOf(schema, '$dynamicAnchor');
-    for (const anchor of [legacyAnchor, memberOf(schema, '$anchor'), dynamicAnchorValue])
+    const id = getOwnProperty(schema, draft === 'draft-04' ? 'id' : '$id');
+    const legacyAnchor = ignoresRefSiblings(draft) && typeof id === 'string' ? /#(.+)$/.exec(id)?.[1] : undefined;
+    const dynamicAnchorValue = getOwnProperty(schema, '$dynamicAnchor');
+    for (const anchor of [legacyAnchor, getOwnProperty(schema, '$anchor'), dynamicAnchorValue])
       if (typeof anchor === 'string' && !anchors.has(anchor)) anchors.set(anchor, schema);
-    const dynamicAnchor = memberOf(schema, '$recursiveAnchor') === true ? '$recursiveAnchor' : dynamicAnchorValue;
+    const dynamicAnchor = getOwnProperty(schema, '$recursiveAnchor') === true ? '$recursiveAnchor' : dynamicAnchorValue;
     if (typeof dynamicAnchor === 'string')
       this.#dynamicAnchors.set(dynamicAnchor, [...this.#candidates(dynamicAnchor), schema]);
   }

@@ -1,6 +1,6 @@
 import { Declarations } from './declarations';
 import { TypeReader } from './read-type';
-import { StoredDocuments } from './stored-documents';
+import { SchemaRegistry } from './stored-documents';
 import type { StoredSchema } from './stored-documents';
 import type { Member } from './type';
 import { noComment, unknown } from './type';
@@ -25,7 +25,7 @@ const heading = `// Made by \`cg types\` from the schemas of the project. Do not
  * input order.
  */
 export async function writeTypes(configs: readonly TypedConfig[], schemas: readonly StoredSchema[]): Promise<string> {
-  const documents = new StoredDocuments(schemas);
+  const documents = new SchemaRegistry(schemas);
   const reader = new TypeReader(documents);
   const members = configs
     .toSorted((a, b) => (a.key < b.key ? -1 : 1))

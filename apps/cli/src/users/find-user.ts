@@ -1,7 +1,7 @@
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 
 export type User = ApiSchemas['UserDto'];
 
@@ -10,5 +10,5 @@ export async function findUser(api: Api, emailOrId: string): Promise<User> {
   if (isId(emailOrId)) return api.get<User>(`/v1/users/${emailOrId}`);
   const candidates = await api.list<User>('/v1/users', { q: emailOrId });
   const user = candidates.find(({ email }) => email.toLowerCase() === emailOrId.toLowerCase());
-  return user ?? stop('failed', `User ${emailOrId} was not found. Run \`cg user list\` to see all users.`);
+  return user ?? abortCommand('failed', `User ${emailOrId} was not found. Run \`cg user list\` to see all users.`);
 }

@@ -5,8 +5,8 @@ import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-word';
+import { abortCommand } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 
 export const roleNames = ['viewer', 'editor', 'admin'] as const;
@@ -55,7 +55,7 @@ const takeCommand = (): Command =>
         const project = await currentProject();
         const current = await findRole(api, project, email);
         if (!current)
-          return stop('failed', `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`);
+          return abortCommand('failed', `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`);
         const environmentRoles = await listEnvironmentRoles(api, project, email);
         await api.change('DELETE', `${rolesPath(project)}/${current.userId}`);
         const roles = environmentRoles.flatMap(({ name, role }) =>
@@ -64,7 +64,7 @@ const takeCommand = (): Command =>
         const removedRoles = [{ projectLabel: project.name, role: current.role }, ...roles];
         const hiddenEnvironments = environmentRoles.flatMap(({ name, role }) => (role === undefined ? name : []));
         const undoCommands = removedRoles
-          .map(({ projectLabel, role }) => `cg role give ${shellWord(email)} ${role} -p ${shellWord(projectLabel)}`)
+          .map(({ projectLabel, role }) => `cg role give ${quoteForShell(email)} ${role} -p ${quoteForShell(projectLabel)}`)
           .join('; ');
         out.message(
           `${email} is no longer ${removedRoles.map(({ projectLabel, role }) => `${role} of ${projectLabel}`).join(', ')}.` +
@@ -111,7 +111,7 @@ async function findRole(api: Api, project: Project, email: string): Promise<Role
     return await fetchRole(api, project, email);
   } catch (error) {
     if (error instanceof ApiError && error.status === 403)
-      stop('failed', `Only administrators of ${project.name} can manage its roles.`);
+      abortCommand('failed', `Only administrators of ${project.name} can manage its roles.`);
     throw error;
   }
 }

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../command-line/command';
 import { showOnce } from '../command-line/new-secret';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { findUser } from './find-user';
 import { roleNames } from './roles.command';
@@ -85,8 +85,8 @@ const revokeCommand = (): Command =>
         const matches = (await api.list<Token>(path)).filter(({ id, name }) => id === nameOrId || name === nameOrId);
         const [token, secondMatch] = matches;
         if (!token)
-          return stop('failed', `API token "${nameOrId}" was not found. Run \`cg token list\` to see the tokens.`);
-        if (secondMatch) stop('failed', `Several API tokens are named ${nameOrId}. Specify one by ID: cg token list`);
+          return abortCommand('failed', `API token "${nameOrId}" was not found. Run \`cg token list\` to see the tokens.`);
+        if (secondMatch) abortCommand('failed', `Several API tokens are named ${nameOrId}. Specify one by ID: cg token list`);
         if (!yes) {
           const { name, lastUsedOn } = token;
           const usage = lastUsedOn === null ? 'It has never been used.' : `It was last used on ${lastUsedOn}.`;
@@ -95,7 +95,7 @@ const revokeCommand = (): Command =>
             usage,
             'This cannot be undone. Anything that uses it will need a new token.',
           ];
-          stop('failed', hangingIndent([...lines, 'Add --yes to confirm.']));
+          abortCommand('failed', hangingIndent([...lines, 'Add --yes to confirm.']));
         }
         await api.change('DELETE', `${path}/${token.id}`);
         out.message(`Revoked API token ${token.name}.`);

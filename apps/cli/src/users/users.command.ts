@@ -2,8 +2,8 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import { promptFor, readLine } from '../account/prompt';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
-import { shellWord } from '../command-line/shell-word';
-import { stop } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-word';
+import { abortCommand } from '../command-line/command-error';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
 import { confirmDeletion } from '../deletions/deletion-preview';
@@ -60,7 +60,7 @@ const createCommand = (): Command =>
         const created = await api.change<User>('POST', '/v1/users', { email, password, name, isAdmin: admin });
         out.object(created, '');
         out.message(
-          `Created ${email}${admin ? ' as a system administrator.' : `. To grant them access to a project, run: cg role give ${shellWord(email)} viewer`}`,
+          `Created ${email}${admin ? ' as a system administrator.' : `. To grant them access to a project, run: cg role give ${quoteForShell(email)} viewer`}`,
         );
       }),
     );
@@ -121,5 +121,5 @@ async function readNewPassword(isPiped: true | undefined): Promise<string> {
   if (isPiped) return readLine();
   const password = await promptFor('New password', { option, isSecret: true });
   const confirmation = await promptFor('Confirm password', { option, isSecret: true });
-  return confirmation === password ? password : stop('failed', 'The passwords do not match. Nothing was changed.');
+  return confirmation === password ? password : abortCommand('failed', 'The passwords do not match. Nothing was changed.');
 }

@@ -6,7 +6,7 @@ import type { Api } from '../api/api';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { showOnce } from '../command-line/new-secret';
 import type { Output } from '../command-line/output';
-import { stop } from '../command-line/command-error';
+import { abortCommand } from '../command-line/command-error';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted } from '../deletions/deleted-resources';
 import { confirmDeletion } from '../deletions/deletion-preview';
@@ -157,8 +157,8 @@ async function findWebhook(api: Api, project: Project, urlOrId: string): Promise
     ({ id, url }) => id === urlOrId || url === urlOrId,
   );
   if (!match)
-    return stop('failed', `${project.name} has no webhook ${urlOrId}. Run \`cg webhook list\` to see its webhooks.`);
-  if (secondMatch) stop('failed', `Several webhooks have the URL ${urlOrId}. Specify one by ID: cg webhook list`);
+    return abortCommand('failed', `${project.name} has no webhook ${urlOrId}. Run \`cg webhook list\` to see its webhooks.`);
+  if (secondMatch) abortCommand('failed', `Several webhooks have the URL ${urlOrId}. Specify one by ID: cg webhook list`);
   return match;
 }
 

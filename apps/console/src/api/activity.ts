@@ -1,5 +1,5 @@
-import type { Span } from '../screens/activity/activity-search';
-import { startOfSpan } from '../screens/activity/activity-search';
+import type { TimeRange } from '../screens/activity/activity-search';
+import { startOfTimeRange } from '../screens/activity/activity-search';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { filteredPagedQuery } from './queries';
@@ -11,18 +11,18 @@ export interface ActivityFilter {
   readonly projectId: string | undefined;
   readonly actorId: string | undefined;
   /** Only include activity from this recent time span. */
-  readonly last: Span | undefined;
+  readonly last: TimeRange | undefined;
 }
 
 /** The activity feed, newest first. */
-export const activity = ({ projectId, actorId, last }: ActivityFilter) =>
+export const activityQuery = ({ projectId, actorId, last }: ActivityFilter) =>
   filteredPagedQuery(['activity', { projectId, actorId, last }], (cursor, signal) => {
     const query = {
       limit: 30,
       cursor,
       ...(projectId && { projectId }),
       ...(actorId && { actorId }),
-      ...(last && { since: startOfSpan(last) }),
+      ...(last && { since: startOfTimeRange(last) }),
     };
     return dataOf(api.GET('/v1/activity', { params: { query }, signal }));
   });

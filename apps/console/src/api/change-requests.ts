@@ -8,18 +8,18 @@ import { filteredPagedQuery, queryClient } from './queries';
 export type ChangeRequest = ApiSchemas['RequestDto'];
 export type ChangeRequestDetail = ApiSchemas['RequestWithChangesDto'];
 export type ChangeItem = ApiSchemas['ChangesetItemRequestDto'];
-export type RequestDraft = ApiSchemas['CreateRequestDto'];
-export type State = ChangeRequest['state'];
+export type ChangeRequestInput = ApiSchemas['CreateRequestDto'];
+export type ChangeRequestState = ChangeRequest['state'];
 
 type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
 
 /** There is no push notification when others open or approve a change request, so poll while the page is visible. */
 const listPollIntervalMs = 30_000;
 const detailPollIntervalMs = 15_000;
-const closedStates: readonly (State | undefined)[] = ['published', 'ended', 'withdrawn'];
+const closedStates: readonly (ChangeRequestState | undefined)[] = ['published', 'ended', 'withdrawn'];
 
 /** The project's protection settings, which determine whether changes need approval. */
-export const protection = (projectId: string) =>
+export const projectProtectionQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'protection'],
     queryFn: ({ signal }) =>
@@ -27,7 +27,7 @@ export const protection = (projectId: string) =>
   });
 
 /** The change requests that need the user's attention, across all projects. */
-export const waitingRequests = () =>
+export const waitingChangeRequestsQuery = () =>
   queryOptions({
     queryKey: ['requests', 'waiting'],
     refetchInterval: listPollIntervalMs,
@@ -37,18 +37,18 @@ export const waitingRequests = () =>
     },
   });
 
-export interface RequestFilter {
+export interface ChangeRequestFilter {
   readonly projectId?: string | undefined;
-  readonly state?: State | undefined;
+  readonly state?: ChangeRequestState | undefined;
 }
 
-export const requests = ({ projectId, state }: RequestFilter) =>
+export const changeRequestsQuery = ({ projectId, state }: ChangeRequestFilter) =>
   filteredPagedQuery(['requests', 'pages', { projectId, state }], (cursor, signal) => {
     const query = { limit: 50, cursor, ...(projectId && { projectId }), ...(state && { state }) };
     return dataOf(api.GET('/v1/requests', { params: { query }, signal }));
   });
 
-export const request = (requestId: string) =>
+export const changeRequestQuery = (requestId: string) =>
   queryOptions({
     queryKey: ['request', requestId],
     refetchInterval: ({ state: { data } }: { readonly state: { readonly data: ChangeRequestDetail | undefined } }) =>
@@ -56,12 +56,12 @@ export const request = (requestId: string) =>
     queryFn: ({ signal }) => dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } }, signal })),
   });
 
-export const openRequest = (body: RequestDraft, header: IdempotencyHeader): Promise<ChangeRequestDetail> =>
+export const openRequest = (body: ChangeRequestInput, header: IdempotencyHeader): Promise<ChangeRequestDetail> =>
   dataOf(api.POST('/v1/requests', { params: { header }, body }));
 
 export const editRequest = (
   requestId: string,
-  body: RequestDraft,
+  body: ChangeRequestInput,
   header: IdempotencyHeader,
 ): Promise<ChangeRequestDetail> =>
   dataOf(api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header }, body }));
@@ -89,7 +89,7 @@ export function decideRequest(requestId: string, { decision, hash, note }: Decis
 
 /** Updates the change request in the cache, and invalidates the configs that it may have changed. */
 export function cacheRequest(changeRequest: ChangeRequestDetail): void {
-  queryClient.setQueryData(request(changeRequest.id).queryKey, changeRequest);
+  queryClient.setQueryData(changeRequestQuery(changeRequest.id).queryKey, changeRequest);
   void queryClient.invalidateQueries({ queryKey: ['requests'] });
   if (changeRequest.state === 'published')
     for (const projectId of changeRequest.projectIds)

@@ -4,7 +4,7 @@ import { readJson, writeJson } from '../json/json-text';
 import type { components, paths } from './api-types';
 import { login } from './login';
 import { health } from './node-health';
-import { hasCode, problemOf, unreachable } from './problem';
+import { hasCode, problemOf, unreachableProblem } from './problem';
 
 export type ApiSchemas = components['schemas'];
 
@@ -19,7 +19,7 @@ class ExactResponse extends Response {
 const rejectAsUnreachable =
   (signal: AbortSignal) =>
   (error: unknown): Promise<never> =>
-    Promise.reject(signal.aborted ? error : unreachable());
+    Promise.reject(signal.aborted ? error : unreachableProblem());
 
 async function send(request: Request): Promise<Response> {
   const { method, headers, signal } = request;

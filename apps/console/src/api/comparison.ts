@@ -5,7 +5,7 @@ import { pagedQuery } from './queries';
 export type Compared = ApiSchemas['ComparedConfigDto'];
 
 /** The differences between two projects, or between a point in time and now. `left` may be `ID@TIME`. */
-export const comparison = (left: string, right: string) =>
+export const comparisonQuery = (left: string, right: string) =>
   // Keyed under the right-hand project, so that a change there invalidates it.
   pagedQuery(['project', right, 'configs', 'comparison', left], (cursor, signal) => {
     const query = { left, right, differing: true, limit: 50, cursor };

@@ -6,7 +6,7 @@ import { pagedQuery } from './queries';
 export type DeletionPreview = ApiSchemas['DeletionPreviewDto'];
 
 /** Previews what deleting the resource at `path` would remove. Never cached. */
-export const deletionPreview = (path: string) =>
+export const deletionPreviewQuery = (path: string) =>
   queryOptions({
     queryKey: ['deletion', path],
     staleTime: 0,
@@ -18,30 +18,30 @@ export const deletionPreview = (path: string) =>
   });
 
 /** The deleted projects that the user can restore. */
-export const deletedProjects = () =>
+export const deletedProjectsQuery = () =>
   pagedQuery(['projects', { deleted: true }], (cursor, signal) =>
     dataOf(api.GET('/v1/projects', { params: { query: { limit: 100, cursor, deleted: true } }, signal })),
   );
 
-export const deletedConfigs = (projectId: string) =>
+export const deletedConfigsQuery = (projectId: string) =>
   pagedQuery(['project', projectId, 'configs', { deleted: true }], (cursor, signal) => {
     const params = { path: { projectId }, query: { limit: 50, cursor, deleted: true } };
     return dataOf(api.GET('/v1/projects/{projectId}/configs', { params, signal }));
   });
 
 /** System administrators only. */
-export const deletedSchemas = () =>
+export const deletedSchemasQuery = () =>
   pagedQuery(['schemas', { deleted: true }], (cursor, signal) =>
     dataOf(api.GET('/v1/schemas', { params: { query: { limit: 100, cursor, deleted: true } }, signal })),
   );
 
-export const deletedWebhooks = (projectId: string) =>
+export const deletedWebhooksQuery = (projectId: string) =>
   pagedQuery(['project', projectId, 'webhooks', { deleted: true }], (cursor, signal) => {
     const params = { path: { projectId }, query: { limit: 100, cursor, deleted: true } };
     return dataOf(api.GET('/v1/projects/{projectId}/webhooks', { params, signal }));
   });
 
-export const deletedUsers = () =>
+export const deletedUsersQuery = () =>
   pagedQuery(['users', { deleted: true }], (cursor, signal) =>
     dataOf(api.GET('/v1/users', { params: { query: { limit: 100, cursor, deleted: true } }, signal })),
   );

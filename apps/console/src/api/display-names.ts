@@ -33,5 +33,5 @@ function lookUpName(userId: string): Promise<string | null> {
 }
 
 /** A user's display name from the identity provider, or null if there is none that the caller may see. */
-export const displayName = (userId: string) =>
+export const displayNameQuery = (userId: string) =>
   queryOptions({ queryKey: ['person', userId], staleTime: 10 * 60_000, queryFn: () => lookUpName(userId) });

@@ -1,7 +1,7 @@
 import { consoleUrl, nodeUrl } from '../urls';
 import type { components } from './api-types';
 import { health } from './node-health';
-import { Problem, problemOf, unreachable } from './problem';
+import { Problem, problemOf, unreachableProblem } from './problem';
 import { Subject } from './subject';
 
 export type User = components['schemas']['UserDto'];
@@ -30,7 +30,7 @@ export type LoginState =
 type SignedInState = Extract<LoginState, { status: 'signedIn' }>;
 
 /** The identity provider for SSO. */
-export interface Provider {
+export interface IdentityProvider {
   readonly name: string;
   /** Which users may still sign in with a password. */
   readonly passwords: 'everybody' | 'administrators';
@@ -38,7 +38,7 @@ export interface Provider {
 
 interface SessionResponse {
   readonly user: User | null;
-  readonly provider?: Provider;
+  readonly provider?: IdentityProvider;
   readonly hasAccount?: boolean;
   readonly accessToken?: string;
   readonly expiresIn?: number;
@@ -65,7 +65,7 @@ type TabMessage = Pick<User, 'id'> | null;
 class Login {
   readonly state = new Subject<LoginState>({ status: 'starting' });
   /** Undefined if SSO is not configured. */
-  readonly provider = new Subject<Provider | undefined>(undefined);
+  readonly provider = new Subject<IdentityProvider | undefined>(undefined);
   #renewing: Promise<void> | undefined;
   /** Whether the user has been active since the last renewal. An idle page does not extend the session. */
   #wasActive = false;
@@ -210,7 +210,7 @@ class Login {
       headers: { 'X-Page-Protocol': location.protocol, ...(body && { 'Content-Type': 'application/json' }) },
       ...(body && { body: JSON.stringify(body) }),
     };
-    const response = await fetch(`${nodeUrl}/console/session${path}`, init).catch(() => Promise.reject(unreachable()));
+    const response = await fetch(`${nodeUrl}/console/session${path}`, init).catch(() => Promise.reject(unreachableProblem()));
     const text = await response.text();
     const json: unknown = text.startsWith('{') ? JSON.parse(text) : { user: null };
     if (!response.ok) throw problemOf(response, json);

@@ -45,5 +45,5 @@ async function readHealth(response: Response): Promise<NodeHealth> {
 }
 
 /** The reason why writes are currently disabled, or undefined. */
-export const useOutage = (): string | undefined =>
+export const useWriteDisabledReason = (): string | undefined =>
   useSubject(health).status === 'healthy' ? undefined : 'The node is not accepting changes right now';

@@ -24,7 +24,7 @@ export class Problem extends Error {
   }
 }
 
-export const unreachable = (): Problem =>
+export const unreachableProblem = (): Problem =>
   new Problem('unreachable', 'The node is not responding. Your edits are not lost.');
 
 export function problemOf({ status, headers }: Response, body: unknown): Problem {

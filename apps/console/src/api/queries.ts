@@ -71,31 +71,31 @@ type Project = ApiSchemas['ProjectDto'];
 export const byEnvironment = (a: Project, b: Project): number =>
   collator.compare(a.environment ?? '', b.environment ?? '');
 
-export const me = () =>
+export const currentUserQuery = () =>
   queryOptions({ queryKey: ['me'], queryFn: ({ signal }) => dataOf(api.GET('/v1/auth/me', { signal })) });
 
 export const cluster = () =>
   queryOptions({ queryKey: ['cluster'], queryFn: ({ signal }) => dataOf(api.GET('/v1/cluster', { signal })) });
 
-export const projects = (q = '') =>
+export const projectsQuery = (q = '') =>
   filteredPagedQuery(['projects', q], (cursor, signal) =>
     dataOf(api.GET('/v1/projects', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
 
-export const project = (projectId: string) =>
+export const projectQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId],
     queryFn: ({ signal }) => dataOf(api.GET('/v1/projects/{projectId}', { params: { path: { projectId } }, signal })),
   });
 
-export const permissions = (projectId: string) =>
+export const projectPermissionsQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'permissions'],
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/projects/{projectId}/permissions', { params: { path: { projectId } }, signal })),
   });
 
-export const environments = (projectId: string) =>
+export const environmentsQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'environments'],
     queryFn: async ({ signal }) => {
@@ -108,7 +108,7 @@ export const environments = (projectId: string) =>
   });
 
 /** All members of a project. */
-export const allMembers = (projectId: string) =>
+export const allMembersQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'roles', 'all'],
     staleTime: 5 * 60_000,
@@ -119,7 +119,7 @@ export const allMembers = (projectId: string) =>
       }),
   });
 
-export const instances = (projectId: string) =>
+export const instancesQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'instances'],
     queryFn: ({ signal }) =>
@@ -131,20 +131,20 @@ export interface ConfigFilter {
   readonly q?: string;
 }
 
-export const configs = (projectId: string, { prefix, q }: ConfigFilter = {}) =>
+export const configsQuery = (projectId: string, { prefix, q }: ConfigFilter = {}) =>
   filteredPagedQuery(['project', projectId, 'configs', { prefix, q }], (cursor, signal) => {
     const query = { limit: 100, cursor, ...(prefix && { prefix }), ...(q && { q }) };
     return dataOf(api.GET('/v1/projects/{projectId}/configs', { params: { path: { projectId }, query }, signal }));
   });
 
-export const config = (projectId: string, key: string) =>
+export const configQuery = (projectId: string, key: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'config', key],
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key } }, signal })),
   });
 
-export const revision = (projectId: string, key: string, version: number) =>
+export const revisionQuery = (projectId: string, key: string, version: number) =>
   queryOptions({
     queryKey: ['project', projectId, 'revision', key, version],
     staleTime: Infinity,
@@ -157,7 +157,7 @@ export const revision = (projectId: string, key: string, version: number) =>
       ),
   });
 
-export const revisions = (projectId: string, key: string) =>
+export const revisionsQuery = (projectId: string, key: string) =>
   pagedQuery(['project', projectId, 'revisions', key], (cursor, signal) =>
     withParamFallback({ changes: 'true' as const }, (newParams) => {
       const params = {
@@ -168,13 +168,13 @@ export const revisions = (projectId: string, key: string) =>
     }),
   );
 
-export const schema = (schemaId: string) =>
+export const schemaQuery = (schemaId: string) =>
   queryOptions({
     queryKey: ['schema', schemaId],
     queryFn: ({ signal }) => dataOf(api.GET('/v1/schemas/{schemaId}', { params: { path: { schemaId } }, signal })),
   });
 
-export const schemaVersion = (schemaId: string, version: number) =>
+export const schemaVersionQuery = (schemaId: string, version: number) =>
   queryOptions({
     queryKey: ['schema', schemaId, 'version', version],
     staleTime: Infinity,
@@ -182,23 +182,23 @@ export const schemaVersion = (schemaId: string, version: number) =>
       dataOf(api.GET('/v1/schemas/{schemaId}/versions/{version}', { params: { path: { schemaId, version } }, signal })),
   });
 
-export const schemaVersions = (schemaId: string) =>
+export const schemaVersionsQuery = (schemaId: string) =>
   pagedQuery(['schema', schemaId, 'versions'], (cursor, signal) => {
     const params = { path: { schemaId }, query: { limit: 20, cursor, content: 'false' as const } };
     return dataOf(api.GET('/v1/schemas/{schemaId}/versions', { params, signal }));
   });
 
-export const schemas = (q = '') =>
+export const schemasQuery = (q = '') =>
   filteredPagedQuery(['schemas', q], (cursor, signal) =>
     dataOf(api.GET('/v1/schemas', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
 
-export const changesets = (projectId: string) =>
+export const changesetsQuery = (projectId: string) =>
   pagedQuery(['project', projectId, 'changesets'], (cursor, signal) =>
     dataOf(api.GET('/v1/changesets', { params: { query: { limit: 20, cursor, projectId } }, signal })),
   );
 
-export const changeset = (changesetId: string) =>
+export const changesetQuery = (changesetId: string) =>
   queryOptions({
     queryKey: ['changeset', changesetId],
     staleTime: Infinity,
@@ -206,7 +206,7 @@ export const changeset = (changesetId: string) =>
       dataOf(api.GET('/v1/changesets/{changesetId}', { params: { path: { changesetId } }, signal })),
   });
 
-export const webhooks = (projectId: string) =>
+export const webhooksQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'webhooks'],
     queryFn: ({ signal }) =>
@@ -216,7 +216,7 @@ export const webhooks = (projectId: string) =>
       }),
   });
 
-export const webhook = (projectId: string, webhookId: string) =>
+export const webhookQuery = (projectId: string, webhookId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'webhooks', webhookId],
     queryFn: ({ signal }) => {
@@ -225,7 +225,7 @@ export const webhook = (projectId: string, webhookId: string) =>
     },
   });
 
-export const delivery = (projectId: string, webhookId: string, deliveryId: string) =>
+export const deliveryQuery = (projectId: string, webhookId: string, deliveryId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'deliveries', webhookId, deliveryId],
     queryFn: ({ signal }) => {
@@ -235,7 +235,7 @@ export const delivery = (projectId: string, webhookId: string, deliveryId: strin
     },
   });
 
-export const deliveries = (projectId: string, webhookId: string) =>
+export const deliveriesQuery = (projectId: string, webhookId: string) =>
   pagedQuery(['project', projectId, 'deliveries', webhookId], (cursor, signal) => {
     const params = { path: { projectId, webhookId }, query: { limit: 20, cursor } };
     return dataOf(api.GET('/v1/projects/{projectId}/webhooks/{webhookId}/deliveries', { params, signal }));
@@ -252,29 +252,29 @@ export interface AuditFilter {
   readonly until?: string;
 }
 
-export const audit = (filter: AuditFilter) =>
+export const auditLogQuery = (filter: AuditFilter) =>
   filteredPagedQuery(['audit', filter], (cursor, signal) =>
     dataOf(api.GET('/v1/audit', { params: { query: { limit: 50, cursor, ...filter } }, signal })),
   );
 
-export const sessions = () =>
+export const sessionsQuery = () =>
   pagedQuery(['logins'], (cursor, signal) =>
     dataOf(api.GET('/v1/auth/sessions', { params: { query: { limit: 100, cursor } }, signal })),
   );
 
-export const tokens = (userId: string) =>
+export const apiTokensQuery = (userId: string) =>
   pagedQuery(['tokens', userId], (cursor, signal) => {
     const params = { path: { userId }, query: { limit: 100, cursor } };
     return dataOf(api.GET('/v1/users/{userId}/tokens', { params, signal }));
   });
 
-export const users = (q = '') =>
+export const usersQuery = (q = '') =>
   filteredPagedQuery(['users', q], (cursor, signal) =>
     dataOf(api.GET('/v1/users', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
 
 /** The latest change in each of these projects and their environments. The node accepts at most 200 IDs. */
-export const lastChanges = (projectIds: readonly string[]) =>
+export const lastChangesQuery = (projectIds: readonly string[]) =>
   queryOptions({
     queryKey: ['last changes', projectIds],
     queryFn: ({ signal }) =>

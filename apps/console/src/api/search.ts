@@ -8,7 +8,7 @@ const wordMatching = { match: 'words' } as const;
 const pageSize = 50;
 
 /** Searches the configs of all projects by key and value, or by key only. Production results come first. */
-export const configSearch = (q: string, within?: 'key') =>
+export const configSearchQuery = (q: string, within?: 'key') =>
   queryOptions({
     queryKey: ['found', q, within],
     queryFn: ({ signal }) => {
@@ -18,7 +18,7 @@ export const configSearch = (q: string, within?: 'key') =>
   });
 
 /** The same search, paginated. */
-export const pagedConfigSearch = (q: string) =>
+export const pagedConfigSearchQuery = (q: string) =>
   filteredPagedQuery(['found', 'pages', q], (cursor, signal) =>
     dataOf(api.GET('/v1/configs', { params: { query: { q, limit: pageSize, cursor, ...wordMatching } }, signal })),
   );

@@ -7,7 +7,7 @@ import { useChange } from './use-change';
 /** A secret's metadata. The console never receives its value. */
 export type Secret = ApiSchemas['SecretDto'];
 
-export const secrets = (projectId: string) =>
+export const secretsQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'secrets'],
     queryFn: ({ signal }) =>
@@ -26,7 +26,7 @@ interface SecretInput {
 
 /** Updates the cache immediately. Otherwise a form that references the secret would report it as missing. */
 function cacheSecret(secret: Secret): void {
-  queryClient.setQueryData(secrets(secret.projectId).queryKey, (cached = []) =>
+  queryClient.setQueryData(secretsQuery(secret.projectId).queryKey, (cached = []) =>
     [...cached.filter(({ name }) => name !== secret.name), secret].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
   );
 }
@@ -38,8 +38,8 @@ export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => voi
       return dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params, body }));
     },
     {
-      changes: [['project', projectId, 'secrets']],
-      isQuiet: true,
+      invalidates: [['project', projectId, 'secrets']],
+      showsErrorsInline: true,
       onDone: (secret) => {
         cacheSecret(secret);
         onSaved(secret);
@@ -53,5 +53,5 @@ export const useDeleteSecret = ({ projectId, name, version: expectedVersion }: S
       const params = { path: { projectId, name }, query: { expectedVersion }, header };
       return dataOf(api.DELETE('/v1/projects/{projectId}/secrets/{name}', { params }));
     },
-    { changes: [['project', projectId, 'secrets']], done: () => `Deleted secret ${name}.` },
+    { invalidates: [['project', projectId, 'secrets']], successMessage: () => `Deleted secret ${name}.` },
   );

@@ -6,12 +6,12 @@ import { queryClient } from './queries';
 
 export interface ChangeOptions<Input, Result> {
   /** The query keys to invalidate afterwards. */
-  readonly changes: readonly QueryKey[];
+  readonly invalidates: readonly QueryKey[];
   /** Builds the success message. */
-  readonly done?: (result: Result, input: Input) => string;
+  readonly successMessage?: (result: Result, input: Input) => string;
   readonly onDone?: (result: Result, input: Input) => void;
   /** Suppresses the error notification, for forms that show errors inline. */
-  readonly isQuiet?: boolean;
+  readonly showsErrorsInline?: boolean;
 }
 
 type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
@@ -20,10 +20,10 @@ type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
 export const useChange = <Input, Result>(
   send: (input: Input, header: IdempotencyHeader) => Promise<Result>,
   {
-    changes: invalidates,
-    done: successMessage,
+    invalidates,
+    successMessage,
     onDone,
-    isQuiet: showsErrorsInline = false,
+    showsErrorsInline = false,
   }: ChangeOptions<Input, Result>,
 ) =>
   useMutation({

@@ -11,19 +11,19 @@ import { draftOf, deleteDraft, saveDraft } from './drafts';
 import { EditedDocument } from './edited-document';
 
 /** One version of a config or a schema. */
-export type Published = Pick<ApiSchemas['ConfigDto'], 'version' | 'content'>;
+export type PublishedVersion = Pick<ApiSchemas['ConfigDto'], 'version' | 'content'>;
 
 /** Saving a large draft is slow, so it is debounced. */
 const saveDelayMs = 200;
 
 /** The published version that the user's edits are compared with. */
-export interface Base {
+export interface BaseVersion {
   readonly version: number;
   readonly text: string;
   readonly root: JsonNode;
 }
 
-export function baseOf({ version, content }: Published): Base {
+export function toBaseVersion({ version, content }: PublishedVersion): BaseVersion {
   const text = pretty(content.text);
   const { root } = parseJson(text);
   if (!root) throw new Error('The node returned invalid JSON.');
@@ -33,7 +33,7 @@ export function baseOf({ version, content }: Published): Base {
 /** An edit session for a config or schema: its text, its base version, and a draft that survives a reload. */
 export class EditSession {
   readonly document: EditedDocument;
-  readonly base: Subject<Base>;
+  readonly base: Subject<BaseVersion>;
   /** False if the draft is too large to be stored. */
   readonly isDraftSaved = new Subject(true);
   readonly #draftKey: DraftKey;
@@ -45,10 +45,10 @@ export class EditSession {
    * with the draft's text if there is a draft, otherwise with `changeRequestText`, otherwise with the text of
    * `initial`.
    */
-  constructor(draftKey: DraftKey, initial: Published, changeRequestText?: string) {
+  constructor(draftKey: DraftKey, initial: PublishedVersion, changeRequestText?: string) {
     this.#draftKey = draftKey;
     this.#changeRequestText = changeRequestText;
-    this.base = new Subject(baseOf(initial));
+    this.base = new Subject(toBaseVersion(initial));
     this.document = new EditedDocument(draftOf(this.#draftKey)?.text ?? changeRequestText ?? this.base.get().text);
   }
 
@@ -83,13 +83,13 @@ export class EditSession {
   }
 
   /** Switches to a version that another user published. Call it only if there are no local edits. */
-  fastForward(next: Base): void {
+  fastForward(next: BaseVersion): void {
     this.base.set(next);
-    this.document.restart(next.text);
+    this.document.reset(next.text);
   }
 
   /** Call after publishing the user's text. Anything typed in the meantime becomes an edit of the new version. */
-  markPublished(next: Base): void {
+  markPublished(next: BaseVersion): void {
     this.base.set(next);
   }
 
@@ -101,7 +101,7 @@ export class EditSession {
    * Three-way comparison of the base version, the local edits and a newer published version (`theirs`). Returns
    * undefined while the text is not valid JSON.
    */
-  compareWith(theirs: Base): Merge | undefined {
+  compareWith(theirs: BaseVersion): Merge | undefined {
     const { root: mine } = this.document.view.get().parsed;
     return mine && merge({ base: this.base.get().root, mine, theirs: theirs.root });
   }
@@ -110,9 +110,9 @@ export class EditSession {
    * Applies the local edits on top of `theirs`, which becomes the base version. `keepMine` lists the conflicts to
    * resolve in favor of the local edits.
    */
-  mergeInto(theirs: Base, outcome: Merge, keepMine: ReadonlySet<string>): void {
+  mergeInto(theirs: BaseVersion, outcome: Merge, keepMine: ReadonlySet<string>): void {
     const text = applyMerge(theirs.text, outcome, keepMine);
     this.base.set(theirs);
-    this.document.restart(text);
+    this.document.reset(text);
   }
 }

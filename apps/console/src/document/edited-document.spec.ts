@@ -37,7 +37,7 @@ describe('EditedDocument', () => {
   it('cannot undo past a reset', () => {
     const document = new EditedDocument(text);
     document.edit(setValue(document.text, ['port'], '81'));
-    document.restart('{"port": 90}');
+    document.reset('{"port": 90}');
     document.undo();
     expect(document.view.get()).toMatchObject({ text: '{"port": 90}', canUndo: false });
     document.edit(setValue(document.text, ['port'], '91'));
@@ -57,7 +57,7 @@ describe('EditedDocument', () => {
     };
     document.attach(view as unknown as EditorView);
     view.dispatch({ effects: width.reconfigure(tabSize.of(8)) });
-    document.restart('{"port": 90}');
+    document.reset('{"port": 90}');
     expect([view.state.tabSize, document.text]).toEqual([8, '{"port": 90}']);
   });
 });

@@ -4,12 +4,12 @@ import { Compartment, EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { Subject } from '../api/subject';
 import type { TextEdit } from '../json/json-edits';
-import type { Parsed } from '../json/json-tree';
+import type { ParsedJson } from '../json/json-tree';
 import { parseJson } from '../json/json-tree';
 
 export interface DocumentView {
   readonly text: string;
-  readonly parsed: Parsed;
+  readonly parsed: ParsedJson;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
 }
@@ -21,7 +21,7 @@ export interface DocumentView {
 export class EditedDocument {
   readonly view: Subject<DocumentView>;
   /** Form fields with incomplete input that has not been written to the text yet. */
-  readonly unfinished = new Subject<ReadonlySet<string>>(new Set());
+  readonly incompleteFields = new Subject<ReadonlySet<string>>(new Set());
   readonly #editorCompartment = new Compartment();
   readonly #historyCompartment = new Compartment();
   #state: EditorState;
@@ -37,7 +37,7 @@ export class EditedDocument {
   }
 
   /** Replaces the text and clears the undo history. A mounted editor keeps its configuration. */
-  restart(text: string): void {
+  reset(text: string): void {
     const changes = { from: 0, to: this.text.length, insert: text };
     this.#dispatch({ changes, effects: this.#historyCompartment.reconfigure([]) });
     this.#dispatch({ effects: this.#historyCompartment.reconfigure(history()) });

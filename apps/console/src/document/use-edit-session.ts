@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Published } from './edit-session';
+import type { PublishedVersion } from './edit-session';
 import { EditSession } from './edit-session';
 import type { DraftKey } from './drafts';
 import { draftOf, deleteDraft } from './drafts';
@@ -14,8 +14,8 @@ import { draftOf, deleteDraft } from './drafts';
  */
 export function useEditSession(
   draftKey: DraftKey,
-  current: Published | undefined,
-  readVersion: (version: number) => Promise<Published>,
+  current: PublishedVersion | undefined,
+  readVersion: (version: number) => Promise<PublishedVersion>,
   changeRequestText?: string,
 ) {
   const [draft, setDraft] = useState(() => draftOf(draftKey));
@@ -35,5 +35,5 @@ export function useEditSession(
     deleteDraft(draftKey);
     setDraft(undefined);
   };
-  return { editing: editSession, draft, error, retry: () => void refetch(), discardDraft };
+  return { editSession, draft, error, retry: () => void refetch(), discardDraft };
 }

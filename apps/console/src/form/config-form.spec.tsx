@@ -28,7 +28,7 @@ describe('ConfigForm', () => {
     const errors = new Subject<ErrorsByPointer>(new Map());
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
-      const bundle: SchemaBundle = { root: jsonSchema, others: [] };
+      const bundle: SchemaBundle = { root: jsonSchema, referencedSchemas: [] };
       return (
         <ConfigForm
           document={document}

@@ -7,7 +7,7 @@ import { Field } from './field';
 import { compileBundle } from './subschema';
 import type { ErrorsByPointer } from './form-context';
 import { FormProvider } from './form-context';
-import { useFormTools } from './use-form-tools';
+import { useFormContextValue } from './use-form-tools';
 
 interface ConfigFormProps {
   readonly document: EditedDocument;
@@ -22,7 +22,7 @@ interface ConfigFormProps {
 /** Renders JSON text as a form. The form edits the text in place, so opening and closing it changes nothing. */
 export function ConfigForm({ document, root, schema, errors, isReadOnly, isNew }: ConfigFormProps) {
   const subschema = useMemo(() => schema && compileBundle(schema), [schema]);
-  const tools = useFormTools(document, errors, isReadOnly, isNew);
+  const tools = useFormContextValue(document, errors, isReadOnly, isNew);
   return (
     <FormProvider value={tools}>
       <div className="form">

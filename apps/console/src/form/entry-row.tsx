@@ -12,14 +12,14 @@ interface EntryRowProps {
   readonly name: string;
   readonly item: JsonNode;
   /** The fields shown as columns. */
-  readonly members: readonly string[];
+  readonly columns: readonly string[];
   readonly isOpen: boolean;
   readonly onOpen: () => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
 /** The table row for one list entry. */
-export function EntryRow({ id, path, name, item, members: columns, isOpen, onOpen, onKeyDown }: EntryRowProps) {
+export function EntryRow({ id, path, name, item, columns, isOpen, onOpen, onKeyDown }: EntryRowProps) {
   const error = useErrorsIn(path);
   const position = Number(path.at(-1)) + 1;
   const cells = columns.map((column) => {

@@ -25,7 +25,7 @@ describe('a list of objects', () => {
     const errors = new Subject<ErrorsByPointer>(new Map());
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
-      const bundle: SchemaBundle = { root: { properties: { rules: schema } }, others: [] };
+      const bundle: SchemaBundle = { root: { properties: { rules: schema } }, referencedSchemas: [] };
       return (
         <ConfigForm document={document} root={root as JsonNode} schema={bundle} errors={errors} isReadOnly={false} />
       );
@@ -114,7 +114,7 @@ describe('a nullable field', () => {
     const document = new EditedDocument(text);
     const port = { anyOf: [{ type: 'integer' }, { type: 'null' }], default: null };
     const errors = new Subject<ErrorsByPointer>(new Map());
-    const bundle: SchemaBundle = { root: { properties: { port } }, others: [] };
+    const bundle: SchemaBundle = { root: { properties: { port } }, referencedSchemas: [] };
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
       return (

@@ -22,7 +22,7 @@ const minEntriesForSearch = 8;
  * A list of objects, one row per entry. The selected entry opens next to the table, or replaces it on narrow screens.
  */
 export function EntryTable({ path, name, items, subschema, value, visibleCount }: ItemsProps) {
-  const { edit, isReadOnly, added } = useForm();
+  const { edit, isReadOnly, justAdded: added } = useForm();
   const { keys, reorder } = useRowKeys(items.map(textOf));
   const [openRowKey, setOpenRowKey] = useState(items.length === 1 ? keys[0] : undefined);
   const [openedBy, setOpenedBy] = useState<OpenedBy>('start');
@@ -127,7 +127,7 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
                   path={[...path, index]}
                   name={name}
                   item={item}
-                  members={columns}
+                  columns={columns}
                   isOpen={row === openRowKey}
                   onOpen={() => openRow(row)}
                   onKeyDown={(event) => onRowKeyDown(event, matchIndex)}

@@ -12,9 +12,9 @@ import type { FieldProps } from './field-props';
 import type { Subschema } from './subschema';
 import { choicesIn, childSubschema, compileBundle, keywordsOf, subschemaForValue } from './subschema';
 import { initialValue, isBlankNumber } from './initial-value';
-import type { FormTools } from './form-context';
+import type { FormContextValue } from './form-context';
 import { FormProvider } from './form-context';
-import { hasEntries, nextItems } from './list-fields';
+import { containsObjects, newItemKinds } from './list-fields';
 import { locateErrors } from './locate-errors';
 import { kindsToChoose } from './value-kinds';
 
@@ -37,7 +37,7 @@ const { Judge, triedSchemas } = jest.requireActual<{ Judge: new () => Judge; tri
   '../../../../test/support/schemas-to-try',
 );
 
-const compile = (schema: unknown): Subschema => compileBundle({ root: schema as object, others: [] });
+const compile = (schema: unknown): Subschema => compileBundle({ root: schema as object, referencedSchemas: [] });
 
 function rootOf(text: string): JsonNode {
   const { root } = parseJson(text);
@@ -52,22 +52,22 @@ function renderForm(root: JsonNode, subschema: Subschema, errors: readonly Conte
     fields.push(props);
     return createElement(Field, props);
   };
-  const tools: FormTools = {
+  const tools: FormContextValue = {
     Field: RecordingField,
     edit: () => {
       throw new Error('Rendering the form must not edit the text.');
     },
     errors: new Subject(locateErrors(root, errors).byPointer),
     isReadOnly: false,
-    unfinished: new Subject<ReadonlySet<string>>(new Set()),
-    added: { pointer: undefined },
+    incompleteFields: new Subject<ReadonlySet<string>>(new Set()),
+    justAdded: { pointer: undefined },
   };
   const renderField = (field: FieldProps): string =>
     renderToStaticMarkup(createElement(FormProvider, { value: tools }, createElement(RecordingField, field)));
   let html = renderField({ path: [], label: 'Value', json: root, subschema });
   // List entries start collapsed unless there is only one. Render the others too; they may contain nested lists.
   for (const { path, json, subschema: fieldSchema } of fields) {
-    if (controlFor(json, fieldSchema) !== 'array' || !hasEntries(json) || itemsOf(json).length === 1) continue;
+    if (controlFor(json, fieldSchema) !== 'array' || !containsObjects(json) || itemsOf(json).length === 1) continue;
     const value = valueOf(json);
     const listSchema = subschemaForValue(fieldSchema, value);
     for (const [index, item] of itemsOf(json).entries())
@@ -133,7 +133,7 @@ function changesOf(text: string, fields: readonly FieldProps[]): readonly Change
     if (kindOf(json) === 'array') {
       const items = itemsOf(json);
       const itemPath = [...path, items.length];
-      return nextItems(fieldSchema, items).map(({ initial }) => ({
+      return newItemKinds(fieldSchema, items).map(({ initial }) => ({
         path: itemPath,
         value: initial,
         text: applyEdits(text, insertItem(text, itemPath, initial)),

@@ -15,7 +15,7 @@ interface FieldFrameProps {
   readonly subschema: Subschema;
   readonly isRemovable?: boolean | undefined;
   /** The hint for a value that is not in the text yet. */
-  readonly missing?: string | undefined;
+  readonly missingHint?: string | undefined;
   /** Overrides the node's error message, which describes the underlying JSON rather than the input. */
   readonly errorOverride?: string | undefined;
   readonly onFocusChange?: ((isFocused: boolean) => void) | undefined;
@@ -48,7 +48,7 @@ export function FieldFrame(props: FieldFrameProps) {
     label,
     subschema,
     isRemovable = false,
-    missing: missingHint,
+    missingHint,
     errorOverride,
     onFocusChange,
     children,

@@ -9,7 +9,7 @@ export interface FieldProps {
   readonly subschema: Subschema;
   readonly isRemovable?: boolean;
   /** The hint for a value that is not in the text yet. */
-  readonly missing?: string | undefined;
+  readonly missingHint?: string | undefined;
   /** Whether the schema marks the value as sensitive. */
   readonly isConfidential?: boolean;
   /** Called when the input gains or loses focus. */

@@ -9,7 +9,7 @@ import type { FieldProps } from './field-props';
 export interface FieldError {
   readonly message: string;
   /** The name of the missing required field. */
-  readonly missing: string | undefined;
+  readonly missingField: string | undefined;
 }
 
 /** The node's validation errors, by JSON Pointer. */
@@ -18,7 +18,7 @@ export type ErrorsByPointer = ReadonlyMap<string, readonly FieldError[]>;
 const joinMessages = (errors: readonly FieldError[]): string => errors.map(({ message }) => message).join('; ');
 
 /** The state and actions that all fields of a form share. */
-export interface FormTools {
+export interface FormContextValue {
   /** Fields are recursive. Passing the component here avoids a circular import. */
   readonly Field: ComponentType<FieldProps>;
   /** Edits the JSON text behind the form. */
@@ -26,20 +26,20 @@ export interface FormTools {
   readonly errors: Subject<ErrorsByPointer>;
   readonly isReadOnly: boolean;
   /** Fields with incomplete input that has not been written to the text yet. */
-  readonly unfinished: Subject<ReadonlySet<string>>;
+  readonly incompleteFields: Subject<ReadonlySet<string>>;
   /**
    * `pointer` identifies the value that was just added, so that its input gets the focus. `untypedPointer` is set to
    * the same pointer if the user has not chosen a type for the value.
    */
-  readonly added: { pointer: string | undefined; untyped?: string | undefined };
+  readonly justAdded: { pointer: string | undefined; untypedPointer?: string | undefined };
   /** The config is being created, so no service depends on the types of its values yet. */
   readonly isNew?: boolean;
 }
 
-const FormContext = createContext<FormTools | undefined>(undefined);
+const FormContext = createContext<FormContextValue | undefined>(undefined);
 export const FormProvider = FormContext;
 
-export function useForm(): FormTools {
+export function useForm(): FormContextValue {
   const context = use(FormContext);
   if (!context) throw new Error('useForm must be called inside a FormProvider.');
   return context;
@@ -56,7 +56,7 @@ export function useErrorAt(path: Path, renderedFields: readonly string[] = []): 
     return (
       joinMessages(
         fieldErrors.filter(
-          ({ missing: missingField }) => missingField === undefined || !renderedFields.includes(missingField),
+          ({ missingField }) => missingField === undefined || !renderedFields.includes(missingField),
         ),
       ) || undefined
     );
@@ -82,8 +82,8 @@ export function useErrorsIn(path: Path): string | undefined {
 }
 
 /** Registers a field's incomplete input, which blocks publishing. */
-export function useUnfinished(isIncomplete: boolean): void {
-  const { unfinished: incompleteFields } = useForm();
+export function useIncompleteInput(isIncomplete: boolean): void {
+  const { incompleteFields } = useForm();
   const id = useId();
   useEffect(() => {
     if (!isIncomplete) return undefined;

@@ -23,7 +23,7 @@ import { kindsToChoose } from './value-kinds';
 const pageSize = 200;
 
 /** The possible initial values of a new item. */
-export function nextItems(subschema: Subschema, items: readonly JsonNode[]): readonly ValueKind[] {
+export function newItemKinds(subschema: Subschema, items: readonly JsonNode[]): readonly ValueKind[] {
   const itemSchema = childSubschema(subschema, items.length, [null]);
   const last = items.at(-1);
   // Without a schema, assume that the new item resembles the last item.
@@ -40,11 +40,11 @@ function emptyLike(value: JsonNode): string {
 }
 
 /** Whether the list contains objects, and so is shown as a table. */
-export const hasEntries = (list: JsonNode): boolean =>
+export const containsObjects = (list: JsonNode): boolean =>
   itemsOf(list).some((item) => kindOf(item) === 'object' && referencedSecret(item) === undefined);
 
 export function ListFields({ path, label, json, subschema, isRemovable, kinds }: TypedFieldProps) {
-  const { edit, isReadOnly, added } = useForm();
+  const { edit, isReadOnly, justAdded: added } = useForm();
   const [visibleCount, setVisibleCount] = useState(pageSize);
   const error = useErrorAt(path);
   const items = itemsOf(json);
@@ -53,11 +53,11 @@ export function ListFields({ path, label, json, subschema, isRemovable, kinds }:
   const add = (initial: string, isTypeChosen: boolean): void => {
     const itemPath = [...path, items.length];
     added.pointer = pointerOf(itemPath);
-    added.untyped = isTypeChosen || items.some((item) => kindOf(item) === 'string') ? undefined : added.pointer;
+    added.untypedPointer = isTypeChosen || items.some((item) => kindOf(item) === 'string') ? undefined : added.pointer;
     setVisibleCount(Math.max(visibleCount, items.length + 1));
     edit((text) => insertItem(text, itemPath, initial));
   };
-  const Items = hasEntries(json) ? EntryTable : ItemFields;
+  const Items = containsObjects(json) ? EntryTable : ItemFields;
   return (
     <fieldset className="list">
       <legend>
@@ -91,7 +91,7 @@ export function ListFields({ path, label, json, subschema, isRemovable, kinds }:
         </p>
       )}
       {!isReadOnly && (
-        <KindChoice kinds={() => nextItems(subschema, items)} onChoose={add}>
+        <KindChoice kinds={() => newItemKinds(subschema, items)} onChoose={add}>
           <Icon name="add" size={15} />
           <span>
             Add to <UserText>{name}</UserText>

@@ -22,7 +22,7 @@ export function locateErrors(root: JsonNode, errors: readonly ApiSchemas['Conten
     const withPath = (text: string): string => (exists ? text : `${pointer.slice(nearestPointer.length + 1)}: ${text}`);
     const error = {
       message: withPath(formatContentError(contentError)),
-      missing: exists && keyword === 'required' ? missing : undefined,
+      missingField: exists && keyword === 'required' ? missing : undefined,
     };
     byPointer.set(nearestPointer, [...(byPointer.get(nearestPointer) ?? []), error]);
     const { offset, length, children } = json.node;

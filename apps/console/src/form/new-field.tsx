@@ -12,12 +12,12 @@ import { kindNames } from './value-kinds';
 interface NewFieldProps {
   readonly path: Path;
   readonly subschema: Subschema;
-  readonly taken: readonly string[];
+  readonly existingNames: readonly string[];
 }
 
 /** Adds a field that the schema does not define, if it allows additional properties. */
-export function NewField({ path, subschema, taken: existingNames }: NewFieldProps) {
-  const { edit, isReadOnly, added } = useForm();
+export function NewField({ path, subschema, existingNames }: NewFieldProps) {
+  const { edit, isReadOnly, justAdded: added } = useForm();
   const [name, setName] = useState<string>();
   const [kind, setKind] = useState<Kind>();
   const { additionalProperties, unevaluatedProperties, patternProperties } = keywordsOf(subschema);
@@ -36,7 +36,7 @@ export function NewField({ path, subschema, taken: existingNames }: NewFieldProp
     if (name === '' || isDuplicate) return;
     const fieldPath = [...path, name];
     added.pointer = pointerOf(fieldPath);
-    added.untyped = kind === undefined ? added.pointer : undefined;
+    added.untypedPointer = kind === undefined ? added.pointer : undefined;
     const initial = initialValue(fieldSchema, { kind: allowed.length > 0 ? undefined : kind, isForm: true });
     edit((text) => setValue(text, fieldPath, initial));
     setName(undefined);

@@ -9,7 +9,7 @@ import { nonNullKinds } from './value-kinds';
 /** A field for `null`. */
 export function NullField(props: TypedFieldProps) {
   const { path, fullSubschema } = props;
-  const { edit, isReadOnly, added } = useForm();
+  const { edit, isReadOnly, justAdded: added } = useForm();
   const setInitialValue = (initial: string): void => {
     added.pointer = pointerOf(path);
     edit((text) => setValue(text, path, initial));

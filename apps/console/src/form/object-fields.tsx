@@ -58,7 +58,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
         label={name}
         json={field ?? placeholder}
         subschema={childSubschema(subschema, name, value)}
-        missing={field ? undefined : isRequired(name) ? requiredHint : 'not set yet'}
+        missingHint={field ? undefined : isRequired(name) ? requiredHint : 'not set yet'}
         isRemovable={field !== undefined && !isRequired(name)}
       />
     );
@@ -81,7 +81,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
         names={schemaFields.filter((name) => !renderedNames.includes(name))}
         onAddNumber={(name) => setPendingNumbers(new Set([...pendingNumbers, name]))}
       />
-      <NewField path={path} subschema={subschema} taken={renderedNames} />
+      <NewField path={path} subschema={subschema} existingNames={renderedNames} />
     </>
   );
   if (path.length === 0)
@@ -122,13 +122,13 @@ interface UnsetFieldsProps extends Pick<TypedFieldProps, 'path' | 'subschema'> {
 
 /** Fields that the schema defines but the text lacks. They are never added automatically. */
 function UnsetFields({ path, subschema, names, onAddNumber }: UnsetFieldsProps) {
-  const { edit, isReadOnly, added } = useForm();
+  const { edit, isReadOnly, justAdded: added } = useForm();
   const { required } = keywordsOf(subschema);
   if (names.length === 0 || isReadOnly) return null;
   const add = (name: string, initial: string, isTypeChosen: boolean): void => {
     const fieldPath = [...path, name];
     added.pointer = pointerOf(fieldPath);
-    added.untyped = isTypeChosen ? undefined : added.pointer;
+    added.untypedPointer = isTypeChosen ? undefined : added.pointer;
     if (isBlankNumber(childSubschema(subschema, name, {}))) onAddNumber(name);
     else edit((text) => setValue(text, fieldPath, initial));
   };

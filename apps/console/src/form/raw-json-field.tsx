@@ -3,21 +3,21 @@ import { setValue } from '../json/json-edits';
 import { compact, parseJson, textOf } from '../json/json-tree';
 import type { FieldProps } from './field-props';
 import { FieldFrame } from './field-frame';
-import { useForm, useUnfinished } from './form-context';
+import { useForm, useIncompleteInput } from './form-context';
 
 /** Edits a value as raw JSON when no other control fits. The value does not change until the input is valid. */
 export function RawJsonField(props: FieldProps) {
   const { path, json } = props;
   const { edit, isReadOnly } = useForm();
   const current = textOf(json);
-  const [pending, setPending] = useState<{ readonly typed: string; readonly replaces: string }>();
+  const [pending, setPending] = useState<{ readonly typedText: string; readonly baseValue: string }>();
   // An external change to the value, such as an undo, discards the typed text.
-  const typedText = pending?.replaces === compact(current) ? pending.typed : undefined;
+  const typedText = pending?.baseValue === compact(current) ? pending.typedText : undefined;
   const syntaxError = typedText === undefined ? undefined : parseJson(typedText).syntaxErrors[0];
-  useUnfinished(syntaxError !== undefined);
+  useIncompleteInput(syntaxError !== undefined);
   const change = (next: string): void => {
     const isJson = parseJson(next).root !== undefined;
-    setPending({ typed: next, replaces: compact(isJson ? next : current) });
+    setPending({ typedText: next, baseValue: compact(isJson ? next : current) });
     if (isJson) edit((text) => setValue(text, path, next.trim()));
   };
   return (

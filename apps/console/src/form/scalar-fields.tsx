@@ -6,7 +6,7 @@ import { kindOf, textOf } from '../json/json-tree';
 import type { TypedFieldProps } from './field-props';
 import { FieldFrame, titleOf } from './field-frame';
 import { keywordsOf } from './subschema';
-import { useForm, useUnfinished } from './form-context';
+import { useForm, useIncompleteInput } from './form-context';
 import { inferableKinds, parseLiteral } from './inferred-type';
 import { ClearButton } from './null-field';
 import { MoveToSecretButton } from './move-to-secret-button';
@@ -19,11 +19,11 @@ const longTextLength = 80;
 /** Focuses a field that was just added, and selects its initial value so that typing replaces it. */
 export function useFocusWhenAdded<Control extends HTMLElement>({ path }: Pick<TypedFieldProps, 'path'>) {
   const control = useRef<Control>(null);
-  const { added } = useForm();
+  const { justAdded: added } = useForm();
   useEffect(() => {
     if (added.pointer !== pointerOf(path)) return;
     added.pointer = undefined;
-    added.untyped = undefined;
+    added.untypedPointer = undefined;
     control.current?.focus();
     if (control.current instanceof HTMLInputElement) control.current.select();
     // oxlint-disable-next-line react/exhaustive-deps -- Only a newly mounted field takes the focus.
@@ -127,16 +127,16 @@ export function NumberField({ isNumberRequired, ...props }: TypedFieldProps & { 
   const { edit, isReadOnly } = useForm();
   const control = useFocusWhenAdded<HTMLInputElement>(props);
   const current = kindOf(json) === 'string' ? String(json.node.value) : textOf(json);
-  const [incompleteInput, setIncompleteInput] = useState<{ readonly typed: string; readonly replaces: string }>();
+  const [incompleteInput, setIncompleteInput] = useState<{ readonly typedText: string; readonly baseValue: string }>();
   // An external change to the value, such as an undo, discards the typed text.
-  const typedText = incompleteInput?.replaces === current ? incompleteInput.typed : undefined;
-  useUnfinished(typedText !== undefined);
+  const typedText = incompleteInput?.baseValue === current ? incompleteInput.typedText : undefined;
+  useIncompleteInput(typedText !== undefined);
   const change = (input: string): void => {
     // Digits typed after a lone 0 replace it: 03000 is not a JSON number.
     const next = (typedText ?? current) === '0' ? input.replace(/^0(?=[\d-])/, '') : input;
     const isNumber = jsonNumber.test(next.trim());
     const shouldWrite = isNumber || isNumberRequired;
-    setIncompleteInput(shouldWrite ? undefined : { typed: next, replaces: current });
+    setIncompleteInput(shouldWrite ? undefined : { typedText: next, baseValue: current });
     if (shouldWrite) edit((text) => setValue(text, path, isNumber ? next.trim() : JSON.stringify(next)));
   };
   return (

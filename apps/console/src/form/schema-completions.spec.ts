@@ -15,7 +15,7 @@ const subschema = compileBundle({
     then: { properties: { backup: { type: 'string' } } },
     $defs: { mode: { enum: ['fast', 'safe'] } },
   },
-  others: [],
+  referencedSchemas: [],
 });
 
 /** `|` marks the cursor. */

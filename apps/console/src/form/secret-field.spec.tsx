@@ -47,7 +47,7 @@ const open = (text: string, projectSecrets: ProjectSecrets | undefined = default
     <ConfigForm
       document={document}
       root={useSubject(document.view).parsed.root as JsonNode}
-      schema={{ root: schema, others: [] }}
+      schema={{ root: schema, referencedSchemas: [] }}
       errors={errors}
       isReadOnly={false}
     />

@@ -21,7 +21,7 @@ interface SecretFieldProps extends FieldProps {
 /** A secret reference. Shows the secret's name, never its value. */
 export function SecretField({ projectSecrets: { projectId, secrets }, name, ...props }: SecretFieldProps) {
   const { path } = props;
-  const { edit, isReadOnly, added } = useForm();
+  const { edit, isReadOnly, justAdded: added } = useForm();
   const control = useFocusWhenAdded<HTMLSelectElement>(props);
   const [isDialogOpen, setIsDialogOpen] = useState(false);
   const hasError = useErrorsIn(path) !== undefined;

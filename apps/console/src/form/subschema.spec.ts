@@ -1,4 +1,4 @@
-import { findRounded } from '../json/json-text';
+import { findRoundedIntegers } from '../json/json-text';
 import { parseJson, valueOf } from '../json/json-tree';
 import {
   choicesIn,
@@ -13,7 +13,7 @@ import { initialValue, isBlankNumber } from './initial-value';
 import { hintOf } from './describe-constraints';
 
 const compile = (root: object | boolean, others: { uri: string; schema: object }[] = []) =>
-  compileBundle({ root, others });
+  compileBundle({ root, referencedSchemas: others });
 
 describe('subschemas of a form', () => {
   it('follows local and external references', () => {
@@ -131,13 +131,13 @@ describe('subschemas of a form', () => {
 
   it('preserves the digits of large numbers in the schema', () => {
     const text = '{"default":9223372036854775807}';
-    const subschema = compileBundle({ root: JSON.parse(text) as object, others: [], rounded: findRounded(text) });
+    const subschema = compileBundle({ root: JSON.parse(text) as object, referencedSchemas: [], exactIntegers: findRoundedIntegers(text) });
     expect(initialValue(subschema)).toBe('9223372036854775807');
     expect(hintOf(subschema)).toBe('default: 9223372036854775807');
     // JavaScript rounds both to the same number.
     const next = text.replace('807', '808');
     expect(
-      initialValue(compileBundle({ root: JSON.parse(next) as object, others: [], rounded: findRounded(next) })),
+      initialValue(compileBundle({ root: JSON.parse(next) as object, referencedSchemas: [], exactIntegers: findRoundedIntegers(next) })),
     ).toBe('9223372036854775808');
   });
 

@@ -3,15 +3,15 @@ import type { Subject } from '../api/subject';
 import type { EditedDocument } from '../document/edited-document';
 import { notifyError } from '../ui/notices';
 import { Field } from './field';
-import type { ErrorsByPointer, FormTools } from './form-context';
+import type { ErrorsByPointer, FormContextValue } from './form-context';
 
 /** Builds the context that form fields use to edit the document. */
-export const useFormTools = (
+export const useFormContextValue = (
   document: EditedDocument,
   errors: Subject<ErrorsByPointer>,
   isReadOnly: boolean,
   isNew = false,
-): FormTools =>
+): FormContextValue =>
   useMemo(
     () => ({
       Field,
@@ -25,8 +25,8 @@ export const useFormTools = (
       errors,
       isReadOnly,
       isNew,
-      unfinished: document.unfinished,
-      added: { pointer: undefined },
+      incompleteFields: document.incompleteFields,
+      justAdded: { pointer: undefined },
     }),
     [document, errors, isReadOnly, isNew],
   );

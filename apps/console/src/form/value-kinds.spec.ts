@@ -7,7 +7,7 @@ const $defs = { Mail: object({ to: text }), Call: object({ number: text }) };
 
 describe('the types offered for a new value', () => {
   const labels = (schema: object) =>
-    kindsToChoose(compileBundle({ root: schema, others: [] })).map(({ label }) => label);
+    kindsToChoose(compileBundle({ root: schema, referencedSchemas: [] })).map(({ label }) => label);
 
   it.each([
     ['titles', { oneOf: [object({}, { title: 'Redirect' }), object({}, { title: 'Block' })] }, ['Redirect', 'Block']],
@@ -36,9 +36,9 @@ describe('the types offered for a new value', () => {
 
   it('include every type if the value has no schema', () => {
     expect(nonNullKinds(undefined)).toHaveLength(5);
-    expect(nonNullKinds(compileBundle({ root: { type: ['integer', 'null'] }, others: [] }))).toEqual([
+    expect(nonNullKinds(compileBundle({ root: { type: ['integer', 'null'] }, referencedSchemas: [] }))).toEqual([
       { label: 'Number', initial: '""' },
     ]);
-    expect(nonNullKinds(compileBundle({ root: { type: 'null' }, others: [] }))).toEqual([]);
+    expect(nonNullKinds(compileBundle({ root: { type: 'null' }, referencedSchemas: [] }))).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import { pointerOf } from '@config-guardian/values';
-import type { PartsChange, Part } from './json-parts';
-import { matchesChange, partsOf, indexOfPart } from './json-parts';
+import type { ChildrenChange, JsonChild } from './json-parts';
+import { matchesChange, childrenOf, indexOfChild } from './json-parts';
 import type { Path, JsonNode } from './json-tree';
 import { kindOf, findNearest, parseJson, pretty } from './json-tree';
 
@@ -27,8 +27,8 @@ export function setValue(source: string, path: Path, valueText: string): readonl
     insert: reindent(valueText, `\n${lineIndent(source, offset)}`),
   });
   return verifyEdits(root, [edit], path, (children) =>
-    children.with(indexOfPart(children, path.at(-1)), {
-      ...children[indexOfPart(children, path.at(-1))],
+    children.with(indexOfChild(children, path.at(-1)), {
+      ...children[indexOfChild(children, path.at(-1))],
       text: valueText,
     }),
   );
@@ -46,9 +46,9 @@ export function removeValue(source: string, path: Path): readonly TextEdit[] {
   const { root } = parseJson(source);
   if (!root || path.length === 0 || findNearest(root, pointerOf(path)).path.length < path.length) return [];
   const { json } = findNearest(root, pointerOf(path.slice(0, -1)));
-  const children = partsOf(json);
+  const children = childrenOf(json);
   // Remove all duplicates of a field name. Only the last one takes effect, so removing just that would expose another.
-  const isRemoved = (child: Pick<Part, 'name'>, index: number): boolean =>
+  const isRemoved = (child: Pick<JsonChild, 'name'>, index: number): boolean =>
     child.name === path.at(-1) || index === path.at(-1);
   return verifyEdits(root, removalEdits(json, isRemoved, children), path, (all) =>
     all.filter((child, index) => !isRemoved(child, index)),
@@ -63,7 +63,7 @@ export function renameField(source: string, path: Path, name: string): readonly 
   if (!root || !key) return [];
   const edit = minimizeEdit(source, { from: key.offset, to: key.offset + key.length, insert: JSON.stringify(name) });
   return verifyEdits(root, [edit], path, (children) => {
-    const step = indexOfPart(children, path.at(-1));
+    const step = indexOfChild(children, path.at(-1));
     return children.map((child, index) => (index === step ? { ...child, name } : child));
   });
 }
@@ -71,7 +71,7 @@ export function renameField(source: string, path: Path, name: string): readonly 
 /** Swaps two array items or two object fields. */
 export function swapItems(source: string, path: Path, [first, second]: readonly [number, number]): readonly TextEdit[] {
   const { root } = parseJson(source);
-  const items = root ? partsOf(findNearest(root, pointerOf(path)).json) : [];
+  const items = root ? childrenOf(findNearest(root, pointerOf(path)).json) : [];
   const [a, b] = [items[first], items[second]];
   if (!root || !a || !b) return [];
   const edits = [
@@ -105,7 +105,7 @@ export function combineEdits(
 }
 
 /** Re-parses the edited text and throws unless it has exactly the intended value. */
-function verifyEdits(root: JsonNode, edits: readonly TextEdit[], path: Path, change: PartsChange): readonly TextEdit[] {
+function verifyEdits(root: JsonNode, edits: readonly TextEdit[], path: Path, change: ChildrenChange): readonly TextEdit[] {
   const after = parseJson(applyEdits(root.source, edits)).root;
   if (!after || !matchesChange(root, after, path, change))
     throw new Error(`Cannot apply this change to ${pointerOf(path)}. Edit the JSON directly instead.`);
@@ -117,7 +117,7 @@ function addChild(root: JsonNode, container: JsonNode, path: Path, valueText: st
   const step = path.at(-1);
   const isList = kindOf(container) === 'array';
   if (typeof step !== (isList ? 'number' : 'string') || (!isList && kindOf(container) !== 'object')) return [];
-  const children = partsOf(container);
+  const children = childrenOf(container);
   const index = isList ? Math.min(Number(step), children.length) : children.length;
   const name = isList ? '' : `${JSON.stringify(step)}: `;
   const whitespace = whitespaceBeforeChild(container, children, path.length);
@@ -135,7 +135,7 @@ function addChild(root: JsonNode, container: JsonNode, path: Path, valueText: st
 }
 
 /** The whitespace before each child of a container, which a new child copies. */
-function whitespaceBeforeChild({ source, node }: JsonNode, children: readonly Part[], depth: number): string {
+function whitespaceBeforeChild({ source, node }: JsonNode, children: readonly JsonChild[], depth: number): string {
   const [last, previous] = [children.at(-1), children.at(-2)];
   if (last) {
     const begin = previous ? source.indexOf(',', previous.to) + 1 : node.offset + 1;
@@ -155,8 +155,8 @@ function whitespaceBeforeChild({ source, node }: JsonNode, children: readonly Pa
  */
 function removalEdits(
   { node }: JsonNode,
-  isRemoved: (child: Part, index: number) => boolean,
-  children: readonly Part[],
+  isRemoved: (child: JsonChild, index: number) => boolean,
+  children: readonly JsonChild[],
 ): TextEdit[] {
   const lastKept = children.findLastIndex((child, index) => !isRemoved(child, index));
   const [kept, end] = [children[lastKept], children.at(-1)];

@@ -2,7 +2,7 @@ import type { Path, JsonNode } from './json-tree';
 import { compact, textOf } from './json-tree';
 
 /** An object field or array item in the source text. */
-export interface Part {
+export interface JsonChild {
   readonly name?: string;
   /** The text of the value. */
   readonly text: string;
@@ -11,13 +11,13 @@ export interface Part {
   readonly to: number;
 }
 
-type ChildText = Pick<Part, 'name' | 'text'>;
+type ChildText = Pick<JsonChild, 'name' | 'text'>;
 
 /** The intended effect of an edit on an object's fields or an array's items. */
-export type PartsChange = (children: readonly ChildText[]) => readonly ChildText[];
+export type ChildrenChange = (children: readonly ChildText[]) => readonly ChildText[];
 
 /** The fields or items of a value in source order, including duplicate field names. */
-export const partsOf = ({ node, source }: JsonNode): readonly Part[] =>
+export const childrenOf = ({ node, source }: JsonNode): readonly JsonChild[] =>
   (node.children ?? []).map((child) => {
     const [name, value = child] = child.type === 'property' ? (child.children ?? []) : [undefined, child];
     const text = textOf({ node: value, source });
@@ -25,15 +25,15 @@ export const partsOf = ({ node, source }: JsonNode): readonly Part[] =>
   });
 
 /** The index of the child at a path segment. For duplicate field names, the last one wins. */
-export const indexOfPart = (children: readonly ChildText[], step: string | number | undefined): number =>
+export const indexOfChild = (children: readonly ChildText[], step: string | number | undefined): number =>
   typeof step === 'number' ? step : children.findLastIndex(({ name }) => name === step);
 
 /** Whether `after` equals `before` with exactly this change applied at the end of the path. */
-export function matchesChange(before: JsonNode, after: JsonNode, path: Path, change: PartsChange): boolean {
+export function matchesChange(before: JsonNode, after: JsonNode, path: Path, change: ChildrenChange): boolean {
   if (path.length === 0) return change([{ text: '' }]).every(({ text }) => compact(text) === compact(textOf(after)));
-  const [children, actual] = [partsOf(before), partsOf(after)];
+  const [children, actual] = [childrenOf(before), childrenOf(after)];
   const [step, ...inner] = path;
-  const changedIndex = indexOfPart(children, step);
+  const changedIndex = indexOfChild(children, step);
   const expected = inner.length === 0 ? change(children) : children;
   return (
     before.node.type === after.node.type &&

@@ -48,7 +48,7 @@ export function writeJson(value: unknown, writeNumber: (value: number) => string
  * Finds the integers that JavaScript rounds, and maps each rounded value to its exact text. If several round to the
  * same value, the last one wins.
  */
-export function findRounded(text: string): ReadonlyMap<number, string> {
+export function findRoundedIntegers(text: string): ReadonlyMap<number, string> {
   const tokens = [...text.matchAll(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g)].map(([token]) => token);
   const isRounded = (token: string): boolean =>
     /^-?\d{16,}$/.test(token) && Number.isFinite(Number(token)) && String(Number(token)) !== token;

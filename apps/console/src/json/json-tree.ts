@@ -19,7 +19,7 @@ export interface JsonSyntaxError {
   readonly message: string;
 }
 
-export type Parsed =
+export type ParsedJson =
   | { readonly root: JsonNode; readonly syntaxErrors: readonly [] }
   | { readonly root: undefined; readonly syntaxErrors: readonly JsonSyntaxError[] };
 
@@ -44,15 +44,15 @@ const errorMessages: Readonly<Record<string, string>> = {
   InvalidCharacter: 'This character must be escaped, e.g. as \\n',
 };
 
-let lastParse: { readonly source: string; readonly parsed: Parsed } | undefined;
+let lastParse: { readonly source: string; readonly parsed: ParsedJson } | undefined;
 
 /** Caches the last result, because the page, the form and each edit all parse the same text. */
-export function parseJson(source: string): Parsed {
+export function parseJson(source: string): ParsedJson {
   if (lastParse?.source !== source) lastParse = { source, parsed: parse(source) };
   return lastParse.parsed;
 }
 
-function parse(source: string): Parsed {
+function parse(source: string): ParsedJson {
   const errors: ParseError[] = [];
   const node = parseTree(source, errors, strictOptions);
   if (node && errors.length === 0) return { root: { node, source }, syntaxErrors: [] };

@@ -2,7 +2,7 @@ import { changesBetween } from './json-changes';
 import { applyEdits, insertItem, removeValue, setValue, swapItems } from './json-edits';
 import { merge, applyMerge } from './json-merge';
 import { JsonText, readJson, writeJson } from './json-text';
-import type { PartsChange } from './json-parts';
+import type { ChildrenChange } from './json-parts';
 import { matchesChange } from './json-parts';
 import type { JsonNode } from './json-tree';
 import { compact, parseJson, pretty } from './json-tree';
@@ -66,7 +66,7 @@ describe('editing one field', () => {
   });
 
   it('verifies the result against the intended change', () => {
-    const withoutLast: PartsChange = (parts) => parts.slice(0, -1);
+    const withoutLast: ChildrenChange = (parts) => parts.slice(0, -1);
     const matches = (after: string) =>
       matchesChange(parse('{"ports": [80, 443]}'), parse(after), ['ports', 1], withoutLast);
     expect(['{"ports": [80]}', '{"ports": [803]}', '{"port": [80]}', '{"ports": {}}'].map(matches)).toEqual([

@@ -3,8 +3,8 @@ import type { ReactNode, Ref } from 'react';
 import { useEffect, useState } from 'react';
 import { hasCode } from '../api/problem';
 import { queryClient } from '../api/queries';
-import type { RequestDraft } from '../api/change-requests';
-import { openRequest, protection } from '../api/change-requests';
+import type { ChangeRequestInput } from '../api/change-requests';
+import { openRequest, projectProtectionQuery } from '../api/change-requests';
 import { useChange } from '../api/use-change';
 import { PublishTarget } from '../shell/connected-instances';
 import { PublishButton } from '../shell/publish-button';
@@ -13,12 +13,12 @@ import { Icon } from '../ui/icons';
 import { ErrorAlert } from '../ui/error-alert';
 import { useDeferredAction } from '../ui/use-deferred-action';
 import { formatApprovals, notifyRequestOpened } from './request-notices';
-import type { Times } from './schedule-fields';
-import { ScheduleFields, validateTimes, noTimes, toRequest } from './schedule-fields';
+import type { ScheduleTimes } from './schedule-fields';
+import { ScheduleFields, validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
 import { useProtection } from './use-protection';
 
 /** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */
-type PublishMode = 'normal' | keyof Times | 'emergency';
+type PublishMode = 'normal' | keyof ScheduleTimes | 'emergency';
 
 interface PublishActionsProps {
   readonly projectId: string;
@@ -29,7 +29,7 @@ interface PublishActionsProps {
   /** The error from the last attempt, if any. */
   readonly error: unknown;
   /** Builds a change request for the same change. */
-  readonly buildRequest: () => RequestDraft | Promise<RequestDraft>;
+  readonly buildRequest: () => ChangeRequestInput | Promise<ChangeRequestInput>;
   /** Called after a change request is opened. */
   readonly onRequested: () => void;
   /** Undefined if there is no previous step. */
@@ -71,17 +71,17 @@ export function PublishActions({
   const [mode, setMode] = useState<PublishMode>('normal');
   /** Whether the user has just returned from another mode, so that the focus can be restored. */
   const [hasReturned, setHasReturned] = useState(false);
-  const [times, setTimes] = useState(noTimes);
+  const [times, setTimes] = useState(emptyTimes);
   const [reason, setReason] = useState('');
   const wasApprovalRequired = hasCode(error, 'approval-required');
   // An `approval-required` error means that the project was protected after this page loaded, so refetch its settings.
   useEffect(
-    () => void (wasApprovalRequired && queryClient.invalidateQueries(protection(projectId))),
+    () => void (wasApprovalRequired && queryClient.invalidateQueries(projectProtectionQuery(projectId))),
     [wasApprovalRequired, projectId],
   );
   const submitRequest = useChange(
-    async (_input: undefined, header) => openRequest({ ...(await buildRequest()), ...toRequest(times) }, header),
-    { changes: [], isQuiet: true, onDone: (request) => (notifyRequestOpened(request), onRequested()) },
+    async (_input: undefined, header) => openRequest({ ...(await buildRequest()), ...toScheduleFields(times) }, header),
+    { invalidates: [], showsErrorsInline: true, onDone: (request) => (notifyRequestOpened(request), onRequested()) },
   );
   const isEmergency = mode === 'emergency';
   const isScheduled = mode === 'publishAt' || mode === 'until';
@@ -101,7 +101,7 @@ export function PublishActions({
   const switchMode = (next: PublishMode): void => {
     setMode(next);
     setHasReturned(next === 'normal');
-    setTimes(noTimes);
+    setTimes(emptyTimes);
     submitRequest.reset();
   };
   const buttonProps = {
@@ -174,7 +174,7 @@ export function PublishActions({
   );
 }
 
-const validateSchedule = (times: Times): string | undefined =>
+const validateSchedule = (times: ScheduleTimes): string | undefined =>
   times.publishAt === '' && times.until === '' ? 'Choose a time' : validateTimes(times);
 
 interface ScheduleMenuProps {

@@ -1,7 +1,7 @@
 import { truncate } from '@config-guardian/values';
 import { retryWrite } from '../api/retry-write';
 import { hasCode } from '../api/problem';
-import type { RequestDraft, ChangeRequestDetail } from '../api/change-requests';
+import type { ChangeRequestInput, ChangeRequestDetail } from '../api/change-requests';
 import { openRequest, cacheRequest } from '../api/change-requests';
 import { TextLink } from '../ui/links';
 import { ScheduledTime } from '../ui/scheduled-time';
@@ -10,7 +10,7 @@ import { notifySuccess, notifyError } from '../ui/notices';
 const maxTitleLength = 200;
 
 /** Truncates a change request title to the maximum length. */
-export const shortTitle = (title: string): string => truncate(title, maxTitleLength);
+export const truncateTitle = (title: string): string => truncate(title, maxTitleLength);
 
 export const formatApprovals = (count: number): string => (count === 1 ? '1 approval' : `${count} approvals`);
 
@@ -64,7 +64,7 @@ export function notifyRequestOpened(request: ChangeRequestDetail): void {
  * Error handler for changes that have no dialog. If the project requires approval, the notification offers to open a
  * change request.
  */
-export function notifyRejection(error: unknown, buildRequest: () => RequestDraft | Promise<RequestDraft>): void {
+export function notifyRejection(error: unknown, buildRequest: () => ChangeRequestInput | Promise<ChangeRequestInput>): void {
   if (!hasCode(error, 'approval-required')) return notifyError(error);
   const submit = async (): Promise<ChangeRequestDetail> => {
     const body = await buildRequest();

@@ -1,14 +1,14 @@
-import { incomplete, toField } from '../ui/local-time';
-import { validateTimes, noTimes, toRequest } from './schedule-fields';
+import { incompleteDateTime, toDateTimeField } from '../ui/local-time';
+import { validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
 
 describe('the schedule of a change request', () => {
   const now = Date.parse('2026-01-31T12:00');
 
   it("uses the entered times in the user's time zone", () => {
     const times = { publishAt: '2026-02-01T09:00', until: '2026-07-01T09:30' };
-    const { publishAt, until } = toRequest(times);
-    expect([publishAt, until].map(toField)).toEqual([times.publishAt, times.until]);
-    expect(toRequest(noTimes)).toEqual({ publishAt: null, until: null, timeZone: null });
+    const { publishAt, until } = toScheduleFields(times);
+    expect([publishAt, until].map(toDateTimeField)).toEqual([times.publishAt, times.until]);
+    expect(toScheduleFields(emptyTimes)).toEqual({ publishAt: null, until: null, timeZone: null });
   });
 
   it('must be in the future and in order', () => {
@@ -20,7 +20,7 @@ describe('the schedule of a change request', () => {
   });
 
   it('rejects incomplete or invalid times', () => {
-    for (const until of [incomplete, '0020-02-02T09:00', '2026-02-30T09:00'])
+    for (const until of [incompleteDateTime, '0020-02-02T09:00', '2026-02-30T09:00'])
       expect(validateTimes({ publishAt: '2026-02-01T09:00', until }, undefined, now)).toBe(
         'Correct or clear “Expires at”',
       );

@@ -1,21 +1,21 @@
 import { Group } from '@mantine/core';
 import { DateTimeInput } from '../ui/date-time-input';
-import { fieldError, fromField, toField } from '../ui/local-time';
+import { validateDateTimeField, fromDateTimeField, toDateTimeField } from '../ui/local-time';
 import { localTimeZone } from '../ui/scheduled-time';
 
 /** The raw input values: local time, without a time zone. */
-export interface Times {
+export interface ScheduleTimes {
   readonly publishAt: string;
   /** When the change expires. */
   readonly until: string;
 }
 
-export const noTimes: Times = { publishAt: '', until: '' };
+export const emptyTimes: ScheduleTimes = { publishAt: '', until: '' };
 
 const labels = { publishAt: 'Publish at', until: 'Expires at' } as const;
 
 /** The times of a change request that is being edited. */
-type SavedTimes = Readonly<Record<keyof Times | 'timeZone', string | null>>;
+type SavedTimes = Readonly<Record<keyof ScheduleTimes | 'timeZone', string | null>>;
 
 const noSavedTimes: SavedTimes = { publishAt: null, until: null, timeZone: null };
 
@@ -24,31 +24,31 @@ const noSavedTimes: SavedTimes = { publishAt: null, until: null, timeZone: null 
  * the input has no seconds and cannot distinguish the two occurrences of the hour that repeats when daylight saving
  * time ends.
  */
-export function toRequest(times: Times, saved = noSavedTimes): SavedTimes {
-  const isUntouched = (name: keyof Times): boolean => times[name] === toField(saved[name]);
-  const timeOf = (name: keyof Times): string | null =>
-    isUntouched(name) ? saved[name] : (fromField(times[name]) ?? null);
+export function toScheduleFields(times: ScheduleTimes, saved = noSavedTimes): SavedTimes {
+  const isUntouched = (name: keyof ScheduleTimes): boolean => times[name] === toDateTimeField(saved[name]);
+  const timeOf = (name: keyof ScheduleTimes): string | null =>
+    isUntouched(name) ? saved[name] : (fromDateTimeField(times[name]) ?? null);
   const [publishAt, until] = [timeOf('publishAt'), timeOf('until')];
   if (isUntouched('publishAt') && isUntouched('until')) return { publishAt, until, timeZone: saved.timeZone };
   return { publishAt, until, timeZone: (publishAt ?? until) === null ? null : localTimeZone() };
 }
 
 /** Returns the reason why these times cannot be submitted, if any. */
-export function validateTimes(times: Times, saved = noSavedTimes, now = Date.now()): string | undefined {
+export function validateTimes(times: ScheduleTimes, saved = noSavedTimes, now = Date.now()): string | undefined {
   for (const name of ['publishAt', 'until'] as const)
-    if (fieldError(times[name]) !== undefined) return `Correct or clear “${labels[name]}”`;
-  const { publishAt, until } = toRequest(times, saved);
+    if (validateDateTimeField(times[name]) !== undefined) return `Correct or clear “${labels[name]}”`;
+  const { publishAt, until } = toScheduleFields(times, saved);
   const start = publishAt === null ? now : Date.parse(publishAt);
   if (publishAt !== null && start <= now) return 'The publish time must be in the future';
   return until !== null && Date.parse(until) <= start ? 'The expiry must be after the publish time' : undefined;
 }
 
 interface ScheduleFieldsProps {
-  readonly times: Times;
+  readonly times: ScheduleTimes;
   readonly saved?: SavedTimes;
-  readonly onChange: (times: Times) => void;
+  readonly onChange: (times: ScheduleTimes) => void;
   /** The field to focus. */
-  readonly focus?: keyof Times;
+  readonly focus?: keyof ScheduleTimes;
   readonly needsApproval: boolean;
 }
 

@@ -2,23 +2,23 @@ import type { QueryKey } from '@tanstack/react-query';
 import { api, dataOf } from '../api/client';
 import { retryWrite } from '../api/retry-write';
 import { queryClient } from '../api/queries';
-import type { RequestDraft } from '../api/change-requests';
+import type { ChangeRequestInput } from '../api/change-requests';
 import { notifySuccess } from '../ui/notices';
 import { notifyRejection } from './request-notices';
 
 interface UndoOptions {
   /** The query keys to invalidate afterwards. */
-  readonly changes: readonly QueryKey[];
+  readonly queryKeys: readonly QueryKey[];
   /** The success message. */
-  readonly done: string;
+  readonly successMessage: string;
   /** Builds a change request for the undo, in case it requires approval. */
-  readonly buildRequest: (changesetId: string) => Promise<RequestDraft>;
+  readonly buildRequest: (changesetId: string) => Promise<ChangeRequestInput>;
 }
 
 /** Undoes changesets from a notification's Undo button. Newest first, because each builds on the previous ones. */
 export async function undoChangesets(
   changesetIds: readonly string[],
-  { changes: queryKeys, done: successMessage, buildRequest }: UndoOptions,
+  { queryKeys, successMessage, buildRequest }: UndoOptions,
 ): Promise<void> {
   let currentChangesetId = '';
   try {

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
-import { permissions } from '../api/queries';
-import { protection } from '../api/change-requests';
+import { projectPermissionsQuery } from '../api/queries';
+import { projectProtectionQuery } from '../api/change-requests';
 
 /** The approvals that a change requires in this project, and whether the user may make an emergency change. */
 export function useProtection(projectId: string) {
-  const { data: settings, isError } = useQuery(protection(projectId));
-  const { data: access } = useQuery(permissions(projectId));
+  const { data: settings, isError } = useQuery(projectProtectionQuery(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const approvals = settings?.approvals ?? 0;
   const isAdmin = access?.isAdmin === true || access?.role === 'admin';
   const canBypassByPolicy = { admin: isAdmin, editor: isAdmin || access?.role === 'editor', nobody: false };

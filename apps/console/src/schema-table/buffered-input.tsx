@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react';
-import { useForm, useUnfinished } from '../form/form-context';
+import { useForm, useIncompleteInput } from '../form/form-context';
 
 interface BufferedInputProps {
   readonly label: string;
@@ -14,17 +14,17 @@ interface BufferedInputProps {
 
 /** An input in the schema table that buffers its text until it is valid for the schema. */
 export function BufferedInput({ label, value, onType, className, placeholder, pointer }: BufferedInputProps) {
-  const { isReadOnly, added } = useForm();
+  const { isReadOnly, justAdded: added } = useForm();
   const control = useRef<HTMLInputElement>(null);
   const id = useId();
   const [buffered, setBuffered] = useState<{
     readonly typed: string;
-    readonly replaces: string;
+    readonly baseValue: string;
     readonly error: string;
   }>();
   // An external change to the value, such as an undo, discards the typed text.
-  const invalidInput = buffered?.replaces === value ? buffered : undefined;
-  useUnfinished(invalidInput !== undefined);
+  const invalidInput = buffered?.baseValue === value ? buffered : undefined;
+  useIncompleteInput(invalidInput !== undefined);
   useEffect(() => {
     if (pointer === undefined || added.pointer !== pointer) return;
     added.pointer = undefined;
@@ -34,7 +34,7 @@ export function BufferedInput({ label, value, onType, className, placeholder, po
   }, []);
   const change = (typed: string): void => {
     const error = onType(typed);
-    setBuffered(error === undefined ? undefined : { typed, replaces: value, error });
+    setBuffered(error === undefined ? undefined : { typed, baseValue: value, error });
   };
   return (
     <span className={className}>

@@ -20,7 +20,7 @@ interface ConstraintButtonsProps {
 export function ConstraintButtons({ rule, name, isOpen, onOpen }: ConstraintButtonsProps) {
   const { isReadOnly } = useForm();
   const { showJson } = useTable();
-  const { kind, corePath, path, hidden } = rule;
+  const { kind, constraintsPath: corePath, path, hiddenKeywords: hidden } = rule;
   const summary = summarizeConstraints(rule);
   const [firstHiddenKeyword] = hidden;
   return (

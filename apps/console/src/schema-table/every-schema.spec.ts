@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { Subject } from '../api/subject';
 import { Field } from '../form/field';
-import type { FormTools } from '../form/form-context';
+import type { FormContextValue } from '../form/form-context';
 import { FormProvider } from '../form/form-context';
 import type { JsonNode } from '../json/json-tree';
 import { parseJson } from '../json/json-tree';
@@ -23,15 +23,15 @@ describe('the table for the schema', () => {
     '%s has a row for each value and does not edit the text',
     (_name, text) => {
       const root = parseJson(text).root as JsonNode;
-      const form: FormTools = {
+      const form: FormContextValue = {
         Field,
         edit: () => {
           throw new Error('Rendering the table must not edit the text.');
         },
         errors: new Subject(new Map<string, never>()),
         isReadOnly: false,
-        unfinished: new Subject<ReadonlySet<string>>(new Set()),
-        added: { pointer: undefined },
+        incompleteFields: new Subject<ReadonlySet<string>>(new Set()),
+        justAdded: { pointer: undefined },
       };
       const { definitions } = definitionsIn(root);
       const rootRow = { rule: ruleAt(root, []), name: 'Root', isRequired: false };
@@ -41,7 +41,7 @@ describe('the table for the schema', () => {
           { value: form },
           createElement(
             TableContext,
-            { value: { shared: [], isShort: true, showJson: () => undefined } },
+            { value: { sharedDefinitions: [], startsExpanded: true, showJson: () => undefined } },
             [rootRow, ...definitions].map((each, index) => createElement(RuleRow, { ...each, key: index, depth: 0 })),
           ),
         ),

@@ -7,7 +7,7 @@ import type { ErrorsByPointer } from '../form/form-context';
 import '../form/form.css';
 import { initialValue, isBlankNumber } from '../form/initial-value';
 import { compileBundle, type Subschema, childSubschema, keywordsOf, subschemaForValue } from '../form/subschema';
-import { findRounded } from '../json/json-text';
+import { findRoundedIntegers } from '../json/json-text';
 
 /** Depth limit, because a schema may be recursive. */
 const maxDepth = 3;
@@ -38,20 +38,20 @@ interface FormPreviewProps {
   /** The schema as JSON. */
   readonly text: string;
   /** The schemas that it references. */
-  readonly others: SchemaBundle['others'];
+  readonly referencedSchemas: SchemaBundle['referencedSchemas'];
   /** The values to show. Defaults to a sample generated from the schema. */
   readonly values?: string | undefined;
 }
 
 /** A live preview of the form for the schema being edited. Input is not saved. */
-export function FormPreview({ text, others: referencedSchemas, values }: FormPreviewProps) {
+export function FormPreview({ text, referencedSchemas, values }: FormPreviewProps) {
   // Deferred, so that rendering the preview never slows down typing.
   const schema = useDeferredValue(text);
   const bundle = useMemo(
     (): SchemaBundle => ({
       root: JSON.parse(schema) as SchemaBundle['root'],
-      others: referencedSchemas,
-      rounded: findRounded(schema),
+      referencedSchemas,
+      exactIntegers: findRoundedIntegers(schema),
     }),
     [schema, referencedSchemas],
   );
@@ -63,7 +63,7 @@ export function FormPreview({ text, others: referencedSchemas, values }: FormPre
   useEffect(() => {
     if (loadedSample === sample) return;
     setLoadedSample(sample);
-    document.restart(sample);
+    document.reset(sample);
   }, [sample, loadedSample, document]);
   return (
     <section className="schema-preview" aria-label="Form preview">

@@ -7,7 +7,7 @@ import { useTable } from './table-context';
 /** Selects a field's type: text, number, object and so on, or a shared definition. */
 export function KindSelect({ rule, name }: { readonly rule: Rule; readonly name: string }) {
   const { edit, isReadOnly } = useForm();
-  const { shared } = useTable();
+  const { sharedDefinitions: shared } = useTable();
   const { kind = '', definition } = rule;
   const change = (next: string): void => {
     if (next.startsWith('#')) edit(changeKind(rule, 'shared', next));

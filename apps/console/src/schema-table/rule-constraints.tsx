@@ -32,7 +32,7 @@ interface RuleConstraintsProps {
 /** The inputs for a rule's constraints and annotations. */
 export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
   const { edit, isReadOnly } = useForm();
-  const { kind, corePath, constraints, path, json } = rule;
+  const { kind, constraintsPath: corePath, constraints, path, json } = rule;
   const renderInput = (label: string, keyword: string, parse: Parser, isConstraint = true) => {
     const [targetPath, target] = isConstraint ? [corePath, constraints] : [path, json];
     const onType = (text: string): string | undefined => {
@@ -101,7 +101,7 @@ const additionalPropertiesKind = ({ constraints }: Rule) => {
   return additional && kindOf(additional);
 };
 
-function FormatChoice({ rule: { corePath, constraints }, name }: RuleConstraintsProps) {
+function FormatChoice({ rule: { constraintsPath: corePath, constraints }, name }: RuleConstraintsProps) {
   const { edit, isReadOnly } = useForm();
   const current = keywordText(constraints, 'format');
   const formats = Object.entries(formatDescriptions);
@@ -128,7 +128,7 @@ function FormatChoice({ rule: { corePath, constraints }, name }: RuleConstraints
   );
 }
 
-function Choices({ rule: { corePath, constraints }, name }: RuleConstraintsProps) {
+function Choices({ rule: { constraintsPath: corePath, constraints }, name }: RuleConstraintsProps) {
   const { edit, isReadOnly } = useForm();
   const list = fieldOf(constraints, 'enum');
   const values = (list?.node.children ?? []).map(({ value }) => String(value));

@@ -4,7 +4,7 @@ import { combineEdits, insertItem, removeValue, renameField, setValue, swapItems
 import type { Path, JsonNode } from '../json/json-tree';
 import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson } from '../json/json-tree';
 import type { Rule, RuleKind } from './rule';
-import { validationKeywords, requiredIn, editableKeywords } from './rule';
+import { validationKeywords, requiredFieldNames, editableKeywords } from './rule';
 
 /** A minimal edit of a schema's text. */
 export type SchemaChange = (text: string) => readonly TextEdit[];
@@ -39,7 +39,7 @@ export const setRequired =
   (objectPath: Path, name: string, isRequired: boolean): SchemaChange =>
   (text) => {
     const constraints = nodeAt(text, objectPath);
-    const names = constraints ? requiredIn(constraints) : [];
+    const names = constraints ? requiredFieldNames(constraints) : [];
     const index = names.indexOf(name);
     const requiredPath = [...objectPath, 'required'];
     if (isRequired === index >= 0) return [];
@@ -54,7 +54,7 @@ export const renameRule = (objectPath: Path, name: string, newName: string): Sch
     (text) => renameField(text, [...objectPath, 'properties', name], newName),
     (text) => {
       const constraints = nodeAt(text, objectPath);
-      const index = constraints ? requiredIn(constraints).indexOf(name) : -1;
+      const index = constraints ? requiredFieldNames(constraints).indexOf(name) : -1;
       return index < 0 ? [] : setValue(text, [...objectPath, 'required', index], JSON.stringify(newName));
     },
   );
@@ -102,7 +102,7 @@ const initialKeywords: Readonly<Record<RuleKind, readonly (readonly [keyword: st
  * is for shared definitions.
  */
 export const changeKind = (
-  { corePath, kind: previousKind }: Rule,
+  { constraintsPath: corePath, kind: previousKind }: Rule,
   kind: RuleKind,
   reference?: string,
 ): SchemaChange => {
@@ -161,7 +161,7 @@ export const setChoices =
 
 /** Allows or forbids `null`. Only for rules that express this through `type`. */
 export const setNullable =
-  ({ corePath, constraints }: Rule, isAllowed: boolean): SchemaChange =>
+  ({ constraintsPath: corePath, constraints }: Rule, isAllowed: boolean): SchemaChange =>
   (text) => {
     const type = fieldOf(constraints, 'type');
     const names = type

@@ -43,9 +43,9 @@ interface RuleRowProps extends ChildRule {
   /** The label of a row that has no name in the schema, such as a list's items. */
   readonly label?: string;
   /** The containing object. */
-  readonly group?: Rule;
+  readonly parent?: Rule;
   /** The sibling field names. */
-  readonly taken?: readonly string[];
+  readonly siblingNames?: readonly string[];
   readonly depth: number;
   readonly onMoveUp?: (() => void) | undefined;
   readonly onRemove?: (() => void) | undefined;
@@ -56,21 +56,21 @@ export function RuleRow({
   rule,
   name,
   label = name ?? '',
-  group: parent,
-  taken: siblingNames = [],
+  parent,
+  siblingNames = [],
   isRequired,
   depth,
   ...actions
 }: RuleRowProps) {
   const { edit, isReadOnly } = useForm();
-  const { isShort } = useTable();
+  const { startsExpanded: isShort } = useTable();
   const [isOpen, setIsOpen] = useState(isShort || depth === 0);
   const [showsConstraints, setShowsConstraints] = useState(false);
   const hasChildren = rule.kind === 'group' || rule.kind === 'list';
   const rename = (next: string): string | undefined => {
     if (next === '') return 'Enter a name';
     if (next !== name && siblingNames.includes(next)) return 'A field with this name already exists';
-    if (parent && name !== undefined) edit(renameRule(parent.corePath, name, next));
+    if (parent && name !== undefined) edit(renameRule(parent.constraintsPath, name, next));
     return undefined;
   };
   return (
@@ -111,7 +111,7 @@ export function RuleRow({
                 aria-label={`${name} is required`}
                 disabled={isReadOnly}
                 checked={isRequired}
-                onChange={({ currentTarget }) => edit(setRequired(parent.corePath, name, currentTarget.checked))}
+                onChange={({ currentTarget }) => edit(setRequired(parent.constraintsPath, name, currentTarget.checked))}
               />
               <span>Required</span>
             </label>
@@ -159,23 +159,23 @@ interface ChildRowsProps {
 
 /** The rows for an object's fields or a list's items. */
 function ChildRows({ rule, name, depth }: ChildRowsProps) {
-  const { edit, isReadOnly, added } = useForm();
+  const { edit, isReadOnly, justAdded: added } = useForm();
   const children = childRulesOf(rule);
   const fields = children.flatMap((each) => (each.name === undefined ? [] : { ...each, name: each.name }));
   const siblingNames = fields.map((each) => each.name);
   const { keys, reorder } = useRowKeys(fields.map((each) => `${each.name} ${textOf(each.rule.json)}`));
   const moveUp = (index: number): void => {
     reorder((rows) => rows.toSpliced(index - 1, 2, ...rows.slice(index - 1, index + 1).toReversed()));
-    edit(moveRule(rule.corePath, [index - 1, index]));
+    edit(moveRule(rule.constraintsPath, [index - 1, index]));
   };
   const remove = (index: number): void => {
     reorder((rows) => rows.toSpliced(index, 1));
-    edit(removeRule(rule.corePath, siblingNames[index] ?? ''));
+    edit(removeRule(rule.constraintsPath, siblingNames[index] ?? ''));
   };
   const add = (): void => {
     const next = unusedName(siblingNames);
-    added.pointer = pointerOf([...rule.corePath, 'properties', next]);
-    edit(addRule(rule.corePath, next));
+    added.pointer = pointerOf([...rule.constraintsPath, 'properties', next]);
+    edit(addRule(rule.constraintsPath, next));
   };
   return (
     <>
@@ -183,9 +183,9 @@ function ChildRows({ rule, name, depth }: ChildRowsProps) {
         <RuleRow
           key={keys[index]}
           {...each}
-          taken={siblingNames}
+          siblingNames={siblingNames}
           depth={depth}
-          group={rule}
+          parent={rule}
           onMoveUp={index === 0 ? undefined : () => moveUp(index)}
           onRemove={() => remove(index)}
         />

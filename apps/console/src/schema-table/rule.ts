@@ -27,7 +27,7 @@ export interface Rule {
    * The path of the object that holds the rule's type and constraints. It equals `path`, except for a Pydantic-style
    * nullable field, where it is the non-null branch of `anyOf`.
    */
-  readonly corePath: Path;
+  readonly constraintsPath: Path;
   readonly constraints: JsonNode;
   /** Undefined if the schema can only be edited as JSON. */
   readonly kind: RuleKind | undefined;
@@ -35,7 +35,7 @@ export interface Rule {
   /** The name of the shared definition that the rule references. */
   readonly definition?: string | undefined;
   /** The keywords that the table does not show. */
-  readonly hidden: readonly string[];
+  readonly hiddenKeywords: readonly string[];
 }
 
 const kindsByJsonType: Readonly<Record<string, RuleKind>> = {
@@ -110,7 +110,7 @@ export const editableKeywords: Readonly<Record<RuleKind, readonly string[]>> = {
 };
 
 export function ruleAt(json: JsonNode, path: Path): Rule {
-  const { corePath: constraintsPath, constraints } = locateConstraints(json, path);
+  const { constraintsPath, constraints } = locateConstraints(json, path);
   const kind = ruleKindOf(constraints);
   const types = fieldOf(constraints, 'type');
   const hiddenKeywords =
@@ -122,27 +122,27 @@ export function ruleAt(json: JsonNode, path: Path): Rule {
   return {
     path,
     json,
-    corePath: constraintsPath,
+    constraintsPath,
     constraints,
     kind,
     isNullable:
       constraintsPath !== path || (types !== undefined && itemsOf(types).some(({ node }) => node.value === 'null')),
     definition: kind === 'shared' ? referencedDefinition(constraints) : undefined,
-    hidden: [...siblings, ...hiddenKeywords].map(({ name }) => name),
+    hiddenKeywords: [...siblings, ...hiddenKeywords].map(({ name }) => name),
   };
 }
 
 /** Finds the non-null branch of a nullable schema. */
-function locateConstraints(json: JsonNode, path: Path): Pick<Rule, 'corePath' | 'constraints'> {
+function locateConstraints(json: JsonNode, path: Path): Pick<Rule, 'constraintsPath' | 'constraints'> {
   for (const keyword of ['anyOf', 'oneOf']) {
     const branches = fieldOf(json, keyword);
     const nonNullBranches = branches ? itemsOf(branches).filter((branch) => !isNull(branch)) : [];
     const [constraints] = nonNullBranches;
     const hasKind = ['type', '$ref', 'enum', 'properties'].some((name) => fieldOf(json, name));
     if (branches && constraints && !hasKind && nonNullBranches.length === 1 && itemsOf(branches).length === 2)
-      return { corePath: [...path, keyword, itemsOf(branches).findIndex((branch) => !isNull(branch))], constraints };
+      return { constraintsPath: [...path, keyword, itemsOf(branches).findIndex((branch) => !isNull(branch))], constraints };
   }
-  return { corePath: path, constraints: json };
+  return { constraintsPath: path, constraints: json };
 }
 
 const isNull = (branch: JsonNode): boolean => fieldOf(branch, 'type')?.node.value === 'null';
@@ -187,7 +187,7 @@ export interface ChildRule {
   readonly isRequired: boolean;
 }
 
-export function childRulesOf({ kind, corePath: constraintsPath, constraints }: Rule): readonly ChildRule[] {
+export function childRulesOf({ kind, constraintsPath, constraints }: Rule): readonly ChildRule[] {
   const childAt = (keyword: string): readonly ChildRule[] => {
     const json = fieldOf(constraints, keyword);
     if (!json || kindOf(json) !== 'object') return [];
@@ -196,7 +196,7 @@ export function childRulesOf({ kind, corePath: constraintsPath, constraints }: R
   if (kind === 'list') return childAt('items');
   if (kind !== 'group') return [];
   const properties = fieldOf(constraints, 'properties');
-  const required = requiredIn(constraints);
+  const required = requiredFieldNames(constraints);
   const fields = properties ? fieldsOf(properties) : [];
   return [
     ...fields.map(({ name, ...json }) => ({
@@ -208,7 +208,7 @@ export function childRulesOf({ kind, corePath: constraintsPath, constraints }: R
   ];
 }
 
-export const requiredIn = (constraints: JsonNode): readonly string[] => {
+export const requiredFieldNames = (constraints: JsonNode): readonly string[] => {
   const required = fieldOf(constraints, 'required');
   return required ? itemsOf(required).map(({ node }) => String(node.value)) : [];
 };

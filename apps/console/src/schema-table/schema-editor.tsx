@@ -17,13 +17,13 @@ interface SchemaEditorProps extends SchemaSearch {
   readonly diagnostics: readonly Diagnostic[];
   readonly isReadOnly?: boolean;
   /** The other schemas that this schema references. */
-  readonly others?: SchemaBundle['others'] | undefined;
+  readonly referencedSchemas?: SchemaBundle['referencedSchemas'] | undefined;
   /** The values to show in the form preview. */
   readonly values?: string;
-  readonly onTab: (search: SchemaSearch) => void;
+  readonly onTabChange: (search: SchemaSearch) => void;
 }
 
-const noSchemas: SchemaBundle['others'] = [];
+const noSchemas: SchemaBundle['referencedSchemas'] = [];
 
 /** Edits a schema as a table with a form preview, or as JSON. Both views edit the same text. */
 export function SchemaEditor(props: SchemaEditorProps) {
@@ -32,10 +32,10 @@ export function SchemaEditor(props: SchemaEditorProps) {
     label,
     diagnostics,
     isReadOnly = false,
-    others: referencedSchemas = noSchemas,
+    referencedSchemas = noSchemas,
     values,
     tab,
-    onTab: onTabChange,
+    onTabChange,
   } = props;
   const { text, parsed } = useSubject(document.view);
   const showJson = useCallback(
@@ -55,7 +55,7 @@ export function SchemaEditor(props: SchemaEditorProps) {
         {parsed.root ? (
           <div className="schema-sides">
             <SchemaTable document={document} root={parsed.root} isReadOnly={isReadOnly} onShowJson={showJson} />
-            <FormPreview text={text} others={referencedSchemas} values={values} />
+            <FormPreview text={text} referencedSchemas={referencedSchemas} values={values} />
           </div>
         ) : (
           <Text>

@@ -2,16 +2,16 @@ import { useMemo, useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { Subject } from '../api/subject';
 import type { EditedDocument } from '../document/edited-document';
-import { undoKeys } from '../document/undo-keys';
+import { createUndoKeyHandler } from '../document/undo-keys';
 import type { ErrorsByPointer } from '../form/form-context';
 import { FormProvider } from '../form/form-context';
-import { useFormTools } from '../form/use-form-tools';
+import { useFormContextValue } from '../form/use-form-tools';
 import type { JsonNode } from '../json/json-tree';
 import { findNearest, parseJson, textOf } from '../json/json-tree';
 import { definitionsIn, ruleAt } from './rule';
 import { RuleRow } from './rule-rows';
 import './schema-table.css';
-import type { TableTools } from './table-context';
+import type { TableContextValue } from './table-context';
 import { TableContext } from './table-context';
 
 interface SchemaTableProps {
@@ -28,14 +28,14 @@ const maxExpandedLength = 6_000;
 /** Edits a schema as a table, for users who do not write JSON Schema. Only the edited parts of the text change. */
 export function SchemaTable({ document, root, isReadOnly, onShowJson }: SchemaTableProps) {
   const [errors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
-  const form = useFormTools(document, errors, isReadOnly);
+  const form = useFormContextValue(document, errors, isReadOnly);
   const [startsExpanded] = useState(() => textOf(root).length <= maxExpandedLength);
   const { keyword, definitions } = definitionsIn(root);
   const names = definitions.map(({ name = '' }) => name);
   const table = useMemo(
-    (): TableTools => ({
-      shared: names.map((name) => ({ name, reference: `#/${keyword}/${name}` })),
-      isShort: startsExpanded,
+    (): TableContextValue => ({
+      sharedDefinitions: names.map((name) => ({ name, reference: `#/${keyword}/${name}` })),
+      startsExpanded,
       showJson: (path: readonly (string | number)[]): void => {
         const current = parseJson(document.text).root;
         if (current) onShowJson(findNearest(current, pointerOf(path)).json.node.offset);
@@ -47,7 +47,7 @@ export function SchemaTable({ document, root, isReadOnly, onShowJson }: SchemaTa
   return (
     <FormProvider value={form}>
       <TableContext value={table}>
-        <div className="schema-table" onKeyDown={isReadOnly ? undefined : undoKeys(document)}>
+        <div className="schema-table" onKeyDown={isReadOnly ? undefined : createUndoKeyHandler(document)}>
           <table>
             <thead>
               <tr>

@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { usePutSecret } from '../api/secrets';
 import type { Path } from '../json/json-tree';
 import { SecretDialog } from './secret-dialog';
-import { validateSecretName, suggestSecretName, SecretName } from './secret-name';
-import { SecretValue } from './secret-value';
+import { validateSecretName, suggestSecretName, SecretNameInput } from './secret-name';
+import { SecretValueInput } from './secret-value';
 import type { ProjectSecrets } from './secrets-context';
 
 interface MoveToSecretProps {
@@ -42,13 +42,13 @@ export function MoveToSecret({
       onSubmit={() => (exists ? onMoved(name) : saveSecret.mutate({ name, value, expectedVersion: 0 }))}
       onClose={onClose}
     >
-      <SecretName name={name} onChange={setName} />
+      <SecretNameInput name={name} onChange={setName} />
       {exists ? (
         <Text size="sm">
           A secret with this name already exists. The field will reference it, and the secret's value will not change.
         </Text>
       ) : text === '' ? (
-        <SecretValue value={enteredValue} onChange={setEnteredValue} />
+        <SecretValueInput value={enteredValue} onChange={setEnteredValue} />
       ) : (
         <Text size="sm">
           The field's value becomes the secret's value, which only services can read. If it was published before, it

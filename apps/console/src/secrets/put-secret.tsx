@@ -4,8 +4,8 @@ import type { Secret } from '../api/secrets';
 import { usePutSecret } from '../api/secrets';
 import { notifySuccess } from '../ui/notices';
 import { SecretDialog } from './secret-dialog';
-import { validateSecretName, SecretName } from './secret-name';
-import { SecretValue } from './secret-value';
+import { validateSecretName, SecretNameInput } from './secret-name';
+import { SecretValueInput } from './secret-value';
 
 interface PutSecretProps {
   readonly projectId: string;
@@ -41,8 +41,8 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       onSubmit={() => saveSecret.mutate({ name, value, expectedVersion: existing?.version ?? 0 })}
       onClose={onClose}
     >
-      {isNew && <SecretName name={name} onChange={setName} autoFocus />}
-      <SecretValue value={value} onChange={setValue} />
+      {isNew && <SecretNameInput name={name} onChange={setName} autoFocus />}
+      <SecretValueInput value={value} onChange={setValue} />
       {existing && existing.usedBy.length > 0 && (
         <Text size="sm">{describeAffectedConfigs(existing.usedBy)} a new version immediately, without approval.</Text>
       )}

@@ -29,7 +29,7 @@ interface SecretNameInputProps {
   readonly autoFocus?: boolean;
 }
 
-export const SecretName = ({ name, onChange, autoFocus = false }: SecretNameInputProps) => (
+export const SecretNameInput = ({ name, onChange, autoFocus = false }: SecretNameInputProps) => (
   <TextInput
     label="Name"
     description="Configs reference the secret by this name. Each environment has its own value."

@@ -13,7 +13,7 @@ interface SecretValueInputProps {
  * The input for a secret's value, which may be multi-line, like a certificate. It is never prefilled, and is not a
  * password input because browsers would offer to save it.
  */
-export function SecretValue({ value, onChange }: SecretValueInputProps) {
+export function SecretValueInput({ value, onChange }: SecretValueInputProps) {
   const [isRevealed, visibility] = useDisclosure();
   const isMultiline = value.includes('\n');
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {

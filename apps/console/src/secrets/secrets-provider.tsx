@@ -1,17 +1,17 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
-import { secrets } from '../api/secrets';
-import { useFamily } from '../shell/family';
+import { secretsQuery } from '../api/secrets';
+import { useProjectFamily } from '../shell/family';
 import { SecretsContext } from './secrets-context';
 
 /** Provides the project's secrets to the fields of a form. */
 export function SecretsProvider({ projectId, children }: { projectId: string; children: ReactNode }) {
-  const { data: localSecrets } = useQuery(secrets(projectId));
-  const family = useFamily(projectId);
-  const relatedProjects = localSecrets?.length === 0 ? (family?.all ?? []).filter(({ id }) => id !== projectId) : [];
+  const { data: localSecrets } = useQuery(secretsQuery(projectId));
+  const family = useProjectFamily(projectId);
+  const relatedProjects = localSecrets?.length === 0 ? (family?.accessible ?? []).filter(({ id }) => id !== projectId) : [];
   const relatedProjectsHaveSecrets = useQueries({
-    queries: relatedProjects.map(({ id }) => secrets(id)),
+    queries: relatedProjects.map(({ id }) => secretsQuery(id)),
     combine: (results) => results.some(({ data = [] }) => data.length > 0),
   });
   const context = useMemo(

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
-import { instances } from '../api/queries';
+import { instancesQuery } from '../api/queries';
 import { CurrentEnvironment } from './current-environment';
 
 /** Counts the connected service instances, which receive the changes published to this project. */
 function useInstanceCount(projectId: string) {
-  const { data, error, refetch } = useQuery(instances(projectId));
+  const { data, error, refetch } = useQuery(instancesQuery(projectId));
   const count = data?.items.filter(({ lost }) => !lost).length;
   return { count, error: data ? null : error, refetch, unreachableNodes: data?.unreachableNodes ?? [] };
 }

@@ -1,8 +1,8 @@
 import { EnvironmentBadge } from '../ui/environment';
-import { useFamily } from './family';
+import { useProjectFamily } from './family';
 
 /** Shown next to buttons that change something, so that users do not change the wrong environment by mistake. */
 export function CurrentEnvironment({ projectId }: { projectId: string }) {
-  const family = useFamily(projectId);
+  const family = useProjectFamily(projectId);
   return family?.hasEnvironments ? <EnvironmentBadge project={family.current} /> : null;
 }

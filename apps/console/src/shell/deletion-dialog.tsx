@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import type { DeletionPreview } from '../api/deletion';
-import { deletionPreview } from '../api/deletion';
+import { deletionPreviewQuery } from '../api/deletion';
 import { QueryView } from '../ui/query-view';
 import { ChangeButton } from '../ui/change-button';
 import { EnvironmentBadge, isProduction } from '../ui/environment';
@@ -33,10 +33,10 @@ interface DeletionDialogProps {
 
 /** Shows what will be deleted, where it is and what uses it. The user can confirm only after this preview has loaded. */
 export function DeletionDialog({ path, name, children, onClose, ...props }: DeletionDialogProps) {
-  const query = useQuery(deletionPreview(path));
+  const query = useQuery(deletionPreviewQuery(path));
   return (
     <Modal opened onClose={onClose} title={`Delete ${name}?`}>
-      <QueryView answer={query} height={120}>
+      <QueryView query={query} height={120}>
         {(preview) => (
           <Confirmation {...props} preview={props.kind === 'other' ? { ...preview, name } : preview} onClose={onClose}>
             {children}

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { me, permissions } from '../api/queries';
+import { currentUserQuery, projectPermissionsQuery } from '../api/queries';
 import type { IconName } from '../ui/icons';
 
 interface Destination<To extends string> {
@@ -22,8 +22,8 @@ const setting = <To extends string>(icon: IconName, label: string, to: To): Dest
 
 /** The screens in the navigation, in order, without the screens that the user cannot access. */
 export function useDestinations(projectId: string | undefined) {
-  const { data: currentUser } = useQuery(me());
-  const { data: access } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const { data: access } = useQuery({ ...projectPermissionsQuery(projectId ?? ''), enabled: projectId !== undefined });
   const projectScreens = [
     destination('configs', 'Configs', '/projects/$projectId/configs'),
     destination('activity', 'Activity', '/projects/$projectId/activity'),

@@ -3,7 +3,7 @@ import { shorten } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import type { ChangeRequest } from '../api/change-requests';
-import { decideRequest, cacheRequest, waitingRequests } from '../api/change-requests';
+import { decideRequest, cacheRequest, waitingChangeRequestsQuery } from '../api/change-requests';
 import { useChange } from '../api/use-change';
 import { ChangeButton } from '../ui/change-button';
 import { Icon } from '../ui/icons';
@@ -16,29 +16,29 @@ const maxReasonLength = 160;
 
 /** Shows a banner for the project's emergency changes until another user acknowledges them. */
 export function Emergencies({ projectId }: { projectId: string }) {
-  const { data: pendingRequests = [] } = useQuery(waitingRequests());
+  const { data: pendingRequests = [] } = useQuery(waitingChangeRequestsQuery());
   // Skip the change request that the user is viewing, because its page has its own Acknowledge button.
   const { requestId } = useParams({ strict: false });
   const [first, ...otherCount] = pendingRequests.filter(
     ({ id, projectIds, actions }) => id !== requestId && projectIds.includes(projectId) && actions.includes('seen'),
   );
   if (!first) return null;
-  return <Emergency projectId={projectId} request={first} others={otherCount.length} />;
+  return <Emergency projectId={projectId} request={first} otherCount={otherCount.length} />;
 }
 
 interface EmergencyProps {
   readonly projectId: string;
   readonly request: ChangeRequest;
   /** The number of other unacknowledged emergency changes. The banner only links to them, so that it stays small. */
-  readonly others: number;
+  readonly otherCount: number;
 }
 
-function Emergency({ projectId, request, others: otherCount }: EmergencyProps) {
+function Emergency({ projectId, request, otherCount }: EmergencyProps) {
   const { id: requestId, title, hash, emergency, createdBy, createdByName, createdAt } = request;
   const acknowledge = useChange(
     (_input: undefined, header) => decideRequest(requestId, { decision: 'seen', hash }, header),
     {
-      changes: [],
+      invalidates: [],
       onDone: cacheRequest,
     },
   );

@@ -4,31 +4,31 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Link, useMatches, useParams } from '@tanstack/react-router';
 import { nodeUrl } from '../urls';
 import { login } from '../api/login';
-import { projects } from '../api/queries';
-import { waitingRequests } from '../api/change-requests';
+import { projectsQuery } from '../api/queries';
+import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useSubject } from '../api/subject';
 import { hasDrafts } from '../document/drafts';
 import mark from '../icon.svg';
-import { EnvironmentBadge, environmentOf } from '../ui/environment';
+import { EnvironmentBadge, environmentNameOf } from '../ui/environment';
 import { Icon } from '../ui/icons';
 import { MenuLink } from '../ui/links';
 import { notifyError } from '../ui/notices';
 import { ConfirmDialog } from '../ui/confirm-dialog';
 import { revealBidiControls, UserText } from '../ui/user-text';
 import { useDestinations } from './destinations';
-import type { Family } from './family';
-import { useFamily } from './family';
+import type { ProjectFamily } from './family';
+import { useProjectFamily } from './family';
 import { openPalette } from './palette';
 
 interface HeaderProps {
   readonly isMenuOpen: boolean;
-  readonly onMenu: () => void;
+  readonly onToggleMenu: () => void;
 }
 
-export function Header({ isMenuOpen, onMenu: onToggleMenu }: HeaderProps) {
+export function Header({ isMenuOpen, onToggleMenu }: HeaderProps) {
   const { projectId } = useParams({ strict: false });
-  const family = useFamily(projectId);
-  const { data: waiting = [] } = useQuery(waitingRequests());
+  const family = useProjectFamily(projectId);
+  const { data: waiting = [] } = useQuery(waitingChangeRequestsQuery());
   return (
     <header>
       <Group h="100%" px="sm" gap="sm" wrap="nowrap">
@@ -64,7 +64,7 @@ export function Header({ isMenuOpen, onMenu: onToggleMenu }: HeaderProps) {
 }
 
 /** The current project and environment, with menus for switching. */
-function ProjectSwitcher({ family }: { family: Family | undefined }) {
+function ProjectSwitcher({ family }: { family: ProjectFamily | undefined }) {
   const { key, projectId } = useParams({ strict: false });
   const name = family && (family.parent ?? family.current).name;
   const { projectScreens } = useDestinations(projectId);
@@ -92,14 +92,14 @@ function ProjectSwitcher({ family }: { family: Family | undefined }) {
       {family?.hasEnvironments && (
         <Menu position="bottom-start" width={280}>
           <Menu.Target>
-            <UnstyledButton aria-label={`Environment: ${environmentOf(family.current)}. Switch`} className="switch">
+            <UnstyledButton aria-label={`Environment: ${environmentNameOf(family.current)}. Switch`} className="switch">
               <EnvironmentBadge project={family.current} />
               <Icon name="down" size={16} />
             </UnstyledButton>
           </Menu.Target>
           <Menu.Dropdown>
             <Menu.Label>{key === undefined ? 'Go to' : 'Go to this config in'}</Menu.Label>
-            {family.all.map((project) => (
+            {family.accessible.map((project) => (
               <MenuLink
                 key={project.id}
                 to={key === undefined ? sameScreen : '/projects/$projectId/configs/$key'}
@@ -120,7 +120,7 @@ function ProjectSwitcher({ family }: { family: Family | undefined }) {
 const maxProjects = 8;
 
 function OtherProjects() {
-  const { data: all = [] } = useInfiniteQuery(projects());
+  const { data: all = [] } = useInfiniteQuery(projectsQuery());
   return (
     <>
       <Menu.Label>Go to</Menu.Label>

@@ -4,10 +4,10 @@ import type { ReactNode } from 'react';
 import type { NodeHealth } from '../api/node-health';
 import { health } from '../api/node-health';
 import { cluster } from '../api/queries';
-import { waitingRequests } from '../api/change-requests';
+import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useSubject } from '../api/subject';
 import { useDrafts } from '../document/drafts';
-import { EntryLink, TextLink } from '../ui/links';
+import { NavigationLink, TextLink } from '../ui/links';
 import { UserText } from '../ui/user-text';
 import { useDestinations } from './destinations';
 
@@ -27,7 +27,7 @@ export function Navigation() {
   const { status } = useSubject(health);
   const { projectScreens, globalScreens } = useDestinations(projectId);
   const drafts = useDrafts(projectId ?? '');
-  const { data: waiting = [] } = useQuery(waitingRequests());
+  const { data: waiting = [] } = useQuery(waitingChangeRequestsQuery());
   const waitingInProject = waiting.filter(({ projectIds }) => projectIds.includes(projectId ?? ''));
   const counts: Readonly<Record<string, number>> = {
     Drafts: drafts.length,
@@ -38,9 +38,9 @@ export function Navigation() {
     projectScreens
       .filter(({ isSetting = false }) => isSetting === isSettingsGroup)
       .map(({ icon, label, to }) => (
-        <EntryLink key={to} icon={icon} to={to} params={{ projectId: projectId ?? '' }}>
+        <NavigationLink key={to} icon={icon} to={to} params={{ projectId: projectId ?? '' }}>
           {label} <Badge count={counts[label]} />
-        </EntryLink>
+        </NavigationLink>
       ));
   return (
     <nav aria-label="Main">
@@ -53,9 +53,9 @@ export function Navigation() {
         )}
         <Group name={projectId === undefined ? undefined : 'All projects'}>
           {globalScreens.map(({ icon, label, to }) => (
-            <EntryLink key={to} icon={icon} to={to} activeOptions={{ exact: to === '/', includeSearch: false }}>
+            <NavigationLink key={to} icon={icon} to={to} activeOptions={{ exact: to === '/', includeSearch: false }}>
               {label} <Badge count={counts[label]} />
-            </EntryLink>
+            </NavigationLink>
           ))}
         </Group>
       </div>

@@ -60,7 +60,7 @@ function Shell({ expiredUser }: { expiredUser: Parameters<typeof SessionExpiredD
       <a href="#content" className="skip">
         Skip to content
       </a>
-      <Header isMenuOpen={isMenuOpen} onMenu={menu.toggle} />
+      <Header isMenuOpen={isMenuOpen} onToggleMenu={menu.toggle} />
       <Navigation />
       {isMenuOpen && <div className="backdrop" onClick={menu.close} />}
       <main id="content" tabIndex={-1}>

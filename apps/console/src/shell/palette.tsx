@@ -4,8 +4,8 @@ import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-qu
 import { useNavigate, useParams } from '@tanstack/react-router';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect, useState } from 'react';
-import { me, projects, schemas, users } from '../api/queries';
-import { configSearch } from '../api/search';
+import { currentUserQuery, projectsQuery, schemasQuery, usersQuery } from '../api/queries';
+import { configSearchQuery } from '../api/search';
 import { Subject, useSubject } from '../api/subject';
 import type { IconName } from '../ui/icons';
 import { Icon } from '../ui/icons';
@@ -63,7 +63,7 @@ function Search() {
   const openResult = (result: Result | undefined): void => {
     if (!result) return;
     close();
-    void result.go();
+    void result.open();
   };
   useEffect(() => {
     if (!isSubmitted || !isSettled) return;
@@ -121,7 +121,7 @@ function Search() {
               if (movementX !== 0 || movementY !== 0) setSelectedId(result.id);
             }}
           >
-            <Icon name={result.icon} /> {result.text} {result.about && <span className="mark">{result.about}</span>}
+            <Icon name={result.icon} /> {result.text} {result.context && <span className="mark">{result.context}</span>}
             {result.values}
           </div>
         ))}
@@ -136,22 +136,22 @@ interface Result {
   readonly icon: IconName;
   readonly text: ReactNode;
   /** The result's project or kind. */
-  readonly about?: ReactNode;
+  readonly context?: ReactNode;
   /** The matching values, if the match is not in the name. */
   readonly values?: ReactNode;
-  readonly go: () => Promise<void>;
+  readonly open: () => Promise<void>;
 }
 
 function useResults(term: string): { readonly results: readonly Result[]; readonly isLoading: boolean } {
   const { projectId: currentProjectId } = useParams({ strict: false });
   const navigate = useNavigate();
   const hasQuery = term !== '';
-  const { data: currentUser } = useQuery(me());
-  const byKey = useQuery({ ...configSearch(term, 'key'), enabled: hasQuery, placeholderData: keepPreviousData });
-  const byText = useQuery({ ...configSearch(term), enabled: hasQuery, placeholderData: keepPreviousData });
-  const projectResults = useInfiniteQuery(projects(term));
-  const schemaResults = useInfiniteQuery({ ...schemas(term), enabled: hasQuery });
-  const userResults = useInfiniteQuery({ ...users(term), enabled: hasQuery && currentUser?.isAdmin === true });
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const byKey = useQuery({ ...configSearchQuery(term, 'key'), enabled: hasQuery, placeholderData: keepPreviousData });
+  const byText = useQuery({ ...configSearchQuery(term), enabled: hasQuery, placeholderData: keepPreviousData });
+  const projectResults = useInfiniteQuery(projectsQuery(term));
+  const schemaResults = useInfiniteQuery({ ...schemasQuery(term), enabled: hasQuery });
+  const userResults = useInfiniteQuery({ ...usersQuery(term), enabled: hasQuery && currentUser?.isAdmin === true });
   const { projectScreens, globalScreens } = useDestinations(currentProjectId);
   const configs = hasQuery ? [byKey, byText].flatMap(({ data }) => data?.items ?? []) : [];
   const items = [...new Map(configs.map((config) => [`${config.projectId} ${config.key}`, config])).values()];
@@ -174,12 +174,12 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
       id: to,
       icon,
       text: label,
-      about: 'in this project',
-      go: () => navigate({ to, params: { projectId: currentProjectId ?? '' } }),
+      context: 'in this project',
+      open: () => navigate({ to, params: { projectId: currentProjectId ?? '' } }),
     })),
     ...[...globalScreens, { icon: 'account', label: 'Sessions and tokens', to: '/account' } as const]
       .filter(matchesQuery)
-      .map(({ icon, label, to }): Result => ({ id: to, icon, text: label, go: () => navigate({ to }) })),
+      .map(({ icon, label, to }): Result => ({ id: to, icon, text: label, open: () => navigate({ to }) })),
   ];
   const resources = [
     ...items
@@ -191,37 +191,37 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
           id: `${projectId} ${key}`,
           icon: 'configs',
           text: <UserText isCode>{key}</UserText>,
-          about: projectInfo && <QualifiedName info={projectInfo} />,
+          context: projectInfo && <QualifiedName info={projectInfo} />,
           values: matches.length > 0 && <SearchMatches values={matches} words={words} />,
-          go: () => navigate({ to: '/projects/$projectId/configs/$key', params: { projectId, key } }),
+          open: () => navigate({ to: '/projects/$projectId/configs/$key', params: { projectId, key } }),
         };
       }),
     ...(projectResults.data ?? []).slice(0, maxPerKind).map(({ id, name }): Result => ({
       id,
       icon: 'projects',
       text: <UserText>{name}</UserText>,
-      go: () => navigate({ to: '/projects/$projectId/configs', params: { projectId: id } }),
+      open: () => navigate({ to: '/projects/$projectId/configs', params: { projectId: id } }),
     })),
     ...((hasQuery && schemaResults.data) || []).slice(0, maxPerKind).map(({ id, name }): Result => ({
       id,
       icon: 'schemas',
       text: <UserText>{name}</UserText>,
-      about: 'schema',
-      go: () => navigate({ to: '/schemas/$schemaId', params: { schemaId: id } }),
+      context: 'schema',
+      open: () => navigate({ to: '/schemas/$schemaId', params: { schemaId: id } }),
     })),
     ...((hasQuery && userResults.data) || []).slice(0, maxPerKind).map(({ id, email }): Result => ({
       id,
       icon: 'account',
       text: <UserText>{email}</UserText>,
-      about: 'user',
-      go: () => navigate({ to: '/users', search: { q: email } }),
+      context: 'user',
+      open: () => navigate({ to: '/users', search: { q: email } }),
     })),
   ];
   const allResultsLink: Result = {
     id: 'all',
     icon: 'search',
     text: 'All results',
-    go: () => navigate({ to: '/search', search: { q: term } }),
+    open: () => navigate({ to: '/search', search: { q: term } }),
   };
   return {
     // Screens come first, because few of them match a query while many configs do.

@@ -3,7 +3,7 @@ import { Outlet, useParams } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { watchProject } from '../api/project-stream';
 import { hasCode } from '../api/problem';
-import { project } from '../api/queries';
+import { projectQuery } from '../api/queries';
 import { Empty } from '../ui/empty';
 import { TextLink } from '../ui/links';
 import { ErrorAlert } from '../ui/error-alert';
@@ -12,7 +12,7 @@ import { Emergencies } from './emergencies';
 /** The layout of all project screens. Watches the project, so that they reflect other users' changes. */
 export function ProjectFrame() {
   const { projectId } = useParams({ from: '/projects/$projectId' });
-  const { error, data, refetch } = useQuery(project(projectId));
+  const { error, data, refetch } = useQuery(projectQuery(projectId));
   const isLoaded = data !== undefined;
   useEffect(() => (isLoaded ? watchProject(projectId) : undefined), [projectId, isLoaded]);
   if (hasCode(error, 'project-not-found'))

@@ -1,5 +1,5 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
-import { me, project } from '../api/queries';
+import { currentUserQuery, projectQuery } from '../api/queries';
 import { EnvironmentBadge, isProduction } from '../ui/environment';
 import { UserText } from '../ui/user-text';
 import type { Project } from './family';
@@ -16,10 +16,10 @@ type ProjectInfos = ReadonlyMap<string, ProjectInfo>;
 /** Loads projects by ID, for lists that span several. */
 export function useProjectInfos(projectIds: readonly string[]): ProjectInfos {
   const queriesFor = (ids: readonly string[]) => ({
-    queries: ids.map((projectId) => ({ ...project(projectId), retry: false })),
+    queries: ids.map((projectId) => ({ ...projectQuery(projectId), retry: false })),
     combine: (results: readonly { readonly data?: Project }[]) => results.flatMap(({ data }) => data ?? []),
   });
-  const { data: currentUser } = useQuery(me());
+  const { data: currentUser } = useQuery(currentUserQuery());
   const projects = useQueries(queriesFor([...new Set(projectIds)]));
   const canSee = (id: string | null): id is string =>
     id !== null &&

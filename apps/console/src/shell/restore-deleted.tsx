@@ -19,13 +19,13 @@ export interface Restorable {
   /** Sends the restore request, optionally with a new name. */
   readonly restore: (name?: string) => Promise<unknown>;
   /** The query keys to invalidate afterwards. */
-  readonly changes: readonly QueryKey[];
+  readonly invalidates: readonly QueryKey[];
 }
 
 /** The resource that needs a new name, because its old one has been reused. */
 const nameConflict = new Subject<Restorable | undefined>(undefined);
 
-function notifyRestored({ changes: invalidates }: Restorable, name: string): void {
+function notifyRestored({ invalidates }: Restorable, name: string): void {
   for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
   notifySuccess(`Restored ${name}.`);
 }
@@ -53,12 +53,12 @@ function NewNameDialog({ deleted }: { deleted: Restorable }) {
   const [name, setName] = useState('');
   const close = (): void => nameConflict.set(undefined);
   const change = useChange((_input: undefined) => deleted.restore(name), {
-    changes: [],
+    invalidates: [],
     onDone: () => {
       close();
       notifyRestored(deleted, name);
     },
-    isQuiet: true,
+    showsErrorsInline: true,
   });
   const submit = (event: FormEvent): void => {
     event.preventDefault();

@@ -1,7 +1,7 @@
 import type { ButtonProps, ElementProps } from '@mantine/core';
 import { Button } from '@mantine/core';
 import { useId } from 'react';
-import { useOutage } from '../api/node-health';
+import { useWriteDisabledReason } from '../api/node-health';
 import { disabledAttributes } from './use-deferred-action';
 
 export interface ChangeButtonProps extends ButtonProps, ElementProps<'button', keyof ButtonProps> {
@@ -17,7 +17,7 @@ export interface ChangeButtonProps extends ButtonProps, ElementProps<'button', k
  */
 export function ChangeButton({ disabledReason, isValidated = true, disabled = false, ...props }: ChangeButtonProps) {
   const id = useId();
-  const outage = useOutage();
+  const outage = useWriteDisabledReason();
   const reason = outage ?? disabledReason;
   return (
     <>

@@ -10,7 +10,7 @@ interface ConfirmButtonProps extends ButtonProps {
   readonly label: string;
   /** The name of the affected item. Screen readers may announce the button without its row. */
   readonly target?: string;
-  readonly question: ReactNode;
+  readonly message: ReactNode;
   /** False while the dialog's content is loading or failed to load, which disables confirming. */
   readonly isReady?: boolean;
   /** Called when the dialog opens or closes. */
@@ -22,7 +22,7 @@ interface ConfirmButtonProps extends ButtonProps {
 export function ConfirmButton({
   label,
   target,
-  question: message,
+  message,
   isReady = true,
   onOpenChange,
   onConfirm,

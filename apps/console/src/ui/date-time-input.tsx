@@ -3,7 +3,7 @@ import { CloseButton, TextInput } from '@mantine/core';
 import type { SyntheticEvent } from 'react';
 import { useEffect, useRef } from 'react';
 import { offsetText } from '@config-guardian/values';
-import { fieldError, incomplete, instantsIn, localOffsetAt } from './local-time';
+import { validateDateTimeField, incompleteDateTime, possibleInstantsOf, localOffsetAt } from './local-time';
 
 interface DateTimeInputProps extends Omit<TextInputProps, 'value' | 'onChange'> {
   readonly label: string;
@@ -29,7 +29,7 @@ export function DateTimeInput({ value, onChange, isClearable = true, instant, ..
     if (value === '' && input.current?.validity.badInput) input.current.value = '';
   }, [value]);
   const reportValue = ({ currentTarget }: SyntheticEvent<HTMLInputElement>): void => {
-    const next = currentTarget.validity.badInput ? incomplete : currentTarget.value;
+    const next = currentTarget.validity.badInput ? incompleteDateTime : currentTarget.value;
     if (next !== value) onChange(next);
   };
   return (
@@ -39,9 +39,9 @@ export function DateTimeInput({ value, onChange, isClearable = true, instant, ..
       {...props}
       ref={input}
       type="datetime-local"
-      value={value === incomplete ? '' : value}
+      value={value === incompleteDateTime ? '' : value}
       description={describeAmbiguousTime(value, instant) ?? props.description}
-      error={fieldError(value) ?? props.error}
+      error={validateDateTimeField(value) ?? props.error}
       onChange={reportValue}
       // No change event fires between empty and half-filled. Key down covers Enter, which submits the form.
       onKeyDown={reportValue}
@@ -56,7 +56,7 @@ export function DateTimeInput({ value, onChange, isClearable = true, instant, ..
 }
 
 function describeAmbiguousTime(value: string, instant: string | null | undefined): string | undefined {
-  const [first, second] = instantsIn(value);
+  const [first, second] = possibleInstantsOf(value);
   if (first === undefined || second === undefined) return undefined;
   const isSecond = Math.floor(Date.parse(instant ?? '') / 60_000) * 60_000 === second;
   const offset = offsetText(localOffsetAt(isSecond ? second : first));

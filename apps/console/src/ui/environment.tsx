@@ -28,11 +28,11 @@ export const stageOf = (project: Pick<Project, 'environment'>): number =>
 export const isProduction = (project: Pick<Project, 'environment'>): boolean => colourOf(project) === 'red';
 
 /** The environment's name, or `base` for the base project. */
-export const environmentOf = ({ environment }: Pick<Project, 'environment'>): string => environment ?? 'base';
+export const environmentNameOf = ({ environment }: Pick<Project, 'environment'>): string => environment ?? 'base';
 
 /** Shows an environment's name in its colour, so that users do not change the wrong one. */
 export const EnvironmentBadge = ({ project }: { project: Pick<Project, 'environment'> }) => (
-  <span className="environment" data-colour={colourOf(project)} title={environmentOf(project)}>
-    <UserText>{environmentOf(project)}</UserText>
+  <span className="environment" data-colour={colourOf(project)} title={environmentNameOf(project)}>
+    <UserText>{environmentNameOf(project)}</UserText>
   </span>
 );

@@ -18,7 +18,7 @@ interface NavigationLinkProps {
 }
 
 /** A link in the navigation sidebar. */
-export const EntryLink = createLink(
+export const NavigationLink = createLink(
   ({ icon, children, className = '', ...props }: WithAnchorProps<NavigationLinkProps>) => (
     <a {...props} className={`entry ${className}`}>
       <Icon name={icon} />

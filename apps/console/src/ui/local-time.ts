@@ -1,17 +1,17 @@
 import { instantsOf, nearestInstant, parseWallClock, wallClockText } from '@config-guardian/values';
 
 /** The value of a half-filled date and time field. Browsers report such a field as empty. */
-export const incomplete = 'incomplete';
+export const incompleteDateTime = 'incomplete';
 
 export const localOffsetAt = (epochMs: number): number => 0 - new Date(epochMs).getTimezoneOffset() * 60_000;
 
 /** Formats a timestamp as the value of a date and time field, in the browser's time zone. */
-export function toField(time: string | null): string {
+export function toDateTimeField(time: string | null): string {
   if (time === null) return '';
   const epochMs = Date.parse(time);
   // The time may come from a link, and `Date` turns February 30 into March 2.
   const isValid = !Number.isNaN(epochMs) && parseWallClock(`${time.slice(0, 10)}T00:00`) !== undefined;
-  return isValid ? wallClockText(epochMs + localOffsetAt(epochMs)) : incomplete;
+  return isValid ? wallClockText(epochMs + localOffsetAt(epochMs)) : incompleteDateTime;
 }
 
 /**
@@ -25,22 +25,22 @@ const parseFieldWallClock = (value: string): number | undefined =>
  * The instants that a field's value can mean, in epoch milliseconds: two in the hour that repeats when daylight saving
  * time ends, and none if the value is empty or invalid.
  */
-export function instantsIn(value: string): readonly number[] {
+export function possibleInstantsOf(value: string): readonly number[] {
   const wallMs = parseFieldWallClock(value);
   return wallMs === undefined ? [] : instantsOf(wallMs, localOffsetAt);
 }
 
 /** Converts a field's value to an ISO timestamp. If the time occurs twice, returns the first occurrence. */
-export function fromField(value: string): string | undefined {
-  const [first] = instantsIn(value);
+export function fromDateTimeField(value: string): string | undefined {
+  const [first] = possibleInstantsOf(value);
   return first === undefined ? undefined : new Date(first).toISOString();
 }
 
 /** Why a field's value is not a point in time. An empty field has no error. */
-export function fieldError(value: string): string | undefined {
-  if (value === '' || instantsIn(value).length > 0) return undefined;
+export function validateDateTimeField(value: string): string | undefined {
+  if (value === '' || possibleInstantsOf(value).length > 0) return undefined;
   const wallMs = parseFieldWallClock(value);
   if (wallMs === undefined) return 'Enter a complete, valid date and time';
-  const nearest = toField(new Date(nearestInstant(wallMs, localOffsetAt)).toISOString());
+  const nearest = toDateTimeField(new Date(nearestInstant(wallMs, localOffsetAt)).toISOString());
   return `${value.slice(11)} does not exist on that day because the clocks go forward. Use ${nearest.slice(11)} instead.`;
 }

@@ -1,6 +1,6 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { login } from '../api/login';
-import { displayName } from '../api/display-names';
+import { displayNameQuery } from '../api/display-names';
 import { useSubject } from '../api/subject';
 import { UserText } from './user-text';
 
@@ -31,7 +31,7 @@ export function Person({ id, name }: PersonProps) {
   const isSelf = state.status === 'signedIn' && state.user.id === id;
   const hasSso = useSubject(login.provider) !== undefined;
   const shouldLookUp = hasSso && id !== null && name !== null && !isSelf;
-  const { data: fullName } = useQuery({ ...displayName(id ?? ''), enabled: shouldLookUp });
+  const { data: fullName } = useQuery({ ...displayNameQuery(id ?? ''), enabled: shouldLookUp });
   if (id === null) return 'system';
   if (isSelf) return 'you';
   if (name === null) return <span title={id}>a deleted user</span>;
@@ -47,7 +47,7 @@ export function Person({ id, name }: PersonProps) {
 export function useDisplayNames(userIds: readonly string[]): (userId: string) => string | undefined {
   const hasSso = useSubject(login.provider) !== undefined;
   const names = useQueries({
-    queries: userIds.map((id) => ({ ...displayName(id), enabled: hasSso })),
+    queries: userIds.map((id) => ({ ...displayNameQuery(id), enabled: hasSso })),
     combine: (results) => new Map(results.map(({ data }, index) => [userIds[index], data ?? undefined])),
   });
   return (userId) => names.get(userId);

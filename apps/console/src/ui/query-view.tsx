@@ -9,14 +9,14 @@ interface QueryState<Data> {
 }
 
 interface QueryViewProps<Data> {
-  readonly answer: QueryState<Data>;
+  readonly query: QueryState<Data>;
   /** The approximate height of the content, for the loading skeleton. */
   readonly height?: number;
   readonly children: (data: Data) => ReactNode;
 }
 
 /** Renders a query's data, a skeleton while it loads, or its error with a retry button. */
-export function QueryView<Data>({ answer: { data, error, refetch }, height = 160, children }: QueryViewProps<Data>) {
+export function QueryView<Data>({ query: { data, error, refetch }, height = 160, children }: QueryViewProps<Data>) {
   if (data !== undefined) return children(data);
   if (error) return <ErrorAlert error={error} onRetry={() => void refetch()} />;
   return <Skeleton h={height} role="status" aria-label="Loading" />;

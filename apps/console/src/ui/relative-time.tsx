@@ -17,7 +17,7 @@ const formatWithoutYear = new Intl.DateTimeFormat(undefined, {
   second: '2-digit',
 });
 
-export function ago(time: string, now = Date.now()): string {
+export function formatRelativeTime(time: string, now = Date.now()): string {
   const seconds = (Date.parse(time) - now) / 1000;
   for (const [unit, unitSeconds] of secondsPerUnit)
     if (Math.abs(seconds) >= unitSeconds) return relativeFormat.format(Math.round(seconds / unitSeconds), unit);
@@ -26,8 +26,8 @@ export function ago(time: string, now = Date.now()): string {
 }
 
 /** Formats the time of an upcoming event. An event that is due or overdue is “in a moment”, never “just now”. */
-export const timeUntil = (time: string, now = Date.now()): string =>
-  Date.parse(time) - now < 60_000 ? 'in a moment' : ago(time, now);
+export const formatTimeUntil = (time: string, now = Date.now()): string =>
+  Date.parse(time) - now < 60_000 ? 'in a moment' : formatRelativeTime(time, now);
 
 const refreshIntervalMs = 30_000;
 const listeners = new Set<() => void>();
@@ -47,7 +47,7 @@ function subscribe(update: () => void): () => void {
 
 /** Shows a relative time, with the exact time as a tooltip. */
 export function RelativeTime({ time, isFuture = false }: { time: string; isFuture?: boolean }) {
-  const text = useSyncExternalStore(subscribe, () => (isFuture ? timeUntil(time) : ago(time)));
+  const text = useSyncExternalStore(subscribe, () => (isFuture ? formatTimeUntil(time) : formatRelativeTime(time)));
   return (
     <time dateTime={time} title={exactFormat.format(new Date(time))}>
       {text}

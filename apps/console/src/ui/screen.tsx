@@ -2,8 +2,8 @@ import { Group, Stack, Text, Title } from '@mantine/core';
 import { useDocumentTitle } from '@mantine/hooks';
 import { useParams } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { useFamily } from '../shell/family';
-import { environmentOf } from './environment';
+import { useProjectFamily } from '../shell/family';
+import { environmentNameOf } from './environment';
 import { Icon } from './icons';
 import { UserText } from './user-text';
 
@@ -21,11 +21,11 @@ interface ScreenProps {
 /** The layout of a screen: its title, subtitle and actions above the content. It also sets the document title. */
 export function Screen({ title, isUserText = false, back, subtitle, actions, children }: ScreenProps) {
   const { projectId } = useParams({ strict: false });
-  const family = useFamily(projectId);
+  const family = useProjectFamily(projectId);
   // Include the environment and project in the document title, so that browser tabs for staging and production look
   // different.
   const projectLabels = family && [
-    family.hasEnvironments && environmentOf(family.current),
+    family.hasEnvironments && environmentNameOf(family.current),
     (family.parent ?? family.current).name,
   ];
   useDocumentTitle([title, ...(projectLabels ?? []), 'Config Guardian'].filter(Boolean).join(' · '));

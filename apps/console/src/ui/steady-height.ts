@@ -11,7 +11,7 @@ export function useSteadyHeight() {
     if (content) content.style.minHeight = isLocked ? `${content.offsetHeight}px` : '';
   };
   return {
-    above: contentRef,
-    buttons: { onPointerEnter: () => lockHeight(true), onPointerLeave: () => lockHeight(false) },
+    contentRef,
+    buttonRowProps: { onPointerEnter: () => lockHeight(true), onPointerLeave: () => lockHeight(false) },
   };
 }

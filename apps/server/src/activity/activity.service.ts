@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { AppliedItem } from '../changesets/changeset-payload';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import type { VisibleProjects } from '../changesets/visible-projects';
-import { visibleTo } from '../changesets/visible-projects';
+import { projectsVisibleTo } from '../changesets/visible-projects';
 import { inBatches } from '../common/batches';
 import type { Page } from '../common/http/page';
 import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
@@ -26,7 +26,7 @@ import { reject } from '../common/problems/rejected';
 import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
 import type { AppliedChange } from './applied-changes';
 import { loadAppliedChanges } from './applied-changes';
-import { newestChanges } from './newest-changes';
+import { findNewestChanges } from './newest-changes';
 import { describeUndo } from '../undo/undo.rules';
 
 /** Limits how many config contents are held in memory at a time. */
@@ -56,7 +56,7 @@ export class ActivityService {
     this.consensus.requireSupported(applyChangeset);
     const { limit, cursor, since, actorId } = query;
     const beforeIndex = cursor === undefined ? Infinity : parseCursorIndex(cursor);
-    const visibleProjects = visibleTo(this.consensus.state, context);
+    const visibleProjects = projectsVisibleTo(this.consensus.state, context);
     const projectIds = this.#resolveProjectIds(query, visibleProjects, context);
     const after = since === undefined ? 0 : await this.pointsInTime.indexBefore(since, context);
     const { appliedIndex } = this.consensus;
@@ -64,7 +64,7 @@ export class ActivityService {
     const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) =>
       loadAppliedChanges(
         transaction,
-        await newestChanges(transaction, { projectIds, range, limit: limit + 1, actorId }),
+        await findNewestChanges(transaction, { projectIds, range, limit: limit + 1, actorId }),
       ),
     );
     const limits = { limit, maxBytes: this.settings.maxResponseBytes };
@@ -125,7 +125,7 @@ export class ActivityService {
     const { state } = this.consensus;
     const projectIds = [...new Set(visibleItems.map(({ projectId }) => projectId))];
     const { id: changesetId = null, title = null, revertedBy = null } = changeset ?? {};
-    const canUndo = visibleItems.length === items.length && !isUndone && !change.isOfSecret;
+    const canUndo = visibleItems.length === items.length && !isUndone && !change.isSecretRotation;
     const differences = await this.#diffItems(previewItems, versions);
     return {
       index,
@@ -158,7 +158,7 @@ export class ActivityService {
     for (const item of items) {
       const [before, after] = [versions({ ...item, version: item.previousVersion }), versions(item)];
       const contents = [before?.content ?? null, after?.content ?? null] as const;
-      const diff = previewDiff(await this.configHistory.changes(...contents, maxPreviewDiffBytes), contents, remaining);
+      const diff = previewDiff(await this.configHistory.diffContents(...contents, maxPreviewDiffBytes), contents, remaining);
       remaining -= diff.changes.length;
       hasMore ||= diff.hasMore;
       dtos.push({ ...item, changes: diff.changes });

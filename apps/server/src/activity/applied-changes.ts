@@ -12,7 +12,7 @@ export interface AppliedChange {
   /** Null for a single-config change. */
   readonly changeset: { readonly id: string; readonly title: string; readonly revertedBy: string | null } | null;
   /** True for a secret rotation, which only bumps the version of the configs that reference the secret. */
-  readonly isOfSecret: boolean;
+  readonly isSecretRotation: boolean;
   /** True if the change was reverted, or the next version of each config restored the previous content. */
   readonly isUndone: boolean;
   /** Excludes no-op items. */
@@ -72,7 +72,7 @@ async function loadSingleChanges(
       createdAt: new Date(createdAt).toISOString(),
       createdBy,
       note,
-      isOfSecret: isSecretRotation,
+      isSecretRotation,
       isUndone,
     };
     const change = byIndex.get(index) ?? { ...metadata, changeset: null, items: [] };
@@ -106,6 +106,6 @@ export async function loadAppliedChanges(
     const { createdAt, createdBy, note } = changeset;
     const items = changeset.items.filter(({ version, previousVersion }) => version !== previousVersion);
     const isUndone = changeset.revertedBy !== null || (items.length > 0 && undoneIndexes.has(index));
-    return { index, createdAt, createdBy, note, changeset, items, isOfSecret: false, isUndone };
+    return { index, createdAt, createdBy, note, changeset, items, isSecretRotation: false, isUndone };
   });
 }

@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import type { DataSource } from 'typeorm';
 import { aMigratedDatabase, openedDataSource } from '../../../../test/support/persisted-node';
 import type { TestDatabase } from '../../../../test/support/postgres';
-import { newestChanges } from './newest-changes';
+import { findNewestChanges } from './newest-changes';
 
 const changeCount = 60_000;
 const filter = { projectIds: ['project-1'], range: { after: 0, below: changeCount + 1 }, limit: 3, actorId: 'user-7' };
@@ -31,7 +31,7 @@ describe('findNewestChanges', () => {
 
   it("finds a user's changes without scanning everyone else's", async () => {
     const query = jest.spyOn(dataSource.manager, 'query');
-    const changes = await newestChanges(dataSource.manager, filter);
+    const changes = await findNewestChanges(dataSource.manager, filter);
     expect(changes.map(({ index }) => index)).toEqual([59_957, 59_907, 59_857]);
     const [text = '', values] = query.mock.calls[0] ?? [];
     query.mockRestore();

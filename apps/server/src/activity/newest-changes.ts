@@ -44,7 +44,7 @@ export interface ChangeFilter {
 }
 
 /** Returns the most recent changes in the given projects, newest first. */
-export async function newestChanges(
+export async function findNewestChanges(
   transaction: EntityManager,
   { projectIds, range: { after, below }, limit, actorId }: ChangeFilter,
 ): Promise<readonly ChangeLocation[]> {

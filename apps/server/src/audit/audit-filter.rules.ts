@@ -9,7 +9,7 @@ import type { Instant } from './rfc3339';
  * Expands a command filter to the names used in audit records: the filter itself if it has a version, otherwise all
  * released versions of the matching types.
  */
-export function recordedNames(
+export function expandCommandFilter(
   filter: string,
   commands: readonly Pick<CommandDefinition, 'type' | 'version'>[],
 ): readonly string[] {
@@ -57,8 +57,8 @@ const maxEpochMs = 253_402_300_799_999;
 const toClampedIso = (epochMs: number): string => new Date(Math.min(Math.max(epochMs, -1), maxEpochMs)).toISOString();
 
 /** Formats the inclusive start of a time range, rounded up to a whole millisecond. */
-export const notBefore = ({ epochMs, nanoseconds }: Instant): string =>
+export const toLowerBound = ({ epochMs, nanoseconds }: Instant): string =>
   toClampedIso(epochMs + (nanoseconds > 0 ? 1 : 0));
 
 /** Formats the inclusive end of a time range, rounded down to a whole millisecond. */
-export const notAfter = ({ epochMs }: Instant): string => toClampedIso(epochMs);
+export const toUpperBound = ({ epochMs }: Instant): string => toClampedIso(epochMs);

@@ -81,7 +81,7 @@ async function verifyChain(
     const records = rows.map(toRecord);
     const isLastChunk = records.length < chunkSize;
     const chunkEndIndex = isLastChunk ? head.index : (records.at(-1)?.index ?? head.index);
-    const hashes = await hashedHistory?.hashesIn(transaction, { after: lastVerifiedIndex, below: chunkEndIndex + 1 });
+    const hashes = await hashedHistory?.readHashes(transaction, { after: lastVerifiedIndex, below: chunkEndIndex + 1 });
     const broken = check.verifyBatch(records, hashes);
     if (broken || isLastChunk) return broken;
     rows = await chunkAfter(chunkEndIndex);

@@ -12,13 +12,13 @@ import { CommandRegistry } from '../consensus/command.registry';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import type { StateView } from '../consensus/state/state';
-import { notAfter, notBefore, recordedNames, requireKnownCommand, requireKnownConfig } from './audit-filter.rules';
+import { toUpperBound, toLowerBound, expandCommandFilter, requireKnownCommand, requireKnownConfig } from './audit-filter.rules';
 import type { AuditDto, AuditQuery } from './audit.dto';
 import { auditReader } from './audit.permissions';
 import type { ConfigAuditSource } from './config-audit-source';
 import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
 import { RecordSearch, changesetListsOf } from './record-search';
-import { sentenceOf } from './record-sentence';
+import { formatSentence } from './record-sentence';
 import { parseRfc3339 } from './rfc3339';
 
 /** Converts a record to its API format, using the current names of its actor, subject and projects. */
@@ -55,7 +55,7 @@ function toAuditDto(
       places: affectedProjects,
     },
     ...outcome,
-    sentence: sentenceOf(record, name),
+    sentence: formatSentence(record, name),
   };
 }
 
@@ -88,7 +88,7 @@ export class AuditService {
       const records = range ? await this.#find(transaction, { ...filter, projectIds }, range, context.actorId) : [];
       const indexes = records.flatMap(({ index, projectId }) => (projectId === null ? index : []));
       const { hashedHistory } = this.registry;
-      const changedProjects = await hashedHistory?.projectsAt(
+      const changedProjects = await hashedHistory?.findAffectedProjects(
         transaction,
         this.consensus.state,
         context.actorId,
@@ -142,7 +142,7 @@ export class AuditService {
     [first, last]: readonly [number, number],
     readerId: string | null,
   ): Promise<readonly AuditRecordEntity[]> {
-    const commands = command === undefined ? undefined : recordedNames(command, this.registry.commands);
+    const commands = command === undefined ? undefined : expandCommandFilter(command, this.registry.commands);
     const search = new RecordSearch(transaction, { after: first - 1, below: last + 1 }, limit + 1);
     const { state } = this.consensus;
     // Deduplicate, because one changeset may have changed several of these projects.
@@ -173,8 +173,8 @@ async function findIndexRange(
     const order: FindOptionsOrder<AuditRecordEntity> = { at: direction, index: direction };
     return (await records.findOne({ select: { index: true }, where: { at }, order }))?.index;
   };
-  const first = from ? await findBound(MoreThanOrEqual(notBefore(from)), 'ASC') : 0;
-  const last = to ? await findBound(LessThanOrEqual(notAfter(to)), 'DESC') : newestIndex;
+  const first = from ? await findBound(MoreThanOrEqual(toLowerBound(from)), 'ASC') : 0;
+  const last = to ? await findBound(LessThanOrEqual(toUpperBound(to)), 'DESC') : newestIndex;
   return first === undefined || last === undefined ? undefined : [first, Math.min(last, newestIndex)];
 }
 

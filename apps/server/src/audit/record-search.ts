@@ -102,4 +102,4 @@ export const changesetListsOf = (
 ): readonly RecordList[] =>
   projectId === undefined || configKey !== undefined
     ? []
-    : (hashedHistory?.listsOf(state, { projectId, actorId: readerId }) ?? []);
+    : (hashedHistory?.recordListsFor(state, { projectId, actorId: readerId }) ?? []);

@@ -25,7 +25,7 @@ type RecordSummary = Pick<AuditRecordEntity, 'summary' | 'subjectType' | 'subjec
  * Formats a summary for display, split around the subject's current name. The stored summary cannot be changed, because
  * the hash chain covers it.
  */
-export function sentenceOf(
+export function formatSentence(
   { summary, subjectType: type, subjectId: id }: RecordSummary,
   name: string | null,
 ): AuditSentenceDto {

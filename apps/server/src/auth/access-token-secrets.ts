@@ -14,7 +14,7 @@ import { sharedSecrets } from '../common/settings/shared-secrets';
 export class AccessTokenSecrets {
   readonly signing: JwtSecret;
   /** Fingerprints requests with keys derived from the same secrets, because every node has those secrets. */
-  readonly marks: RequestFingerprinter;
+  readonly fingerprinter: RequestFingerprinter;
   readonly #byKid: ReadonlyMap<string, KeyObject>;
 
   constructor(@Inject(SETTINGS) settings: Pick<Settings, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>) {
@@ -22,7 +22,7 @@ export class AccessTokenSecrets {
     const [signing] = secrets;
     if (!signing) throw new Error('no secret is configured for signing access tokens');
     this.signing = signing;
-    this.marks = new RequestFingerprinter(secrets.map(({ secret }) => secret));
+    this.fingerprinter = new RequestFingerprinter(secrets.map(({ secret }) => secret));
     // Use key objects: given a string, jsonwebtoken first tries to parse it as a public key, which dominates
     // verification time.
     this.#byKid = new Map(secrets.map(({ kid, secret }) => [kid, createSecretKey(Buffer.from(secret))]));

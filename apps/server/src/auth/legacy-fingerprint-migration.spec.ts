@@ -47,7 +47,7 @@ it('recognizes a retried request before and after an upgrade, and replaces its u
     return Promise.resolve(text.startsWith('SELECT') ? stored : []);
   };
   const migration = new LegacyFingerprintMigration(
-    { marks: fingerprinter } as AccessTokenSecrets,
+    { fingerprinter } as AccessTokenSecrets,
     { isStarted: true, machine: machine.machine } as unknown as ConsensusNode,
     { dataSource: { query } } as unknown as NodeDatabase,
     {} as PinoLogger,

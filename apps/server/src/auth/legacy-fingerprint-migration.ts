@@ -32,7 +32,7 @@ export class LegacyFingerprintMigration implements OnApplicationBootstrap, OnMod
     private readonly database: NodeDatabase,
     private readonly logger: PinoLogger,
   ) {
-    this.#fingerprinter = secrets.marks;
+    this.#fingerprinter = secrets.fingerprinter;
   }
 
   onApplicationBootstrap(): void {

@@ -5,7 +5,7 @@ import { Reflector } from '@nestjs/core';
 import {
   checkedAgainOnApply,
   allowsApiTokens,
-  proposes,
+  proposesCommand,
   publicRoute,
   requiredPermission,
 } from '../consensus/access.decorators';
@@ -47,7 +47,7 @@ export class RouteRulesCache {
     return {
       isPublic: metadataOf<boolean>(publicRoute) ?? false,
       permission: metadataOf<Permission>(requiredPermission),
-      isWrite: metadataOf<boolean>(proposes) ?? false,
+      isWrite: metadataOf<boolean>(proposesCommand) ?? false,
       isCheckedAgainOnApply: metadataOf<boolean>(checkedAgainOnApply) ?? false,
       allowsApiTokens: metadataOf<boolean>(allowsApiTokens) ?? false,
       takesQuery: hasParameter(RouteParamtypes.QUERY, route),

@@ -11,7 +11,7 @@ import { ConsensusNode } from '../consensus/consensus-node';
 import { ConsensusService } from '../consensus/consensus.service';
 import { InvalidBackupError } from './backup-format';
 import { requireEmptyCluster } from './empty-cluster.rules';
-import type { CheckedBackup, RestoreResult } from './restore-backup';
+import type { VerifiedBackup, RestoreResult } from './restore-backup';
 import { withBackup } from './restore-backup';
 import { Spool } from '../consensus/spool';
 import { Keyring } from '../encryption/keyring';
@@ -61,7 +61,7 @@ export class BackupRestore {
   }
 
   /** Retries, because another replica may write to a shared database while this replica is stopping. */
-  async #install(verifiedBackup: CheckedBackup, logFields: object): Promise<RestoreResult> {
+  async #install(verifiedBackup: VerifiedBackup, logFields: object): Promise<RestoreResult> {
     for (let attempt = 1; ; attempt += 1) {
       try {
         return await this.#replace(verifiedBackup, logFields);
@@ -71,7 +71,7 @@ export class BackupRestore {
     }
   }
 
-  async #replace({ backup, begin, install }: CheckedBackup, logFields: object): Promise<RestoreResult> {
+  async #replace({ backup, begin, install }: VerifiedBackup, logFields: object): Promise<RestoreResult> {
     const restored = await this.node.restart('A backup is being restored.', async (engine, dataSource) => {
       // Check again now that writes have stopped: the state may have changed while the body was being read.
       this.#requireEmpty();

@@ -70,7 +70,7 @@ describe('backup and restore', () => {
 
   it('restores at an index above the one that the target node has already applied', async () => {
     const appliedIndex = startIndexOf('another cluster', 10 ** 14);
-    const options = { directory, clusterId: owner.clusterId, beyond: appliedIndex };
+    const options = { directory, clusterId: owner.clusterId, minIndex: appliedIndex };
     const { snapshot } = await unpackBackup(Readable.from([gzipLines(lines)]), tables, options);
     expect(snapshot.index).toBe(startIndexOf(owner.clusterId, appliedIndex));
     expect(snapshot.index).toBeGreaterThan(appliedIndex);

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { access, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { TableDefinition } from '../consensus/state/table-definition';
-import { checkBackup } from './unpack-backup';
+import { verifyBackup } from './unpack-backup';
 import type { UnpackedBackup } from './unpack-backup';
 
 export interface BackupRequest {
@@ -35,7 +35,7 @@ export async function fetchBackup(request: BackupRequest): Promise<UnpackedBacku
   const body = await openBackup(request);
   try {
     await saveToFile(body, partialFile);
-    const verifiedBackup = await checkBackup(createReadStream(partialFile), request.tables);
+    const verifiedBackup = await verifyBackup(createReadStream(partialFile), request.tables);
     const { size: bytes } = await stat(partialFile);
     await rename(partialFile, file);
     const directory = await open(dirname(file), 'r');

@@ -28,7 +28,7 @@ export interface Recovery {
   readonly term: number;
   readonly lastAt: string;
   /** The other members, each with its `cluster_members` row if there is one. */
-  readonly others: readonly { readonly nodeId: string; readonly row: ClusterMemberEntity | undefined }[];
+  readonly otherMembers: readonly { readonly nodeId: string; readonly row: ClusterMemberEntity | undefined }[];
 }
 
 /** This node cannot be recovered, or does not need to be. */
@@ -57,7 +57,7 @@ export async function planRecovery(node: StoppedNode): Promise<Recovery> {
     lastTerm: term,
     term: log.term,
     lastAt: new Date(lastAtMs).toISOString(),
-    others: otherNodeIds.map((nodeId) => ({ nodeId, row: machine.state.of(clusterMembers).get(nodeId) })),
+    otherMembers: otherNodeIds.map((nodeId) => ({ nodeId, row: machine.state.of(clusterMembers).get(nodeId) })),
   };
 }
 

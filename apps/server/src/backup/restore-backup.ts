@@ -29,7 +29,7 @@ export interface RestoreResult {
 }
 
 /** A fully verified backup that is ready to be installed. */
-export interface CheckedBackup {
+export interface VerifiedBackup {
   readonly backup: BackupHeader;
   readonly rows: number;
   /** The initial contents of the new log. */
@@ -58,14 +58,14 @@ export interface RestoringNode {
 export async function withBackup<Result>(
   source: Readable,
   { spool, nodeId, registry, keyring, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
-  use: (verifiedBackup: CheckedBackup) => Promise<Result>,
+  use: (verifiedBackup: VerifiedBackup) => Promise<Result>,
 ): Promise<Result> {
   await mkdir(spool, { recursive: true, mode: 0o700 });
   const directory = await mkdtemp(join(spool, 'restore-'));
   try {
     const initialLog = singleNodeLog(nodeId);
     const { clusterId } = initialLog.identity;
-    const unpacked = await unpackBackup(source, registry.tables, { directory, clusterId, beyond: appliedIndex });
+    const unpacked = await unpackBackup(source, registry.tables, { directory, clusterId, minIndex: appliedIndex });
     const { clusterVersion } = unpacked.backup;
     if (clusterVersion > newestClusterVersion) {
       const supported = `but this build supports up to ${newestClusterVersion}`;
@@ -87,7 +87,7 @@ function toVerifiedBackup(
   newOwner: NodeIdentity,
   directory: string,
   keyring: Keyring,
-): CheckedBackup {
+): VerifiedBackup {
   const { index, term } = snapshot;
   const succession = { clusterId: backup.clusterId, succession: 'restored', lastIndex: backup.index } as const;
   return {
@@ -101,7 +101,7 @@ function toVerifiedBackup(
       const { machine } = await installation.catch((error: unknown) => {
         throw error instanceof InvalidSnapshotError ? new InvalidBackupError(error.message) : error;
       });
-      const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).take(machine.state);
+      const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).scan(machine.state);
       const warning = describeUndecryptable(undecryptable, keyring.keyIds);
       const warnings = warning === undefined ? [] : [warning];
       return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId, warnings };

@@ -173,7 +173,7 @@ describe('StoppedNode', () => {
     const node = await open();
     const recovery = await planRecovery(node);
     expect(recovery).toMatchObject({ identity, lastIndex: 8, lastTerm: 3, stored: { index: 5 } });
-    expect(recovery.others.map(({ nodeId, row }) => [nodeId, row?.raftAddress])).toEqual([
+    expect(recovery.otherMembers.map(({ nodeId, row }) => [nodeId, row?.raftAddress])).toEqual([
       ['node-2', 'node-2:7400'],
       ['node-3', 'node-3:7400'],
     ]);
@@ -204,7 +204,7 @@ describe('StoppedNode', () => {
     expect((await databaseRows(source))['projects']).toHaveLength(2);
     const log = await StoppedLog.open(join(dataDir, 'log'));
     const start = { index: startIndexOf(clusterId, 8), term: 3 };
-    expect([...log.after(start)].map(({ index, term, kind }) => [index, term, kind])).toEqual([
+    expect([...log.entriesAfter(start)].map(({ index, term, kind }) => [index, term, kind])).toEqual([
       [start.index + 1, 3, 'command'],
     ]);
     log.close();

@@ -13,7 +13,7 @@ import type { CommandRegistry } from '../consensus/command.registry';
 import { recoverLogSwapLocked, swapLog } from '../consensus/log-swap';
 import { RaftMetaEntity } from '../consensus/raft-meta.entity';
 import { restoreState } from '../consensus/restore-state';
-import type { Applied, StatePosition } from '../consensus/state-machine';
+import type { AppliedEntry, StatePosition } from '../consensus/state-machine';
 import { StateMachine } from '../consensus/state-machine';
 import { readMeta } from '../consensus/stored-rows';
 import { DatabaseSession } from '../database/database-session';
@@ -24,7 +24,7 @@ export interface StoppedState {
   /** The position up to which the database is written. */
   readonly stored: StatePosition;
   /** The effects of the entries that the database does not have yet. */
-  readonly applied: readonly Applied[];
+  readonly applied: readonly AppliedEntry[];
 }
 
 /** Offline access to a node's log and database. The node cannot start while this holds its locks. */
@@ -78,8 +78,8 @@ export class StoppedNode {
       ? await restoreState(this.dataSource, this.registry, identity, log ?? (await this.#logRangeFromDatabase()))
       : new StateMachine(this.registry);
     const stored = machine.position;
-    const applied: Applied[] = [];
-    for (const logEntry of log?.after(stored) ?? []) {
+    const applied: AppliedEntry[] = [];
+    for (const logEntry of log?.entriesAfter(stored) ?? []) {
       const entry = asCommitted(logEntry);
       applied.push(machine.apply(shouldKeep(entry) ? entry : { ...entry, data: null, membership: null }));
     }

@@ -33,7 +33,7 @@ export interface UnpackOptions {
   readonly directory: string;
   readonly clusterId: string;
   /** The restored index must be greater than this, as well as greater than the backup's index. */
-  readonly beyond?: number;
+  readonly minIndex?: number;
 }
 
 /**
@@ -43,7 +43,7 @@ export interface UnpackOptions {
 export async function unpackBackup(
   source: Readable,
   tables: readonly TableDefinition<object, string>[],
-  { directory, clusterId, beyond: minIndex = 0 }: UnpackOptions,
+  { directory, clusterId, minIndex = 0 }: UnpackOptions,
 ): Promise<UnpackedBackup> {
   const current = await open(join(directory, currentFile), 'w');
   const history = await open(join(directory, historyFile), 'w');
@@ -59,7 +59,7 @@ export async function unpackBackup(
 }
 
 /** Verifies a backup as `unpackBackup` does, without writing anything. */
-export const checkBackup = (
+export const verifyBackup = (
   source: Readable,
   tables: readonly TableDefinition<object, string>[],
 ): Promise<UnpackedBackup> => unpack(source, new Unpacker(tables, () => Promise.resolve(), '', 0));

@@ -17,7 +17,7 @@ import { IsName, nameSchema } from '../common/http/is-name';
 import { NoteProperty } from '../common/http/note';
 import { PageQuery } from '../common/http/page';
 import type { PublicChangeRequestState } from './change-request.dto';
-import { hash, timestampProperty, changeRequestStates } from './change-request.dto';
+import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 
@@ -145,7 +145,7 @@ const IsHash = () =>
   );
 
 export class DecideRequestDto {
-  @ApiProperty({ ...hash, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })
+  @ApiProperty({ ...hashProperty, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })
   @IsHash()
   readonly hash: string;
 
@@ -160,7 +160,7 @@ export class ConfirmRequestDto {
 
 export class WithdrawRequestDto extends ConfirmRequestDto {
   @ApiPropertyOptional({
-    ...hash,
+    ...hashProperty,
     description: 'If set, the request fails when the change request has been edited since you read this hash.',
   })
   @IsOptional()

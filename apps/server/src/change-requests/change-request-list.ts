@@ -7,7 +7,7 @@ import { changeRequestsOf } from './core/change-request.rules';
 import { ClosedRequestEntity } from './core/closed-request.entity';
 import { RequestEventEntity } from './core/request-event.entity';
 import type { VisibleProjects } from '../changesets/visible-projects';
-import { visibleTo } from '../changesets/visible-projects';
+import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { Page } from '../common/http/page';
 import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
@@ -73,7 +73,7 @@ export class ChangeRequestList {
     const { projectId, cursor, limit, waitingFor, state: requestedState } = query;
     const { state, appliedIndex } = this.consensus;
     if (projectId !== undefined) requireMember(state, context, projectId);
-    const visibleProjects = visibleTo(state, context);
+    const visibleProjects = projectsVisibleTo(state, context);
     const projectFilter = projectId === undefined ? visibleProjects : new Set([projectId]);
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
     const active = await this.#findActive(projectFilter, before, requestedState);

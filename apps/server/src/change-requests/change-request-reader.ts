@@ -10,7 +10,7 @@ import { ClosedRequestEntity } from './core/closed-request.entity';
 import { RequestEventEntity } from './core/request-event.entity';
 import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
 import { ChangesetWriter } from '../changesets/changeset-writer';
-import { visibleTo } from '../changesets/visible-projects';
+import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
 import type { RequestContext } from '../common/http/request-context';
 import type { InputError } from '../common/problems/rejected';
@@ -27,7 +27,7 @@ import { namedSchema } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
 import { ResponseBudget } from '../common/http/response-budget';
 import { openChangeRequest } from './commands/open-change-request.command';
-import { rewordEventNote, visibleNote, withVisibleProblem } from './event-notes';
+import { rewordEventNote, filterEventNote, withVisibleProblem } from './event-notes';
 import { toChangeInput } from './change-request-contents';
 import { RequestItemEntity } from './request-item.entity';
 import type { ChangeRequestView } from './change-request-view';
@@ -79,7 +79,7 @@ export class ChangeRequestReader {
     const { appliedIndex } = this.consensus;
     const active = this.consensus.state.of(changeRequests).get(id);
     if (active) requireChangeRequest(this.consensus.state, context, id);
-    const visibleProjects = visibleTo(this.consensus.state, context);
+    const visibleProjects = projectsVisibleTo(this.consensus.state, context);
     const stored = await this.history.at(appliedIndex, context.deadline, async (transaction) =>
       withVisibleNotes(transaction, await loadHistory(transaction, id, active), visibleProjects),
     );
@@ -118,7 +118,7 @@ export class ChangeRequestReader {
       const { projectId, key, operation, expectedVersion, content, schemaId } = item;
       const { state } = this.consensus;
       const before = replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
-      const changes = await this.configHistory.changes(before?.content ?? null, content, budget.remaining);
+      const changes = await this.configHistory.diffContents(before?.content ?? null, content, budget.remaining);
       budget.spend([changes, new JsonText(content ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
       // A secret rotation does not make the item outdated.
@@ -192,7 +192,7 @@ async function withVisibleNotes(
   const events: RequestEventEntity[] = [];
   for (const event of stored.events)
     if (visibleProjects.has(event.projectId))
-      events.push({ ...event, note: await visibleNote(transaction, event, visibleProjects) });
+      events.push({ ...event, note: await filterEventNote(transaction, event, visibleProjects) });
   return {
     ...stored,
     events,

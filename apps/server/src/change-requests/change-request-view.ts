@@ -6,7 +6,7 @@ import {
   hasRequiredRoles,
   requiredRolesOf,
   joinIds,
-  validApprovals,
+  validApproversOf,
 } from './core/change-request.rules';
 import type { ClosedRequestEntity } from './core/closed-request.entity';
 import type { Caller } from '../common/caller';
@@ -112,7 +112,7 @@ export function toActiveView(
   );
   const requiredApprovals = approvalsNeeded(state, requiredRoles);
   // Approvers who have lost their role do not count.
-  const approvers = validApprovals(state, changeRequest);
+  const approvers = validApproversOf(state, changeRequest);
   const isApproved = changeRequest.state === 'open' && approvers.length >= requiredApprovals;
   const blocker = findBlocker(state, changeRequest, { now, isBehind }, requiredApprovals - approvers.length);
   const status = {

@@ -7,14 +7,14 @@ import { InputErrorDto } from '../common/http/problem-docs';
 import { nameProperty } from '../common/http/stamped.dto';
 import { ChangeDto } from '../configs/config-revisions.dto';
 import type { RevisionOperation } from '../configs/config-revision.entity';
-import { configContent, key, version } from '../configs/configs.dto';
+import { configContentProperty, keyProperty, versionProperty } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const userIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
 export const timestampProperty = { type: String, format: 'date-time', example: '2026-01-31T09:00:00+01:00' };
-export const hash = {
+export const hashProperty = {
   pattern: '^[0-9a-f]{64}$',
   description: 'A hash of everything that an approval covers. Any edit changes it.',
 };
@@ -45,7 +45,7 @@ export class RequestDto {
   @ApiProperty({ enum: changeRequestStates, example: 'open' })
   readonly state: PublicChangeRequestState;
 
-  @ApiProperty({ ...hash, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })
+  @ApiProperty({ ...hashProperty, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })
   readonly hash: string;
 
   @ApiProperty({
@@ -122,21 +122,21 @@ export class RequestItemDto {
   @ApiProperty(projectIdExample)
   readonly projectId: string;
 
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   readonly key: string;
 
   @ApiProperty({ enum: ['create', 'update', 'rollback', 'delete'], example: 'update' })
   readonly operation: RevisionOperation;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     minimum: 0,
     description: 'The version that the item is based on, or 0 if the config did not exist.',
   })
   readonly expectedVersion: number;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     minimum: 0,
     description: 'The current version of the config, ignoring versions created by secret rotations.',
   })
@@ -148,7 +148,7 @@ export class RequestItemDto {
   @ApiProperty(schemaProperty)
   readonly schema: NamedSchemaDto | null;
 
-  @AnyJson({ ...configContent, description: 'The proposed content, or null for a deletion.' })
+  @AnyJson({ ...configContentProperty, description: 'The proposed content, or null for a deletion.' })
   readonly content: JsonValue;
 
   @ApiProperty({ type: [ChangeDto], description: 'The diff against `expectedVersion`.' })

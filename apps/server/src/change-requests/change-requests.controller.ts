@@ -88,7 +88,7 @@ const writeProblems: readonly ProblemCode[] = [
 @ApiBearerAuth()
 @Controller('v1/requests')
 @UseInterceptors(ClosedChangeRequestInterceptor)
-export class RequestsController {
+export class ChangeRequestsController {
   constructor(
     private readonly changeRequests: ChangeRequestsService,
     private readonly publisher: ChangeRequestPublisher,
@@ -256,7 +256,7 @@ export class RequestsController {
     description: 'An emergency change stays flagged until another user acknowledges it. Requires the `editor` role.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
-  seen(@Param('requestId') id: string, @OptionalBody(ConfirmRequestDto) dto: object, @Ctx() context: RequestContext) {
+  acknowledge(@Param('requestId') id: string, @OptionalBody(ConfirmRequestDto) dto: object, @Ctx() context: RequestContext) {
     return this.changeRequests.review(acknowledgeEmergency, id, dto, context);
   }
 }

@@ -10,12 +10,12 @@ import { ChangeRequestPublisher } from './change-request-publisher';
 import { ChangeRequestReader } from './change-request-reader';
 import { ChangeRequestScheduler } from './change-request-scheduler';
 import { ChangeRequestRebaser } from './change-request-rebaser';
-import { RequestsController } from './change-requests.controller';
+import { ChangeRequestsController } from './change-requests.controller';
 import { ChangeRequestsService } from './change-requests.service';
 
 @Module({
   imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
-  controllers: [ProtectionsController, RequestsController],
+  controllers: [ProtectionsController, ChangeRequestsController],
   providers: [
     ChangeRequestContents,
     TemporaryChangeExpiry,

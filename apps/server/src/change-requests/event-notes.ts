@@ -30,7 +30,7 @@ const missedSchedulePattern = /^It was to be published at /;
  * server stores one note for all of its projects, which may quote keys and values from any of them. Stored notes are
  * immutable, so they are filtered on read.
  */
-export async function visibleNote(
+export async function filterEventNote(
   transaction: EntityManager,
   event: EventWithNote,
   visibleProjects: VisibleProjects,
@@ -94,6 +94,6 @@ export async function withVisibleProblem(
   const type = state === 'published' ? 'failed' : state;
   return {
     ...changeRequest,
-    problem: await visibleNote(transaction, { requestId, index, type, note }, visibleProjects),
+    problem: await filterEventNote(transaction, { requestId, index, type, note }, visibleProjects),
   };
 }

@@ -64,7 +64,7 @@ export class ProtectionsController {
     description: 'Allows config changes without approval again. Available only to system administrators.',
   })
   @Writes(null, { status: 204, problems: ['project-not-found', 'cluster-upgrading'] })
-  async lift(@Param('projectId') projectId: string, @Ctx() context: RequestContext): Promise<void> {
+  async remove(@Param('projectId') projectId: string, @Ctx() context: RequestContext): Promise<void> {
     precheckAccess(this.consensus, removeProtection, { projectId }, context);
     await this.consensus.execute(removeProtection, { projectId }, context);
   }

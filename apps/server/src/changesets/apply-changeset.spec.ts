@@ -4,7 +4,7 @@ import { deleteConfig } from '../configs/commands/delete-config.command';
 import { configRevisions, configs } from '../configs/configs.table';
 import { auditRecords } from '../consensus/audit-chain';
 import type { AuditRecordEntity } from '../consensus/audit-record.entity';
-import type { Applied } from '../consensus/state-machine';
+import type { AppliedEntry } from '../consensus/state-machine';
 import { grantRole } from '../roles/commands/grant-role.command';
 import { revokeRole } from '../roles/commands/revoke-role.command';
 import type { ChangesetItem } from './changeset.rules';
@@ -57,7 +57,7 @@ function aMachine(): MachineWithLog {
   return machine;
 }
 
-const rowsOf = <Row>({ changes }: Applied, table: object): readonly Row[] =>
+const rowsOf = <Row>({ changes }: AppliedEntry, table: object): readonly Row[] =>
   changes.filter((change) => change.table === table).map(({ after }) => after as Row);
 const rejectionOf = (machine: MachineWithLog, actor: string, ...items: ChangesetItem[]) => {
   const before = machine.machine.position.rowHash;

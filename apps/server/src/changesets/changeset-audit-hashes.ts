@@ -6,8 +6,8 @@ import { ChangesetItemEntity } from './changeset-item.entity';
 import { ChangesetEntity } from './changeset.entity';
 import { hashProjectIds, hashChangeset, projectsOf, extractSummaryHash } from './changeset.rules';
 import { applyChangeset } from './commands/apply-changeset.command';
-import { RefusedChangesetEntity } from './refused-changeset.entity';
-import { visibleTo } from './visible-projects';
+import { RejectedChangesetEntity } from './refused-changeset.entity';
+import { projectsVisibleTo } from './visible-projects';
 
 /** Changesets hashed per batch, so that other requests are not blocked. */
 const batchSize = 20;
@@ -30,7 +30,7 @@ async function addHashes(
   const where = { index: In(indexes) };
   const changesets = await transaction.findBy(ChangesetEntity, where);
   const items = await transaction.find(ChangesetItemEntity, { where, order: { place: 'ASC' } });
-  const rejected = await transaction.findBy(RefusedChangesetEntity, where);
+  const rejected = await transaction.findBy(RejectedChangesetEntity, where);
   for (const index of indexes) {
     const hasIndex = (row: { readonly index: number }): boolean => row.index === index;
     hashes.set(index, hashOf(changesets.find(hasIndex), items.filter(hasIndex), rejected.filter(hasIndex)));
@@ -40,7 +40,7 @@ async function addHashes(
 function hashOf(
   changeset: ChangesetEntity | undefined,
   items: readonly ChangesetItemEntity[],
-  rejected: readonly RefusedChangesetEntity[],
+  rejected: readonly RejectedChangesetEntity[],
 ): string {
   if (rejected.length === 0) return changeset ? hashChangeset(changeset, items) : 'items without a changeset';
   return changeset || items.length > 0 ? 'both applied and refused' : hashProjectIds(projectsOf(rejected));
@@ -51,7 +51,7 @@ export const changesetAuditHashes: HashedHistory = {
   embeddedHashOf: ({ command, summary }) =>
     command.startsWith(`${applyChangeset.type}@`) ? (extractSummaryHash(summary) ?? 'none') : undefined,
 
-  async hashesIn(transaction, { after, below }: IndexBounds) {
+  async readHashes(transaction, { after, below }: IndexBounds) {
     const indexes = toNumbers(await transaction.query(indexesSql, [after, below]));
     const hashes = new Map<number, string>();
     for (let offset = 0; offset < indexes.length; offset += batchSize)
@@ -59,8 +59,8 @@ export const changesetAuditHashes: HashedHistory = {
     return hashes;
   },
 
-  async projectsAt(transaction, state, actorId, indexes) {
-    const visibleProjects = visibleTo(state, { actorId });
+  async findAffectedProjects(transaction, state, actorId, indexes) {
+    const visibleProjects = projectsVisibleTo(state, { actorId });
     const projectsByIndex = new Map<number, readonly string[]>();
     const rows = await transaction.query<{ index: string; projectId: string }[]>(projectsByIndexSql, [indexes]);
     for (const { index, projectId } of rows)
@@ -69,8 +69,8 @@ export const changesetAuditHashes: HashedHistory = {
     return projectsByIndex;
   },
 
-  listsOf(state, { projectId, actorId }) {
-    const visibleProjects = visibleTo(state, { actorId });
+  recordListsFor(state, { projectId, actorId }) {
+    const visibleProjects = projectsVisibleTo(state, { actorId });
     return [
       { table: 'changeset_items', column: 'index', where: (bind) => `project_id = ${bind(projectId)}` },
       // Show a rejected changeset only to callers who can see all of its projects. Otherwise it would reveal that other

@@ -27,7 +27,7 @@ import { projectsOf } from './changeset.rules';
 import type { ListChangesetsQuery } from './changesets.dto';
 import type { AppliedChangeset, AppliedItem } from './changeset-payload';
 import type { VisibleProjects } from './visible-projects';
-import { visibleTo } from './visible-projects';
+import { projectsVisibleTo } from './visible-projects';
 
 type StoredChangeset<Item = AppliedItem> = Omit<ChangesetEntity, 'reverts'> & {
   readonly items: readonly Item[];
@@ -79,7 +79,7 @@ export interface ItemWithRevisions extends AppliedItem {
   readonly baseBefore: number | null;
 }
 
-export interface FoundChangeset extends StoredChangeset<ItemWithRevisions> {
+export interface ChangesetWithRevisions extends StoredChangeset<ItemWithRevisions> {
   /** True if some items were omitted because the caller cannot see their projects. */
   readonly isPartial: boolean;
 }
@@ -113,7 +113,7 @@ export class ChangesetHistory {
    */
   async list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
     const { limit, cursor, projectId } = query;
-    const visibleProjects = visibleTo(this.consensus.state, context);
+    const visibleProjects = projectsVisibleTo(this.consensus.state, context);
     if (projectId !== undefined) requireMember(this.consensus.state, context, projectId);
     const projectIds = projectId === undefined ? visibleProjects : new Set([projectId]);
     const { appliedIndex } = this.consensus;
@@ -143,7 +143,7 @@ export class ChangesetHistory {
     const items: ItemWithDiff[] = [];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const { before, after, baseBefore: _baseBefore, ...item } of changeset.items) {
-      const changes = await this.configHistory.changes(
+      const changes = await this.configHistory.diffContents(
         before?.content ?? null,
         after?.content ?? null,
         budget.remaining,
@@ -160,8 +160,8 @@ export class ChangesetHistory {
   }
 
   /** Reports the changeset as not found if the caller cannot see any of its projects. */
-  find(id: string, context: RequestContext): Promise<FoundChangeset> {
-    return this.#find(id, visibleTo(this.consensus.state, context), context);
+  find(id: string, context: RequestContext): Promise<ChangesetWithRevisions> {
+    return this.#find(id, projectsVisibleTo(this.consensus.state, context), context);
   }
 
   /**
@@ -177,7 +177,7 @@ export class ChangesetHistory {
   }
 
   /** Skips the access check, so the result must never be returned to a user. */
-  findUnfiltered(id: string, deadline: Deadline): Promise<FoundChangeset> {
+  findUnfiltered(id: string, deadline: Deadline): Promise<ChangesetWithRevisions> {
     return this.#find(id, null, { deadline });
   }
 
@@ -185,7 +185,7 @@ export class ChangesetHistory {
     id: string,
     visibleProjects: VisibleProjects,
     { deadline }: Pick<RequestContext, 'deadline'>,
-  ): Promise<FoundChangeset> {
+  ): Promise<ChangesetWithRevisions> {
     const storedChangeset = await this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
       const row = await transaction.findOneBy(ChangesetEntity, { id });
       if (!row) return undefined;

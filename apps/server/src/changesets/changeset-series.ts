@@ -21,7 +21,7 @@ import { asItemRejection } from './map-items';
 import { errorsAt } from './item-errors';
 import { SeriesCommands } from './series-commands';
 import type { ChangeInputs } from './series-batches';
-import { inBatches, withYields, batchLengths } from './series-batches';
+import { inBatches, withEventLoopBreaks, batchLengths } from './series-batches';
 import type { ChangeInput } from './change-input';
 
 export interface SeriesInput {
@@ -63,7 +63,7 @@ export class ChangesetSeries {
    */
   async findFinished(context: RequestContext): Promise<readonly ChangesetResponse[] | undefined> {
     const commands = new SeriesCommands(this.consensus, context);
-    return commands.isFinished ? this.#loadResponses(commands.written, context) : undefined;
+    return commands.isFinished ? this.#loadResponses(commands.writtenIds, context) : undefined;
   }
 
   /**
@@ -73,7 +73,7 @@ export class ChangesetSeries {
   async write(input: SeriesInput, context: RequestContext): Promise<readonly ChangesetResponse[]> {
     this.consensus.requireSupported(applyChangeset);
     const commands = new SeriesCommands(this.consensus, context);
-    const responses = [...(await this.#loadResponses(commands.written, context))];
+    const responses = [...(await this.#loadResponses(commands.writtenIds, context))];
     if (commands.isFinished) return responses;
     const lengths = batchLengths(await this.#validateAll(input, context, { isChangeRequest: false }));
     await input.prepare?.();
@@ -155,7 +155,7 @@ export class ChangesetSeries {
         const rejection = asItemRejection(error);
         firstRejection ??= rejection;
         errors.addAll(errorsAt(pointer, rejection));
-        if (errors.isFull) reject(firstRejection.code, { errors: errors.toUnfinishedArray() });
+        if (errors.isFull) reject(firstRejection.code, { errors: errors.toTruncatedArray() });
       }
     }
     if (firstRejection) reject(firstRejection.code, { errors: errors.toArray() });
@@ -163,7 +163,7 @@ export class ChangesetSeries {
   }
 
   #simulate(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
-    return input.attempt?.(item) ?? this.writer.attempt(item, this.#withFreshDeadline(context), input.emergency);
+    return input.attempt?.(item) ?? this.writer.simulate(item, this.#withFreshDeadline(context), input.emergency);
   }
 
   async #writeOne(
@@ -203,7 +203,7 @@ async function* withPointers({
   pointerOf = defaultPointer,
 }: SeriesInput): AsyncGenerator<readonly [ChangeInput, string], void> {
   let position = 0;
-  for await (const item of withYields(items)) yield [item, pointerOf(item, position++)];
+  for await (const item of withEventLoopBreaks(items)) yield [item, pointerOf(item, position++)];
 }
 
 const changeKindByOperation = { create: 'added', update: 'changed', rollback: 'changed', delete: 'removed' } as const;

@@ -118,7 +118,7 @@ export class ChangesetWriter {
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const [position, item] of items.entries()) {
       if (context.deadline.isExpired) reject('timeout');
-      const simulation = this.attempt(item, context, emergency);
+      const simulation = this.simulate(item, context, emergency);
       const result = await this.dryRunOne(item, `/items/${position}`, budget, context, simulation);
       budget.spend(result.item.changes);
       enforceChangesetLimits(items.length, (bytes += result.bytes));
@@ -190,7 +190,7 @@ export class ChangesetWriter {
    * Simulates the item against the current state. Rejects with its errors, or with `schema-changed` if its schema keeps
    * changing.
    */
-  async attempt(item: ChangeInput, context: RequestContext, emergency?: string): Promise<SimulatedItem> {
+  async simulate(item: ChangeInput, context: RequestContext, emergency?: string): Promise<SimulatedItem> {
     const { projectId, key, operation } = item;
     // Check the role first. Validation sees resolved secrets, so its errors would let a viewer guess their values.
     this.consensus.checkPermission(commandByOperation[operation].requires, context, { projectId });
@@ -210,7 +210,7 @@ export class ChangesetWriter {
         return {
           content,
           version,
-          replaced: current?.content ?? null,
+          currentContent: current?.content ?? null,
           bytes,
           ...(rejection && !isNoOp && { rejection }),
         };
@@ -262,12 +262,12 @@ export class ChangesetWriter {
       const {
         content,
         version,
-        replaced,
+        currentContent: replaced,
         bytes,
         newSchema = schema,
         rejection,
-      } = await (simulation ?? this.attempt(item, context));
-      const changes = await this.history.changes(replaced, content, budget.remaining);
+      } = await (simulation ?? this.simulate(item, context));
+      const changes = await this.history.diffContents(replaced, content, budget.remaining);
       const errors = rejection ? errorsAt(pointer, rejection) : [];
       return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors } };
     } catch (error) {

@@ -23,7 +23,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { keyPattern } from '../configs/config.rules';
 import type { RevisionOperation } from '../configs/config-revision.entity';
 import { ChangeDto } from '../configs/config-revisions.dto';
-import { configContent, key, version } from '../configs/configs.dto';
+import { configContentProperty, keyProperty, versionProperty } from '../configs/configs.dto';
 import { NoteProperty } from '../common/http/note';
 import { AnyJson } from '../schemas/any-json';
 import { maxVersion, ExpectedVersionProperty } from '../schemas/expected-version';
@@ -42,7 +42,7 @@ export class ChangesetItemRequestDto {
   @Length(1, 200)
   readonly projectId: string;
 
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   @IsString()
   @Matches(keyPattern, { message: 'must be a valid config key' })
   readonly key: string;
@@ -52,7 +52,7 @@ export class ChangesetItemRequestDto {
   readonly operation: RevisionOperation;
 
   /** Any JSON value. `@IsOptional` allows null, which is valid content. */
-  @AnyJson({ ...configContent, required: false, description: 'The new content. Required for `create` and `update`.' })
+  @AnyJson({ ...configContentProperty, required: false, description: 'The new content. Required for `create` and `update`.' })
   @IsOptional()
   readonly content?: JsonValue;
 
@@ -66,7 +66,7 @@ export class ChangesetItemRequestDto {
   @Length(1, 200)
   readonly schemaId?: string;
 
-  @ApiPropertyOptional({ ...version, example: 1, description: 'The version to roll back to. Required for `rollback`.' })
+  @ApiPropertyOptional({ ...versionProperty, example: 1, description: 'The version to roll back to. Required for `rollback`.' })
   @IsOptional()
   @IsInt(positiveIntegerError)
   @Min(1, positiveIntegerError)
@@ -77,7 +77,7 @@ export class ChangesetItemRequestDto {
   readonly expectedVersion?: number;
 
   @ApiPropertyOptional({
-    ...version,
+    ...versionProperty,
     nullable: true,
     example: 2,
     description:
@@ -148,17 +148,17 @@ export class ChangesetItemDto {
   @ApiProperty(projectIdExample)
   readonly projectId: string;
 
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   readonly key: string;
 
   @ApiProperty(operationProperty)
   readonly operation: RevisionOperation;
 
-  @ApiProperty({ ...version, description: 'The version of the config after this change.' })
+  @ApiProperty({ ...versionProperty, description: 'The version of the config after this change.' })
   readonly version: number;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     nullable: true,
     example: 2,
     description: 'The version before this change, or null if the config was created.',
@@ -235,21 +235,21 @@ export class DryRunItemDto {
   @ApiProperty(projectIdExample)
   readonly projectId: string;
 
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   readonly key: string;
 
   @ApiProperty(operationProperty)
   readonly operation: RevisionOperation;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     nullable: true,
     description: 'The version that the config would have, or null if the item has errors.',
   })
   readonly version: number | null;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     nullable: true,
     example: 2,
     description: 'The current version, or null if the config does not exist.',
@@ -257,7 +257,7 @@ export class DryRunItemDto {
   readonly previousVersion: number | null;
 
   @ApiPropertyOptional({
-    ...version,
+    ...versionProperty,
     nullable: true,
     description:
       "The base project's config version that this config would be based on. Present for promotions, and for " +

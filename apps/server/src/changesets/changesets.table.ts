@@ -1,7 +1,7 @@
 import { defineHistory } from '../consensus/state/table-definition';
 import { ChangesetItemEntity } from './changeset-item.entity';
 import { ChangesetEntity } from './changeset.entity';
-import { RefusedChangesetEntity } from './refused-changeset.entity';
+import { RejectedChangesetEntity } from './refused-changeset.entity';
 
 export const changesets = defineHistory<ChangesetEntity>({
   name: 'changesets',
@@ -15,8 +15,8 @@ export const changesetItems = defineHistory<ChangesetItemEntity>({
   key: ['index', 'place'],
 });
 
-export const rejectedChangesets = defineHistory<RefusedChangesetEntity>({
+export const rejectedChangesets = defineHistory<RejectedChangesetEntity>({
   name: 'refused_changesets',
-  entity: RefusedChangesetEntity,
+  entity: RejectedChangesetEntity,
   key: ['index', 'projectId'],
 });

@@ -23,7 +23,7 @@ export interface SimulatedItem {
   /** The version that the config would have. */
   readonly version: number;
   /** The current content as canonical JSON. */
-  readonly replaced: string | null;
+  readonly currentContent: string | null;
   /** How much the item counts toward `changesetLimits.bytes`. */
   readonly bytes: number;
   /** The schema used for validation, if it has not been stored yet. */

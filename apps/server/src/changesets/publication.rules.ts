@@ -10,7 +10,7 @@ import {
   recordEvent,
   requiredRolesOf,
   requireChangeRequest,
-  validApprovals,
+  validApproversOf,
   setTimer,
 } from '../change-requests/core/change-request.rules';
 import { reject } from '../common/problems/rejected';
@@ -55,7 +55,7 @@ export function hashChangeRequest({ title, note, publishAt, until, items }: Requ
 interface Authorization {
   readonly context: AuthorizedContext;
   /** Called after all items are written. */
-  readonly close?: (applied: readonly AppliedItem[]) => void;
+  readonly afterWrite?: (applied: readonly AppliedItem[]) => void;
 }
 
 /** Determines whether a change request or an emergency authorizes the changeset in protected projects. */
@@ -69,7 +69,7 @@ export function authorizeChangeset(
     const changeRequest = requirePublishable(state, changeset, context);
     return {
       context: { ...context, authorization: 'request' },
-      close: (applied) => recordPublished(state, changeRequest, applied, context),
+      afterWrite: (applied) => recordPublished(state, changeRequest, applied, context),
     };
   }
   const protections = projectsOf(items).flatMap((projectId) => protectionOf(state, projectId) ?? []);
@@ -78,7 +78,7 @@ export function authorizeChangeset(
   const projectIds = protections.map(({ projectId }) => projectId);
   return {
     context: { ...context, authorization: 'emergency' },
-    close: () => recordEmergency(state, { id, reason, title, projectIds }, context),
+    afterWrite: () => recordEmergency(state, { id, reason, title, projectIds }, context),
   };
 }
 
@@ -121,7 +121,7 @@ function requireAuthorAndApprovals(state: StateView, changeRequest: ChangeReques
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const problem = findAuthorProblem(state, changeRequest);
   if (problem !== undefined) reject('request-not-ready', problem);
-  const [needed, received] = [approvalsNeeded(state, requiredRoles), validApprovals(state, changeRequest).length];
+  const [needed, received] = [approvalsNeeded(state, requiredRoles), validApproversOf(state, changeRequest).length];
   if (received < needed) reject('approval-required', `It has ${received} of ${needed} approvals.`);
 }
 

@@ -7,7 +7,7 @@ import { safeInteger } from '../database/columns';
   comment: 'The projects of each changeset that the state machine rejected; append-only.',
 })
 @Index('refused_changesets_by_project', ['projectId', 'index'])
-export class RefusedChangesetEntity {
+export class RejectedChangesetEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index of the audit record.' })
   readonly index: number;
 

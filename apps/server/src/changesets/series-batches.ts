@@ -26,7 +26,7 @@ export function batchLengths(sizes: readonly number[]): readonly number[] {
  * Passes the items through and yields to the event loop between them, because producing an item can take as long as
  * validating it.
  */
-export async function* withYields(items: ChangeInputs): AsyncGenerator<ChangeInput, void> {
+export async function* withEventLoopBreaks(items: ChangeInputs): AsyncGenerator<ChangeInput, void> {
   const slicer = new TimeSlicer();
   for await (const item of items) {
     yield item;
@@ -41,7 +41,7 @@ export async function* inBatches(
 ): AsyncGenerator<readonly ChangeInput[], void> {
   let batch: ChangeInput[] = [];
   let batchIndex = 0;
-  for await (const item of withYields(items)) {
+  for await (const item of withEventLoopBreaks(items)) {
     batch.push(item);
     if (batch.length !== lengths[batchIndex]) continue;
     yield batch;

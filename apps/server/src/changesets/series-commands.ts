@@ -10,7 +10,7 @@ export class SeriesCommands {
   readonly #request: RequestContext;
   #commandCount = 0;
   /** IDs of the changesets written by earlier attempts of this request. */
-  readonly written: readonly string[];
+  readonly writtenIds: readonly string[];
   /** Whether an earlier attempt completed the series. */
   readonly isFinished: boolean;
 
@@ -28,7 +28,7 @@ export class SeriesCommands {
       written.push((stored.outcome.result as { readonly id: string }).id);
       isFinished = finalCommand !== undefined;
     }
-    this.written = written;
+    this.writtenIds = written;
     this.isFinished = isFinished;
   }
 

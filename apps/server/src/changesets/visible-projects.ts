@@ -5,7 +5,7 @@ import { visibleProjectIds } from '../roles/roles.permissions';
 /** The projects whose changes the caller can see. Null means all projects, including deleted ones. */
 export type VisibleProjects = ReadonlySet<string> | null;
 
-export function visibleTo(state: StateView, caller: Caller): VisibleProjects {
+export function projectsVisibleTo(state: StateView, caller: Caller): VisibleProjects {
   const projectIds = visibleProjectIds(state, caller);
   return projectIds && new Set(projectIds);
 }

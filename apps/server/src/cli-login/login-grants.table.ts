@@ -7,7 +7,7 @@ import { LoginGrantEntity } from './login-grant.entity';
 export const loginGrants = defineTable<LoginGrantEntity>()({
   name: 'login_grants',
   entity: LoginGrantEntity,
-  firstColumns: ['code', 'userId', 'answerHash', 'expiresAt', 'modIndex'],
+  originalColumns: ['code', 'userId', 'answerHash', 'expiresAt', 'modIndex'],
   key: ['code'],
   indexes: { byUser: ['userId'] },
 });

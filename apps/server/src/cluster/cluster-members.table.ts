@@ -7,7 +7,7 @@ import { ClusterMemberEntity } from './cluster-member.entity';
 export const clusterMembers = defineTable<ClusterMemberEntity>()({
   name: 'cluster_members',
   entity: ClusterMemberEntity,
-  firstColumns: [
+  originalColumns: [
     'nodeId',
     'incarnation',
     'raftAddress',

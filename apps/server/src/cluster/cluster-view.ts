@@ -49,7 +49,7 @@ export class ClusterView {
     const row = this.consensus.state.of(clusterMembers).get(id);
     // A founding member that has not announced itself yet is known only from its handshake. A replica that shares the
     // database is known from the details it publishes there.
-    const identity = row ?? this.directory.findSeen(id);
+    const identity = row ?? this.directory.findReportedIdentity(id);
     const { raftAddress = '', apiAddress = '' } = identity ?? {};
     const version = identity ? releaseOf(identity) : '';
     const { matchIndex = null, lastContactMs = null } = progress?.find((peer) => peer.member === member) ?? {};

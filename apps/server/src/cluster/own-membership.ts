@@ -111,7 +111,7 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   async #askWhetherRemoved(): Promise<void> {
     const requests = this.directory.addresses.map(async (address) => {
-      const { from, answer } = await this.network.requestAt<DesiredRoleResponse>(
+      const { from, response: answer } = await this.network.requestAt<DesiredRoleResponse>(
         address,
         desiredRoleMethod,
         {},

@@ -55,7 +55,7 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   /** Returns the identity that the node last reported, in a handshake or through the shared database. */
-  findSeen(nodeId: string): PeerIdentity | undefined {
+  findReportedIdentity(nodeId: string): PeerIdentity | undefined {
     const { identity } = this.network;
     if (this.node.sharesDatabase && nodeId === identity.nodeId) return { ...identity, raftAddress: '' };
     return this.#reportedIdentities.get(nodeId);

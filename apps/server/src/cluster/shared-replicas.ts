@@ -42,7 +42,7 @@ export class SharedReplicas implements LeaderTask, OnModuleInit {
   async perform(): Promise<void> {
     const { members, nodeId } = this.consensus.status();
     const others = members.filter((member) => member.nodeId !== nodeId);
-    const versions = others.map((other) => this.directory.findSeen(other.nodeId)?.clusterVersion ?? 1);
+    const versions = others.map((other) => this.directory.findReportedIdentity(other.nodeId)?.clusterVersion ?? 1);
     const clusterVersion = Math.min(newestClusterVersion, ...versions);
     const { state } = this.consensus;
     const memberRow = state.of(clusterMembers).get(allReplicas.nodeId);

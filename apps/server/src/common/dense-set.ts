@@ -1,7 +1,7 @@
 /** An item and its index, which can change when another item is removed. */
 export interface Slot<T> {
   readonly item: T;
-  at: number;
+  index: number;
 }
 
 /**
@@ -17,18 +17,18 @@ export class DenseSet<T> {
   }
 
   add(item: T): Slot<T> {
-    const slot: Slot<T> = { item, at: this.#slots.length };
+    const slot: Slot<T> = { item, index: this.#slots.length };
     this.#slots.push(slot);
     return slot;
   }
 
   /** Does nothing if the slot was already removed. */
   remove(slot: Slot<T>): void {
-    if (this.#slots[slot.at] !== slot) return;
+    if (this.#slots[slot.index] !== slot) return;
     const last = this.#slots.pop();
     if (last === undefined || last === slot) return;
-    this.#slots[slot.at] = last;
-    last.at = slot.at;
+    this.#slots[slot.index] = last;
+    last.index = slot.index;
   }
 
   /** Returns a copy, so items can be removed during iteration. */

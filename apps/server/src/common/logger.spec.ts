@@ -1,13 +1,13 @@
 import { DatabaseError } from 'pg';
 import { pino } from 'pino';
 import { QueryFailedError } from 'typeorm';
-import { redacted } from './logger';
+import { redactedPaths } from './logger';
 
 const canary = 'marked';
 
 function lineOf(...logged: readonly [object, string]): Record<string, unknown> {
   let text = '';
-  pino({ redact: { paths: [...redacted], censor: '***' } }, { write: (line) => (text += line) }).error(...logged);
+  pino({ redact: { paths: [...redactedPaths], censor: '***' } }, { write: (line) => (text += line) }).error(...logged);
   return JSON.parse(text) as Record<string, unknown>;
 }
 
@@ -33,7 +33,7 @@ describe('log redaction', () => {
   });
 
   it('redacts fields with sensitive names', () => {
-    const secrets = Object.fromEntries(redacted.filter((name) => !name.includes('.')).map((name) => [name, canary]));
+    const secrets = Object.fromEntries(redactedPaths.filter((name) => !name.includes('.')).map((name) => [name, canary]));
     const line = lineOf({ ...secrets, actorId: 'ada' }, 'a line');
     expect(line).toMatchObject({ apiKey: '***', password: '***', headers: '***', actorId: 'ada' });
     expect(JSON.stringify(line)).not.toContain(canary);

@@ -14,7 +14,7 @@ const sensitiveErrorFields = ['command.args', 'parameters', 'driverError', 'deta
  * A safety net: no code logs secrets under these names, but they are redacted anyway. Names are matched only at the top
  * level and in `err`, so other lines pay nothing for the check.
  */
-export const redacted: readonly string[] = [
+export const redactedPaths: readonly string[] = [
   'password',
   'currentPassword',
   'passwordHash',
@@ -39,7 +39,7 @@ export function loggerModule(level: LogLevel, isTraced = false): DynamicModule {
     forRoutes: [],
     pinoHttp: {
       level,
-      redact: { paths: [...redacted], censor: '***' },
+      redact: { paths: [...redactedPaths], censor: '***' },
       // Return a copy, because pino merges the line's fields into the mixin object.
       ...(isTraced && { mixin: () => ({ ...tracing()?.active() }) }),
       ...(process.stdout.isTTY

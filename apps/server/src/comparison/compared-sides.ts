@@ -23,9 +23,9 @@ export interface ComparedSide extends ProjectAtTime {
 
 /** Looks up config contents as canonical JSON. Returns null for a missing config. */
 export interface SideContents {
-  readonly of: (config: HistoricalConfig | undefined) => string | null;
+  readonly contentOf: (config: HistoricalConfig | undefined) => string | null;
   /** Returns the base project's content at the config's base version. */
-  readonly baseOf: (config: HistoricalConfig) => string | null;
+  readonly baseContentOf: (config: HistoricalConfig) => string | null;
 }
 
 /** Loads one side of a comparison: a project or environment, now or at a point in time. */
@@ -87,8 +87,8 @@ export class ComparedSides {
       withBase.map(({ key, baseVersion }) => [key, baseVersion ?? 0]),
     );
     return {
-      of: (config) => (config ? (versions(config.key, config.version)?.content ?? null) : null),
-      baseOf: ({ key, baseVersion }) => bases(key, baseVersion)?.content ?? null,
+      contentOf: (config) => (config ? (versions(config.key, config.version)?.content ?? null) : null),
+      baseContentOf: ({ key, baseVersion }) => bases(key, baseVersion)?.content ?? null,
     };
   }
 
@@ -122,7 +122,7 @@ export class ComparedSides {
     contents: SideContents,
     budget: ResponseBudget,
   ): Promise<Pick<ComparedSideDto, 'ownValues' | 'ownValuesCombined'>> {
-    const mergeInput = { base: contents.baseOf(config), current: contents.of(config) };
+    const mergeInput = { base: contents.baseContentOf(config), current: contents.contentOf(config) };
     const { kept } = await this.textMerge.merge({ ...mergeInput, maxBytes: budget.remaining });
     // `ownValues` is the API's name for overrides.
     const ownValues = kept.map(({ pointer }) => pointer);

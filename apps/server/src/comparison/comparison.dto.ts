@@ -4,7 +4,7 @@ import { IsFlag } from '../common/http/is-flag';
 import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
 import { ChangeDto } from '../configs/config-revisions.dto';
-import { baseVersion, key, version } from '../configs/configs.dto';
+import { baseVersionDescription, keyProperty, versionProperty } from '../configs/configs.dto';
 import { NamedSchemaDto } from '../schemas/named-schema';
 
 const exampleProjectId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
@@ -30,7 +30,7 @@ export class CompareQuery extends PageQuery {
 }
 
 export class ComparedSideDto {
-  @ApiProperty(version)
+  @ApiProperty(versionProperty)
   readonly version: number;
 
   @ApiProperty({ type: NamedSchemaDto, description: 'The schema that the content was validated against.' })
@@ -45,7 +45,7 @@ export class ComparedSideDto {
   @ApiProperty(nameProperty)
   readonly updatedByName: string | null;
 
-  @ApiPropertyOptional({ ...version, description: baseVersion })
+  @ApiPropertyOptional({ ...versionProperty, description: baseVersionDescription })
   readonly baseVersion?: number;
 
   @ApiPropertyOptional({
@@ -79,7 +79,7 @@ export class ComparedSideDto {
 const sideProperty = { type: ComparedSideDto, nullable: true };
 
 export class ComparedConfigDto {
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   readonly key: string;
 
   @ApiProperty({

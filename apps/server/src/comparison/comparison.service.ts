@@ -117,9 +117,9 @@ export class ComparisonService {
     rightSource: { readonly side: ComparedSide; readonly contents: SideContents },
     context: RequestContext,
   ): Promise<ComparedConfig> {
-    const [before, after] = [leftSource.contents.of(left), rightSource.contents.of(right)];
+    const [before, after] = [leftSource.contents.contentOf(left), rightSource.contents.contentOf(right)];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    const changes = await this.history.changes(before, after, budget.remaining);
+    const changes = await this.history.diffContents(before, after, budget.remaining);
     budget.spend(changes);
     const differs = changes.text !== '[]' || left?.schemaId !== right?.schemaId;
     const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: typeof leftSource) =>

@@ -58,7 +58,7 @@ export class ReplacementsService {
       for (let after: string | undefined; ;) {
         const search = new ConfigSearch(() => this.consensus.state, { q: dto.find }, searchBatchSize, deadline);
         await search.scan({ projectId, prefix: '', after });
-        for (const { key, version: expectedVersion, content } of search.found) {
+        for (const { key, version: expectedVersion, content } of search.results) {
           const newContent = await replaceInJson(content, dto, this.settings.maxContentBytes);
           if (newContent === null)
             reject('payload-too-large', `${key} would exceed MAX_CONTENT_BYTES after the replacement.`);
@@ -67,7 +67,7 @@ export class ReplacementsService {
           await slicer.next();
         }
         if (!search.isFull) break;
-        after = search.found.at(-1)?.key;
+        after = search.results.at(-1)?.key;
       }
     }
   }

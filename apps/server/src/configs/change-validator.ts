@@ -82,7 +82,7 @@ export class ChangeValidator {
     { withSchema = false }: { readonly withSchema?: boolean } = {},
   ) {
     requireConfig(this.consensus.state, projectId, key);
-    const target = await this.history.withContent(projectId, key, targetVersion, context);
+    const target = await this.history.requireContent(projectId, key, targetVersion, context);
     const { content: text, baseVersion } = target;
     // Read after the history query, because the config's schema may have changed in the meantime.
     const { schemaId } = withSchema ? target : requireConfig(this.consensus.state, projectId, key);

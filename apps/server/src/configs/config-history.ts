@@ -18,7 +18,7 @@ import { toResponseContent, readVersionPage } from '../schemas/version-page';
 import { toPage } from '../common/http/page';
 import { ConfigRevisionEntity } from './config-revision.entity';
 import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
-import { lastChangeOf } from './config.rules';
+import { lastChangeIndexOf } from './config.rules';
 
 /**
  * Larger contents are not diffed in a list, because a page has up to 200 versions and all of their contents are held
@@ -93,7 +93,7 @@ export class ConfigHistory implements OnModuleDestroy {
   ): Promise<Pick<RevisionItemDto, 'changes' | 'hasMoreChanges'>> {
     if (before === undefined || after === undefined) return {};
     const preview = previewDiff(
-      await this.changes(before, after, maxPreviewDiffBytes),
+      await this.diffContents(before, after, maxPreviewDiffBytes),
       [before, after],
       maxPreviewChanges,
     );
@@ -109,8 +109,8 @@ export class ConfigHistory implements OnModuleDestroy {
    * again.
    */
   async diff(projectId: string, key: string, { from, to }: DiffQuery, context: RequestContext) {
-    const before = await this.withContent(projectId, key, from, context);
-    const after = await this.withContent(projectId, key, to, context);
+    const before = await this.requireContent(projectId, key, from, context);
+    const after = await this.requireContent(projectId, key, to, context);
     const contents = { before: before.content, after: after.content };
     const diff = await this.#diff.between({ ...contents, maxBytes: this.settings.maxResponseBytes });
     const [previousSchema, schema] = [before, after].map((revision) => namedSchema(this.consensus.state, revision));
@@ -120,7 +120,7 @@ export class ConfigHistory implements OnModuleDestroy {
   }
 
   /** Diffs two canonical JSON texts. `before` is null for a creation, and `after` is null for a deletion. */
-  changes(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
+  diffContents(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
     return this.#diff.changes(before, after, maxBytes);
   }
 
@@ -131,11 +131,11 @@ export class ConfigHistory implements OnModuleDestroy {
 
   /** Returns the canonical JSON of a version. Rejects as not found if the version is a deletion. */
   async contentOf(projectId: string, key: string, version: number, context: RequestContext): Promise<string> {
-    return (await this.withContent(projectId, key, version, context)).content;
+    return (await this.requireContent(projectId, key, version, context)).content;
   }
 
   /** Loads a version, rejecting if it is a deletion. */
-  async withContent(projectId: string, key: string, version: number, context: RequestContext) {
+  async requireContent(projectId: string, key: string, version: number, context: RequestContext) {
     const revision = await this.revision(projectId, key, version, context);
     const { content, schemaId, schemaVersion, baseVersion = null } = revision;
     if (content === null) reject('revision-not-found', `Version ${version} is a deletion and has no content.`);
@@ -155,7 +155,7 @@ export class ConfigHistory implements OnModuleDestroy {
     { deadline }: RequestContext,
     query: (revisions: Repository<ConfigRevisionEntity>) => Promise<T>,
   ): Promise<T> {
-    const index = lastChangeOf(this.consensus.state, projectId, key);
+    const index = lastChangeIndexOf(this.consensus.state, projectId, key);
     return this.history.at(index, deadline, (transaction) => query(transaction.getRepository(ConfigRevisionEntity)));
   }
 

@@ -53,7 +53,7 @@ export class ConfigList {
   async #search(range: KeyRange, q: string, limit: number, deadline: Deadline): Promise<readonly ConfigEntity[]> {
     const search = new ConfigSearch(() => this.consensus.state, { q }, limit, deadline);
     await search.scan(range);
-    return search.found;
+    return search.results;
   }
 }
 

@@ -13,11 +13,11 @@ import { VersionsQuery } from '../schemas/version-page';
 import type { RevisionOperation } from './config-revision.entity';
 import type { BooleanString } from '../common/http/true-or-false';
 import { BooleanStringProperty } from '../common/http/true-or-false';
-import { baseVersion, configContent, key, version } from './configs.dto';
+import { baseVersionDescription, configContentProperty, keyProperty, versionProperty } from './configs.dto';
 
 export class RollbackDto {
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     example: 1,
     description: 'The version to roll back to. Its content becomes a new version.',
   })
@@ -47,17 +47,17 @@ export class RollbackDto {
 }
 
 export class DiffQuery extends ReadQuery {
-  @ApiProperty({ ...version, example: 1, description: 'The version to compare from, usually the older one.' })
+  @ApiProperty({ ...versionProperty, example: 1, description: 'The version to compare from, usually the older one.' })
   @VersionParameter()
   readonly from: number;
 
-  @ApiProperty({ ...version, example: 2, description: 'The version to compare to.' })
+  @ApiProperty({ ...versionProperty, example: 2, description: 'The version to compare to.' })
   @VersionParameter()
   readonly to: number;
 }
 
 const revisionContentProperty = {
-  ...configContent,
+  ...configContentProperty,
   description: 'The content of this version. Null for a deletion, or if the content itself is null.',
 };
 
@@ -65,10 +65,10 @@ export class RevisionDto {
   @ApiProperty({ example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' })
   readonly projectId: string;
 
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   readonly key: string;
 
-  @ApiProperty(version)
+  @ApiProperty(versionProperty)
   readonly version: number;
 
   @ApiProperty({ enum: ['create', 'update', 'rollback', 'delete'] })
@@ -83,11 +83,11 @@ export class RevisionDto {
   @ApiProperty(schemaNameProperty)
   readonly schemaName: string | null;
 
-  @ApiProperty({ ...version, example: 1 })
+  @ApiProperty({ ...versionProperty, example: 1 })
   readonly schemaVersion: number;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     nullable: true,
     example: null,
     description: 'For a rollback, the version that was restored.',
@@ -114,7 +114,7 @@ export class RevisionDto {
   })
   readonly note: string | null;
 
-  @ApiPropertyOptional({ ...version, description: baseVersion })
+  @ApiPropertyOptional({ ...versionProperty, description: baseVersionDescription })
   readonly baseVersion?: number;
 }
 
@@ -179,7 +179,7 @@ export class RevisionsQuery extends VersionsQuery {
 }
 
 export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {
-  @AnyJson({ ...revisionContentProperty, leftOutBy: 'content' })
+  @AnyJson({ ...revisionContentProperty, omittedBy: 'content' })
   readonly content?: JsonValue;
 
   @ApiPropertyOptional({
@@ -199,10 +199,10 @@ export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {
 }
 
 export class DiffDto {
-  @ApiProperty({ ...version, example: 1 })
+  @ApiProperty({ ...versionProperty, example: 1 })
   readonly from: number;
 
-  @ApiProperty({ ...version, example: 2 })
+  @ApiProperty({ ...versionProperty, example: 2 })
   readonly to: number;
 
   @ApiProperty({ type: NamedSchemaDto, description: 'The schema that `from` was validated against.' })

@@ -66,9 +66,9 @@ export class ConfigSearchService {
       projectId = next?.id;
       if (projectId !== undefined) await searchProject(projectId);
     }
-    const matches = wordMatcher && (await this.#findMatchingValues(search.found, wordMatcher, context));
+    const matches = wordMatcher && (await this.#findMatchingValues(search.results, wordMatcher, context));
     return toPage(
-      search.found,
+      search.results,
       { limit, maxBytes: this.settings.maxResponseBytes },
       (config) => ({
         ...toConfigView(this.consensus.state, context, configSummary(config)),

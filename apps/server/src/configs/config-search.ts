@@ -37,7 +37,7 @@ export interface ConfigMatcher {
  */
 export class ConfigSearch {
   /** Holds up to `limit + 1` configs. The extra one signals that there is another page. */
-  readonly found: ConfigEntity[] = [];
+  readonly results: ConfigEntity[] = [];
   readonly #matcher: ConfigMatcher;
   readonly #slicer = new TimeSlicer();
 
@@ -52,7 +52,7 @@ export class ConfigSearch {
   }
 
   get isFull(): boolean {
-    return this.found.length > this.limit;
+    return this.results.length > this.limit;
   }
 
   async scan(range: KeyRange): Promise<void> {
@@ -69,7 +69,7 @@ export class ConfigSearch {
   #scanSlice(range: KeyRange): ConfigEntity | undefined {
     let nextCheck = this.#matcher.effort + effortPerClockCheck;
     for (const entry of this.state().of(configs).walk('byProject', [range.projectId], toListOptions(range))) {
-      if (this.#matcher.matches(entry)) this.found.push(entry.row);
+      if (this.#matcher.matches(entry)) this.results.push(entry.row);
       if (this.isFull) return undefined;
       if (this.#matcher.effort < nextCheck) continue;
       if (this.#slicer.isOver) return entry.row;

@@ -38,7 +38,7 @@ export function requireConfig(state: StateView, projectId: string, key: string):
 }
 
 /** Returns the log index of a config's latest change, even if the config was deleted. */
-export function lastChangeOf(state: StateView, projectId: string, key: string): number {
+export function lastChangeIndexOf(state: StateView, projectId: string, key: string): number {
   const row = state.of(configs).get(projectId, key) ?? state.of(configTombstones).get(projectId, key);
   return row?.modIndex ?? reject('config-not-found');
 }
@@ -77,7 +77,7 @@ export const hasSameContentAs = (
  * Checks the caller's expected version or ETag. Versions that were created only by a secret rotation do not cause a
  * conflict.
  */
-export const requireKnownVersion = (config: ConfigEntity, precondition: Precondition): void =>
+export const requireConfigPrecondition = (config: ConfigEntity, precondition: Precondition): void =>
   checkPrecondition(config, precondition, (knownVersion) => hasSameContentAs(config, knownVersion));
 
 /** Stores validated content as the next version of an existing config. */

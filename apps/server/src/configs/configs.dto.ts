@@ -14,19 +14,19 @@ import { schemaNameProperty } from '../schemas/named-schema';
 import { exampleContent, exampleSchemaId } from '../schemas/schemas.dto';
 import { keyPattern } from './config.rules';
 
-export const configContent = {
+export const configContentProperty = {
   description: 'Any JSON value. Stored and returned in canonical form.',
   example: exampleContent,
 };
-export const key = { pattern: keyPattern.source, maxLength: 255, example: 'database.primary' };
-export const version = { type: 'integer', minimum: 1, example: 3 } as const;
+export const keyProperty = { pattern: keyPattern.source, maxLength: 255, example: 'database.primary' };
+export const versionProperty = { type: 'integer', minimum: 1, example: 3 } as const;
 
-export const baseVersion =
+export const baseVersionDescription =
   "Environments only. The version of the base project's config that this config was last promoted from.";
 
 export class CreateConfigDto {
   @ApiProperty({
-    ...key,
+    ...keyProperty,
     description:
       'The key of the config, unique within the project. May contain letters, digits, dots, dashes and underscores.',
   })
@@ -41,7 +41,7 @@ export class CreateConfigDto {
   @Length(1, 200)
   readonly schemaId: string;
 
-  @AnyJsonInput(configContent)
+  @AnyJsonInput(configContentProperty)
   readonly content: JsonValue;
 
   @NoteProperty()
@@ -52,7 +52,7 @@ export class CreateConfigDto {
 }
 
 export class UpdateConfigDto {
-  @AnyJsonInput(configContent)
+  @AnyJsonInput(configContentProperty)
   readonly content: JsonValue;
 
   @ApiPropertyOptional({
@@ -159,7 +159,7 @@ class ConfigMetadataDto extends StampedDto {
   @ApiProperty({ example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' })
   readonly projectId: string;
 
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   readonly key: string;
 
   @ApiProperty({ example: exampleSchemaId })
@@ -169,14 +169,14 @@ class ConfigMetadataDto extends StampedDto {
   readonly schemaName: string | null;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     example: 1,
     description: 'The schema version that the content was validated against when it was last written.',
   })
   readonly schemaVersion: number;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     description: 'Incremented on every change. A recreated key continues its numbering.',
   })
   readonly version: number;
@@ -189,10 +189,10 @@ class ConfigMetadataDto extends StampedDto {
 }
 
 export class ConfigDto extends ConfigMetadataDto {
-  @AnyJson(configContent)
+  @AnyJson(configContentProperty)
   readonly content: JsonValue;
 
-  @ApiPropertyOptional({ ...version, description: `${baseVersion} Returned only by read requests.` })
+  @ApiPropertyOptional({ ...versionProperty, description: `${baseVersionDescription} Returned only by read requests.` })
   readonly baseVersion?: number;
 
   @ApiPropertyOptional({
@@ -210,7 +210,7 @@ export class ConfigDto extends ConfigMetadataDto {
 }
 
 export class ConfigItemDto extends ConfigMetadataDto {
-  @AnyJson({ ...configContent, required: false })
+  @AnyJson({ ...configContentProperty, required: false })
   readonly content?: JsonValue;
 
   @ApiPropertyOptional({

@@ -12,7 +12,7 @@ import { ConfigEntity } from './config.entity';
 export const configs = defineTable<ConfigEntity>()({
   name: 'configs',
   entity: ConfigEntity,
-  firstColumns: ['projectId', 'key', 'schemaId', 'schemaVersion', 'version', 'content', ...stamps],
+  originalColumns: ['projectId', 'key', 'schemaId', 'schemaVersion', 'version', 'content', ...stamps],
   key: ['projectId', 'key'],
   indexes: { byProject: ['projectId'], bySchema: ['schemaId'] },
 });
@@ -20,7 +20,7 @@ export const configs = defineTable<ConfigEntity>()({
 export const configTombstones = defineTable<ConfigTombstoneEntity>()({
   name: 'config_tombstones',
   entity: ConfigTombstoneEntity,
-  firstColumns: ['projectId', 'key', 'lastVersion', 'modIndex'],
+  originalColumns: ['projectId', 'key', 'lastVersion', 'modIndex'],
   key: ['projectId', 'key'],
   indexes: { byProject: ['projectId'] },
 });
@@ -28,7 +28,7 @@ export const configTombstones = defineTable<ConfigTombstoneEntity>()({
 export const configBases = defineTable<ConfigBaseEntity>()({
   name: 'config_bases',
   entity: ConfigBaseEntity,
-  firstColumns: ['projectId', 'key', 'baseVersion', 'modIndex'],
+  originalColumns: ['projectId', 'key', 'baseVersion', 'modIndex'],
   key: ['projectId', 'key'],
   indexes: { byProject: ['projectId'] },
 });

@@ -25,7 +25,7 @@ export const fullVisibility: ImpactVisibility = { hidden: 0, mayValidate: always
  * Returns a cached lookup of the caller's role per project, including soft-deleted projects. System administrators are
  * `admin` everywhere.
  */
-export function roleFinder(state: StateView, caller: Caller): (projectId: string) => RoleName | null {
+export function createRoleLookup(state: StateView, caller: Caller): (projectId: string) => RoleName | null {
   if (requireActor(state, caller).isAdmin) return () => 'admin';
   const { clusterVersion } = state;
   const withDeleted: StateView['withDeleted'] = (table) => state.withDeleted(table);
@@ -49,7 +49,7 @@ export function impactVisibilityFor(
   isWider: () => boolean,
 ): ImpactVisibility {
   if (requireActor(state, caller).isAdmin) return fullVisibility;
-  const roleIn = roleFinder(state, caller);
+  const roleIn = createRoleLookup(state, caller);
   // Resolved secrets are visible only to project admins, who can create the API keys that read them.
   const mayRead = ({ projectId, secrets }: ConfigEntity): boolean =>
     secrets ? roleIn(projectId) === 'admin' : roleIn(projectId) !== null;

@@ -1,4 +1,4 @@
-import { closeValidator, maximum, services } from '../../../../test/support/checked-services';
+import { closeValidator, integerSchemaUpTo, createServices } from '../../../../test/support/checked-services';
 import { aConfigMachine, aContext, noPrecondition, root } from '../../../../test/support/config-machine';
 import type { JsonValue } from '@config-guardian/values';
 import { newestClusterVersion } from '../common/release';
@@ -15,8 +15,8 @@ const asAdmin = () => aContext('admin', { ifMatch: '*' });
 async function aSharedSchema() {
   const machine = aConfigMachine();
   machine.state.clusterVersion = newestClusterVersion;
-  const { schemas, configs, changes } = services(machine);
-  const { id } = await schemas.create({ name: 's', content: maximum(10), projectId: 'p1' }, asAdmin());
+  const { schemas, configs, changes } = createServices(machine);
+  const { id } = await schemas.create({ name: 's', content: integerSchemaUpTo(10), projectId: 'p1' }, asAdmin());
   await configs.create('p1', { key: 'own', schemaId: id, content: 5 }, aContext());
   await configs.create('p2', { key: 'hidden', schemaId: id, content: 7 }, aContext());
   return {
@@ -31,8 +31,8 @@ describe('a project admin who changes a schema that other projects use', () => {
   it('gets the same response whether or not their configs would break', async () => {
     const { impact, update } = await aSharedSchema();
     const expected = { breaks: [], checked: 1, hidden: 1, warnings: [] };
-    expect([await impact(maximum(6)), await impact(maximum(8))]).toEqual([expected, expected]);
-    const results = await Promise.allSettled([update(maximum(6)), update(maximum(8))]);
+    expect([await impact(integerSchemaUpTo(6)), await impact(integerSchemaUpTo(8))]).toEqual([expected, expected]);
+    const results = await Promise.allSettled([update(integerSchemaUpTo(6)), update(integerSchemaUpTo(8))]);
     const reasons = results.map((result) => (result.status === 'rejected' ? result.reason : 'done'));
     const detail = {
       breaks: [],
@@ -47,18 +47,18 @@ describe('a project admin who changes a schema that other projects use', () => {
 
   it('sees which configs in their own project would break', async () => {
     const { impact } = await aSharedSchema();
-    expect(await impact(maximum(4))).toMatchObject({ breaks: [{ projectId: 'p1', key: 'own' }], hidden: 1 });
+    expect(await impact(integerSchemaUpTo(4))).toMatchObject({ breaks: [{ projectId: 'p1', key: 'own' }], hidden: 1 });
   });
 
   it('can relax the schema', async () => {
     const { impact, update } = await aSharedSchema();
-    expect(await impact(maximum(20))).toEqual({ breaks: [], checked: 2, hidden: 0, warnings: [] });
-    expect(await update(maximum(20))).toMatchObject({ version: 2, projectId: 'p1' });
+    expect(await impact(integerSchemaUpTo(20))).toEqual({ breaks: [], checked: 2, hidden: 0, warnings: [] });
+    expect(await update(integerSchemaUpTo(20))).toMatchObject({ version: 2, projectId: 'p1' });
   });
 
   it('sees all broken configs if they are also a system administrator', async () => {
     const { impact } = await aSharedSchema();
-    expect(await impact(maximum(6), 'root')).toMatchObject({
+    expect(await impact(integerSchemaUpTo(6), 'root')).toMatchObject({
       breaks: [{ projectId: 'p2', key: 'hidden' }],
       checked: 2,
       hidden: 0,
@@ -86,7 +86,7 @@ it('validates a config with secrets only for admins of its project', async () =>
 });
 
 it('rejects a project-owned schema until all nodes support ownership', async () => {
-  const { schemas, changes } = services(aConfigMachine());
+  const { schemas, changes } = createServices(aConfigMachine());
   const upgrading = { code: 'cluster-upgrading' };
   await expect(schemas.create({ name: 's', content: true, projectId: 'p1' }, aContext())).rejects.toMatchObject(
     upgrading,

@@ -59,7 +59,7 @@ export class ConfigResolver {
     config: ConfigEntity,
     { schemaId, bundle: { root, references } }: ChangedSchema,
   ): ValidationGroup | undefined {
-    const { content, lost } = this.secrets.resolvePartially(config);
+    const { content, undecryptable: lost } = this.secrets.resolvePartially(config);
     const fields = [...locateReferences(config.content)]
       .filter(({ name }) => lost.has(name))
       .map(({ topLevel }) => topLevel?.toString());

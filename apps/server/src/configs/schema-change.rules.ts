@@ -9,7 +9,7 @@ import type { SchemaEntity } from '../schemas/schema.entity';
 import { dependentsOf, referencesOf, requireSchema } from '../schemas/schema.rules';
 import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
-import { roleFinder } from './impact-visibility.rules';
+import { createRoleLookup } from './impact-visibility.rules';
 
 /** Returns the schema and all schemas that depend on it. A change to it affects the configs of all of them. */
 export function schemasAffectedBy(state: StateView, schemaId: string): readonly SchemaEntity[] {
@@ -47,7 +47,7 @@ export function requireNoConfigs(state: StateView, schemaId: string): void {
  * see and counts the rest.
  */
 export function requireUnused(state: StateView, schemaId: string, caller: Caller): void {
-  const roleIn = roleFinder(state, caller);
+  const roleIn = createRoleLookup(state, caller);
   const nameConfig = ({ projectId, key }: ConfigEntity): string => {
     const { projectName, parentName } = projectNamesOf(state, projectId);
     return `${key} in ${parentName === undefined ? '' : `${parentName}/`}${projectName}`;

@@ -5,8 +5,8 @@ import {
   aMachineWithSchema,
   closeValidator,
   codeOf,
-  maximum,
-  services,
+  integerSchemaUpTo,
+  createServices,
   validator,
 } from '../../../../test/support/checked-services';
 import { addConfig, aContext } from '../../../../test/support/config-machine';
@@ -24,11 +24,11 @@ const waitTurns = async (count: number): Promise<void> => {
 };
 
 /** Simulates a node whose proposals take `latency` event loop turns to apply, so that other writes can interleave. */
-const aNode = (machine: MachineWithLog, latency = 3) => services(machine, () => waitTurns(latency));
+const aNode = (machine: MachineWithLog, latency = 3) => createServices(machine, () => waitTurns(latency));
 type Node = ReturnType<typeof aNode>;
 
 const changeSchema = ({ changes }: Node, schemaId: string, limit: number) =>
-  changes.update(schemaId, { content: maximum(limit) }, {}, aContext('root', { ifMatch: '*' }));
+  changes.update(schemaId, { content: integerSchemaUpTo(limit) }, {}, aContext('root', { ifMatch: '*' }));
 
 const writeConfig = ({ configs: service }: Node, key: string, content: number) =>
   service.update('p1', key, { content }, {}, aContext('editor', { ifMatch: '*' }));
@@ -68,7 +68,7 @@ describe('a schema whose configs are written continuously', () => {
   it('reports the contention if a node on an older release cannot pause writes', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     addConfig(machine, 'p1', 'app', schemaId, '5');
-    const node = services(machine, () => writeConfig(services(machine).quiet as Node, 'app', 4));
+    const node = createServices(machine, () => writeConfig(createServices(machine).direct as Node, 'app', 4));
     await expect(changeSchema(node, schemaId, 9)).rejects.toMatchObject({
       code: 'schema-changed',
       message: expect.stringContaining('kept changing concurrently') as string,
@@ -84,7 +84,7 @@ type Action = { readonly node: number; readonly after: number; readonly limit?: 
  * is lost.
  */
 async function race(actions: readonly Action[]): Promise<void> {
-  const { machine, schemaId } = await aMachineWithSchema(maximum(5));
+  const { machine, schemaId } = await aMachineWithSchema(integerSchemaUpTo(5));
   machine.state.clusterVersion = newestClusterVersion;
   for (const key of ['a', 'b', 'c']) addConfig(machine, 'p1', key, schemaId, '1');
   const violations: string[] = [];

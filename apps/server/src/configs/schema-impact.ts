@@ -9,7 +9,7 @@ import { encodeKey } from '../consensus/state/table-definition';
 import { findDeletedProject } from '../projects/deleted-project.rules';
 import { candidatesOf, SchemaCatalogue, sourceOf } from '../schemas/schema-bundle';
 import type { InspectedSchema } from '../schemas/schema-checks';
-import { candidateOf, inContent, SchemaChecks } from '../schemas/schema-checks';
+import { candidateOf, withContentPointer, SchemaChecks } from '../schemas/schema-checks';
 import type { SchemaEntity } from '../schemas/schema.entity';
 import { SchemaValidator } from '../schemas/validation/schema-validator';
 import { redactSecretErrors } from '../secrets/core/secret-validation';
@@ -236,6 +236,6 @@ function toContentErrors(
   { content, secrets }: ConfigEntity,
   errors: readonly ValidationError[],
 ): readonly ValidationError[] {
-  const contentErrors = errors.map(inContent);
+  const contentErrors = errors.map(withContentPointer);
   return secrets ? redactSecretErrors(content, contentErrors) : contentErrors;
 }

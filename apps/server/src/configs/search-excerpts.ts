@@ -48,7 +48,7 @@ function* leavesOf(content: string): Generator<FoundValue> {
   const isContainer = (offset: number): boolean => content[offset] === '{' || content[offset] === '[';
   const isLeaf = (offset: number): boolean =>
     !isContainer(offset) || content[offset + 1] === '}' || content[offset + 1] === ']';
-  for (const { at: offset, pointer } of findValues(content, isLeaf)) {
+  for (const { offset, pointer } of findValues(content, isLeaf)) {
     const end = isContainer(offset) ? offset + 2 : endOfToken(content, offset);
     yield { pointer, text: content[offset] === '"' ? stringAt(content, offset, end) : content.slice(offset, end) };
   }

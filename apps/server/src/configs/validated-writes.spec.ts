@@ -2,10 +2,10 @@ import { aContext, addConfig, noPrecondition, root } from '../../../../test/supp
 import {
   aMachineWithSchema,
   codeOf,
-  maximum,
-  named,
-  put,
-  services,
+  integerSchemaUpTo,
+  namedSchema,
+  updateSchemaContent,
+  createServices,
   closeValidator,
   validator,
 } from '../../../../test/support/checked-services';
@@ -22,7 +22,7 @@ afterAll(closeValidator);
 describe('a config whose schema changes between validation and apply', () => {
   it('is revalidated and stored with the new schema version', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const world = services(machine, (round) => (round === 1 ? put(machine, schemaId, maximum(20)) : undefined));
+    const world = createServices(machine, (round) => (round === 1 ? updateSchemaContent(machine, schemaId, integerSchemaUpTo(20)) : undefined));
     const config = await world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
     expect(config).toMatchObject({ version: 1, schemaVersion: 2, content: 5 });
     expect(world.rounds()).toBe(2);
@@ -30,7 +30,7 @@ describe('a config whose schema changes between validation and apply', () => {
 
   it('is rejected if it is no longer valid', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const world = services(machine, (round) => (round === 1 ? put(machine, schemaId, maximum(4)) : undefined));
+    const world = createServices(machine, (round) => (round === 1 ? updateSchemaContent(machine, schemaId, integerSchemaUpTo(4)) : undefined));
     const creating = world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
     await expect(creating).rejects.toMatchObject({
       code: 'content-invalid',
@@ -41,7 +41,7 @@ describe('a config whose schema changes between validation and apply', () => {
 
   it('fails after 20 attempts if the schema keeps changing', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const world = services(machine, (round) => put(machine, schemaId, maximum(100 + round)));
+    const world = createServices(machine, (round) => updateSchemaContent(machine, schemaId, integerSchemaUpTo(100 + round)));
     const creating = world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
     expect(await codeOf(creating)).toBe('schema-changed');
     expect(world.rounds()).toBe(20);
@@ -49,11 +49,11 @@ describe('a config whose schema changes between validation and apply', () => {
 
   it('returns the original outcome for a retry, even if the schema has changed since', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const world = services(machine);
+    const world = createServices(machine);
     const context = aContext('admin');
     const first = await world.configs.create('p1', { key: 'app', schemaId, content: 5 }, context);
     machine.run(deleteConfig, { projectId: 'p1', key: 'app', ...noPrecondition }, root);
-    await put(machine, schemaId, maximum(1));
+    await updateSchemaContent(machine, schemaId, integerSchemaUpTo(1));
     expect(await world.configs.create('p1', { key: 'app', schemaId, content: 5 }, context)).toEqual(first);
     expect(machine.state.of(configs).size).toBe(0);
   });
@@ -64,7 +64,7 @@ describe('a config that has not been replicated to this node yet', () => {
 
   it('is updated after a read barrier', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const { configs: service, consensus } = services(machine);
+    const { configs: service, consensus } = createServices(machine);
     const barrier = jest.spyOn(consensus, 'barrier').mockImplementation(() => {
       addConfig(machine, 'p1', 'new', schemaId);
       return Promise.resolve(machine.index);
@@ -76,7 +76,7 @@ describe('a config that has not been replicated to this node yet', () => {
 
   it('is reported as missing only after a read barrier', async () => {
     const { machine } = await aMachineWithSchema();
-    const { configs: service, consensus } = services(machine);
+    const { configs: service, consensus } = createServices(machine);
     const barrier = jest.spyOn(consensus, 'barrier').mockImplementation(() => Promise.resolve(machine.index));
     const update = (isUnconfirmed: boolean) =>
       codeOf(service.update('p1', 'new', change, {}, aContext('editor', { isUnconfirmed })));
@@ -89,10 +89,10 @@ describe('a schema whose configs change between validation and apply', () => {
   it('is rejected if a new config would become invalid', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     const createLateConfig = () =>
-      services(machine).configs.create('p1', { key: 'late', schemaId, content: 9 }, aContext('admin'));
-    const world = services(machine, (round) => (round === 1 ? createLateConfig() : undefined));
+      createServices(machine).configs.create('p1', { key: 'late', schemaId, content: 9 }, aContext('admin'));
+    const world = createServices(machine, (round) => (round === 1 ? createLateConfig() : undefined));
     const context = aContext('root', { ifMatch: '*' });
-    await expect(world.changes.update(schemaId, { content: maximum(8) }, {}, context)).rejects.toMatchObject({
+    await expect(world.changes.update(schemaId, { content: integerSchemaUpTo(8) }, {}, context)).rejects.toMatchObject({
       code: 'schema-breaks-configs',
       detail: { breaks: [{ projectId: 'p1', key: 'late', errors: [{ pointer: '/content', keyword: 'maximum' }] }] },
     });
@@ -103,12 +103,12 @@ describe('a schema whose configs change between validation and apply', () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let index = 0; index < 200; index++) addConfig(machine, 'p1', `config-${index}`, schemaId);
     const createLateConfig = () =>
-      services(machine).configs.create('p1', { key: 'late', schemaId, content: 3 }, aContext('admin'));
+      createServices(machine).configs.create('p1', { key: 'late', schemaId, content: 3 }, aContext('admin'));
     const [validate, validateMany] = [jest.spyOn(validator, 'validate'), jest.spyOn(validator, 'validateMany')];
-    const world = services(machine, (round) => (round === 1 ? createLateConfig() : undefined));
+    const world = createServices(machine, (round) => (round === 1 ? createLateConfig() : undefined));
     const context = aContext('root', { ifMatch: '*' });
-    const updated = await world.changes.update(schemaId, { content: maximum(8) }, {}, context);
-    expect(updated).toMatchObject({ version: 2, content: maximum(8) });
+    const updated = await world.changes.update(schemaId, { content: integerSchemaUpTo(8) }, {}, context);
+    expect(updated).toMatchObject({ version: 2, content: integerSchemaUpTo(8) });
     const results = await Promise.all(
       validateMany.mock.results.map(({ value }) => value as Promise<readonly unknown[]>),
     );
@@ -122,13 +122,13 @@ describe('a schema whose configs change between validation and apply', () => {
 
 describe('schemas that reference each other', () => {
   const uri = (name: string) => `https://example.com/${name}`;
-  const port = (limit: number): JsonValue => ({ $id: uri('port'), $defs: { port: maximum(limit) } });
+  const port = (limit: number): JsonValue => ({ $id: uri('port'), $defs: { port: integerSchemaUpTo(limit) } });
   const service: JsonValue = { $id: uri('service'), properties: { port: { $ref: 'port#/$defs/port' } } };
 
   async function aMachineWithReference() {
     const { machine, schemaId: portId } = await aMachineWithSchema(port(100));
-    const { id: serviceId } = await services(machine).schemas.create(named('service', service), aContext());
-    return { machine, portId, serviceId, world: services(machine) };
+    const { id: serviceId } = await createServices(machine).schemas.create(namedSchema('service', service), aContext());
+    return { machine, portId, serviceId, world: createServices(machine) };
   }
 
   it('store their references and use them for validation', async () => {
@@ -149,18 +149,18 @@ describe('schemas that reference each other', () => {
       checked: 1,
     });
     expect(await world.changes.impact(portId, port(81), aContext())).toMatchObject({ breaks: [], checked: 1 });
-    expect(await codeOf(put(machine, portId, port(79)))).toBe('schema-breaks-configs');
-    expect(await put(machine, portId, port(81))).toMatchObject({ version: 2 });
+    expect(await codeOf(updateSchemaContent(machine, portId, port(79)))).toBe('schema-breaks-configs');
+    expect(await updateSchemaContent(machine, portId, port(81))).toMatchObject({ version: 2 });
     expect(await world.schemas.validate(serviceId, { port: 90 })).toMatchObject({ valid: false });
   });
 
   it('cannot drop a definition that another schema references', async () => {
     const { machine, portId } = await aMachineWithReference();
-    await expect(put(machine, portId, { $id: uri('port') })).rejects.toMatchObject({
+    await expect(updateSchemaContent(machine, portId, { $id: uri('port') })).rejects.toMatchObject({
       code: 'schema-in-use',
       message: expect.stringContaining('"service"') as string,
     });
-    expect(await codeOf(put(machine, portId, maximum(1)))).toBe('schema-in-use');
+    expect(await codeOf(updateSchemaContent(machine, portId, integerSchemaUpTo(1)))).toBe('schema-in-use');
   });
 
   it('may form a cycle, which is validated with the updated content', async () => {
@@ -168,17 +168,17 @@ describe('schemas that reference each other', () => {
     const cyclicSchema = (limit: number): JsonValue => ({
       $id: uri('port'),
       $defs: {
-        port: { ...(maximum(limit) as object), type: ['integer', 'object'], properties: { of: { $ref: 'service' } } },
+        port: { ...(integerSchemaUpTo(limit) as object), type: ['integer', 'object'], properties: { of: { $ref: 'service' } } },
       },
     });
-    await put(machine, portId, cyclicSchema(100));
+    await updateSchemaContent(machine, portId, cyclicSchema(100));
     await world.configs.create(
       'p1',
       { key: 'app', schemaId: serviceId, content: { port: { of: { port: 50 } } } },
       aContext('admin'),
     );
-    expect(await codeOf(put(machine, portId, cyclicSchema(49)))).toBe('schema-breaks-configs');
-    expect(await put(machine, portId, cyclicSchema(50))).toMatchObject({
+    expect(await codeOf(updateSchemaContent(machine, portId, cyclicSchema(49)))).toBe('schema-breaks-configs');
+    expect(await updateSchemaContent(machine, portId, cyclicSchema(50))).toMatchObject({
       version: 3,
       references: [{ schemaId: serviceId }],
     });
@@ -192,13 +192,13 @@ describe('schemas that reference each other', () => {
     ['an $id of more than 1000 bytes', { $id: uri('x'.repeat(1000)) }, 'schema-invalid'],
   ])('reject %s', async (_name, content, code) => {
     const { world } = await aMachineWithReference();
-    expect(await codeOf(world.schemas.create(named('new', content), aContext()))).toBe(code);
+    expect(await codeOf(world.schemas.create(namedSchema('new', content), aContext()))).toBe(code);
   });
 
   it('report errors with pointers into the request body', async () => {
     const { world } = await aMachineWithReference();
     await expect(
-      world.schemas.create(named('new', { properties: { a: { $ref: '#/none' } } }), aContext()),
+      world.schemas.create(namedSchema('new', { properties: { a: { $ref: '#/none' } } }), aContext()),
     ).rejects.toMatchObject({
       code: 'schema-invalid',
       detail: { errors: [{ pointer: '/content/properties/a/$ref', keyword: '$ref' }] },
@@ -216,7 +216,7 @@ describe('validating many configs against a new schema', () => {
       counting = setImmediate(count);
     };
     let counting = setImmediate(count);
-    const { breaks, checked } = await services(machine).changes.impact(schemaId, maximum(4), aContext());
+    const { breaks, checked } = await createServices(machine).changes.impact(schemaId, integerSchemaUpTo(4), aContext());
     clearImmediate(counting);
     expect([breaks.length, checked]).toEqual([100, 1500]);
     expect(turns).toBeGreaterThan(5);
@@ -229,7 +229,7 @@ describe('validating many configs against a new schema', () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let index = 0; index < 1500; index++) addConfig(machine, 'p1', `c${index}`, schemaId, String(index % 10));
     const run = jest.spyOn(WorkerPool.prototype, 'run');
-    const schemaChanges = services(machine).changes;
+    const schemaChanges = createServices(machine).changes;
     const { breaks, checked } = await schemaChanges.impact(
       schemaId,
       { type: 'integer', maximum: 4, ...keywords },
@@ -251,7 +251,7 @@ describe('validating many configs against a new schema', () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let index = 0; index < 100; index++) addConfig(machine, 'p1', `c${index}`, schemaId, '5');
     const expiredContext = aContext('root', { deadline: Deadline.after(0) });
-    expect(await codeOf(services(machine).changes.impact(schemaId, maximum(9), expiredContext))).toBe('timeout');
+    expect(await codeOf(createServices(machine).changes.impact(schemaId, integerSchemaUpTo(9), expiredContext))).toBe('timeout');
   });
 
   it('stops at the request deadline between slow validations', async () => {
@@ -259,7 +259,7 @@ describe('validating many configs against a new schema', () => {
     const slow = JSON.stringify(`${'a'.repeat(20)}!`);
     for (let index = 0; index < 1000; index++) addConfig(machine, 'p1', `c${index}`, schemaId, slow);
     const context = aContext('root', { deadline: Deadline.after(500), ifMatch: '*' });
-    const changing = services(machine).changes.update(schemaId, { content: { pattern: '^(a+)+$' } }, {}, context);
+    const changing = createServices(machine).changes.update(schemaId, { content: { pattern: '^(a+)+$' } }, {}, context);
     await expect(changing).rejects.toMatchObject({
       code: 'timeout',
       message: expect.stringMatching(/^Only \d{1,3} configs could be validated before the timeout/) as string,
@@ -272,7 +272,7 @@ describe('config content', () => {
   it('is limited by the byte size of its canonical JSON', async () => {
     const { machine, schemaId } = await aMachineWithSchema({});
     const create = (content: JsonValue) =>
-      services(machine).configs.create('p1', { key: 'app', schemaId, content }, aContext('admin'));
+      createServices(machine).configs.create('p1', { key: 'app', schemaId, content }, aContext('admin'));
     expect(await codeOf(create('é'.repeat(512)))).toBe('payload-too-large');
     expect(await codeOf(create('é'.repeat(511)))).toBe('done');
   });
@@ -282,7 +282,7 @@ describe('config content', () => {
     const content = JSON.parse(
       '{"b":1,"__proto__":{"x":-0.5e-3},"2":null,"1":["\\u0000é\\"",1e21],"toString":{}}',
     ) as JsonValue;
-    const { configs: service } = services(machine);
+    const { configs: service } = createServices(machine);
     const created = await service.create('p1', { key: 'app', schemaId, content }, aContext('admin'));
     const stored = machine.state.of(configs).get('p1', 'app')?.content;
     expect(stored).toBe(canonicalText(content));
@@ -292,7 +292,7 @@ describe('config content', () => {
 
   it('is validated first, while the precondition is checked and recorded in apply', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const { configs: service } = services(machine);
+    const { configs: service } = createServices(machine);
     await service.create('p1', { key: 'app', schemaId, content: 1 }, aContext('admin'));
     const update = (content: JsonValue, expectedVersion?: number) =>
       codeOf(service.update('p1', 'app', { content, expectedVersion }, {}, aContext('editor')));

@@ -9,11 +9,11 @@ export const requiredPermission = Symbol('required permission');
  */
 export const Requires = (permission: Permission) => SetMetadata(requiredPermission, permission);
 
-export const proposes = Symbol('proposes a command');
+export const proposesCommand = Symbol('proposes a command');
 
 /** Declares that the route proposes this command and requires its permission, which `apply` checks again. */
 export const Executes = (command: Pick<CommandDefinition, 'requires'>) =>
-  applyDecorators(Requires(command.requires), SetMetadata(proposes, true));
+  applyDecorators(Requires(command.requires), SetMetadata(proposesCommand, true));
 
 export const checkedAgainOnApply = Symbol('checked again on apply');
 

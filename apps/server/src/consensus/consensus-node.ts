@@ -15,7 +15,7 @@ import type { ConsensusOptions } from './consensus.options';
 import { DomainEvents } from './domain-events';
 import { HashCheckpoints } from './hash-checkpoints';
 import { LeaderTasks } from './leader-tasks';
-import type { LogEngine, NodeParts, OpenedNode } from './log-engine';
+import type { LogEngine, EngineDependencies, OpenedNode } from './log-engine';
 import { NodeState } from './node-state';
 import { LogClock } from './log-clock';
 import { NodeObservation } from './node-observation';
@@ -23,7 +23,7 @@ import { RaftLogEngine } from './raft-log-engine';
 import { PeerNetwork } from './peers/peer-network';
 import { RaftMetaEntity } from './raft-meta.entity';
 import { ReadBarrier } from './read-barrier';
-import type { Applied, StateMachine } from './state-machine';
+import type { AppliedEntry, StateMachine } from './state-machine';
 import { DatabaseLogEngine } from './shared-database/database-log-engine';
 import { IssuedIndexes } from './succession/issued-indexes';
 
@@ -38,7 +38,7 @@ const noop = (): void => undefined;
 
 /** Connects the log, the state machine and the persister, and starts and stops them in the right order. */
 @Injectable()
-export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstrap, OnModuleDestroy {
+export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBootstrap, OnModuleDestroy {
   /** The applied index, for callers that wait until it reaches a value. */
   readonly applied = new Watermark();
   readonly hashCheckpoints = new HashCheckpoints();
@@ -49,7 +49,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
       "log time is ahead of this machine's clock: either this clock is behind, or a leader's clock is or was ahead",
     ),
   );
-  readonly #listeners: ((applied: Applied) => void)[] = [];
+  readonly #listeners: ((applied: AppliedEntry) => void)[] = [];
   #components: (Pick<OpenedNode, 'log' | 'state'> & { barrier: ReadBarrier; issuedIndexes: IssuedIndexes }) | undefined;
   #confirmTimer: NodeJS.Timeout | undefined;
   readonly #stopController = new AbortController();
@@ -70,7 +70,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     private readonly logger: PinoLogger,
   ) {}
 
-  get log(): ReplicatedLog<Applied> {
+  get log(): ReplicatedLog<AppliedEntry> {
     return this.#runningComponents.log;
   }
 
@@ -165,7 +165,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     this.logger.info({ appliedIndex: this.applied.value, ...log.identity }, 'node is ready to serve');
   }
 
-  #engineDependencies(): NodeParts {
+  #engineDependencies(): EngineDependencies {
     const { clock, hashCheckpoints, observed, applied } = this;
     const onReplaced = (index: number): void => this.#onStateReplaced(index);
     const onBehind = (reason: string): void => this.#reload(reason);
@@ -225,7 +225,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     this.logger.info({ appliedIndex }, 'state replaced by a snapshot from the leader');
   }
 
-  async #serve(log: ReplicatedLog<Applied>, barrier: ReadBarrier): Promise<void> {
+  async #serve(log: ReplicatedLog<AppliedEntry>, barrier: ReadBarrier): Promise<void> {
     const { members } = log.status();
     const isSingleNode = members.length === 1;
     if (!isSingleNode && !this.network.hasPeers)
@@ -268,7 +268,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     this.machine.prepare(entry);
   }
 
-  apply(entries: readonly CommittedEntry[]): readonly Applied[] {
+  apply(entries: readonly CommittedEntry[]): readonly AppliedEntry[] {
     const { state, log } = this.#runningComponents;
     const isLeader = (): boolean => log.status().role === 'leader';
     const results = this.observed.traces.traceApply(entries, isLeader, () => state.apply(entries));
@@ -283,7 +283,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   }
 
   /** Calls the listener for each applied entry, regardless of its outcome. The listener must not throw. */
-  onApplied(listener: (applied: Applied) => void): void {
+  onApplied(listener: (applied: AppliedEntry) => void): void {
     this.#listeners.push(listener);
   }
 

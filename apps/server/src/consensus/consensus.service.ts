@@ -1,4 +1,4 @@
-import { LogError, proposalMemory } from '@config-guardian/raft-node';
+import { LogError, allocateProposal } from '@config-guardian/raft-node';
 import type { LogStatus } from '@config-guardian/raft-node';
 import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
@@ -11,13 +11,13 @@ import { inSpan, tracing } from '../common/tracing';
 import type { CommandDefinition, CommandResult, Permission, PermissionSubject } from './command';
 import type { VersionChain } from './command';
 import { selectCommandVersion, minClusterVersion } from './command';
-import { observedBarrier } from './observed-barrier';
+import { observeBarrier } from './observed-barrier';
 import { ConsensusNode } from './consensus-node';
 import type { Envelope } from './envelope';
 import { serializeEnvelope } from './envelope';
 import type { StoredOutcome, Outcome } from './outcome-window';
 import { keyedFingerprintsSince } from './outcome-window';
-import type { Applied } from './state-machine';
+import type { AppliedEntry } from './state-machine';
 import { requireStorable } from './persister/storable';
 import type { StateView } from './state/state';
 import { rejectIndex } from './succession/issued-indexes';
@@ -95,7 +95,7 @@ export class ConsensusService {
 
   /** Waits until this node's state can serve a read at the requested consistency. Resolves with the state's index. */
   async barrier(read: ReadConsistency, deadline: Deadline): Promise<number> {
-    return observedBarrier(this.node.observed, read.level, () =>
+    return observeBarrier(this.node.observed, read.level, () =>
       translateErrors(this.node.barrier.waitForIndex(read, deadline)),
     );
   }
@@ -239,7 +239,7 @@ export class ConsensusService {
   #findOutcomeAfterSnapshot(
     { id, fingerprint }: Envelope,
     error: unknown,
-  ): { index: number; result: Pick<Applied, 'outcome' | 'duplicate'> } {
+  ): { index: number; result: Pick<AppliedEntry, 'outcome' | 'duplicate'> } {
     const stored = this.node.machine.window.find(id);
     if (stored?.fingerprint !== fingerprint) throw error;
     return { index: stored.index, result: { outcome: stored.outcome, duplicate: fingerprint !== id } };
@@ -257,7 +257,7 @@ function encode(envelope: Envelope): Uint8Array | Promise<Uint8Array> {
 
 async function encodeLarge(text: string): Promise<Uint8Array> {
   await setImmediate();
-  const data = proposalMemory(Buffer.byteLength(text));
+  const data = allocateProposal(Buffer.byteLength(text));
   data.write(text, 'utf8');
   await setImmediate();
   return data;

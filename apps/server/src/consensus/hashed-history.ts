@@ -14,12 +14,12 @@ export interface HashedHistory {
   /** Returns the hash embedded in this record, if any. */
   embeddedHashOf(record: Pick<AuditRecordEntity, 'command' | 'outcome' | 'summary'>): string | undefined;
   /** Returns the hashes of the stored rows, keyed by their audit record's log index. */
-  hashesIn(transaction: EntityManager, range: IndexBounds): Promise<ReadonlyMap<number, string>>;
+  readHashes(transaction: EntityManager, range: IndexBounds): Promise<ReadonlyMap<number, string>>;
   /**
    * For each audit record, returns the projects that appear only in the record's history rows and not in the record
    * itself. Omits projects that the actor may not see.
    */
-  projectsAt(
+  findAffectedProjects(
     transaction: EntityManager,
     state: StateView,
     actorId: string | null,
@@ -29,5 +29,5 @@ export interface HashedHistory {
    * Returns the lists of audit records that name the project only in their history rows. Omits records that the reader
    * may not see.
    */
-  listsOf(state: StateView, reader: AuditLogReader): readonly RecordList[];
+  recordListsFor(state: StateView, reader: AuditLogReader): readonly RecordList[];
 }

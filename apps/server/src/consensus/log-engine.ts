@@ -5,10 +5,10 @@ import type { LogClock } from './log-clock';
 import type { NodeObservation } from './node-observation';
 import type { NodeState } from './node-state';
 import type { SharedState } from './shared-database/shared-state';
-import type { Applied } from './state-machine';
+import type { AppliedEntry } from './state-machine';
 
 /** The components and callbacks that a node passes to its log engine. */
-export interface NodeParts {
+export interface EngineDependencies {
   /** The highest index that this process has exposed to clients. */
   readonly exposedIndex: number;
   readonly clock: LogClock;
@@ -22,7 +22,7 @@ export interface NodeParts {
 
 /** This node's log, not yet started, and the state loaded from its database. */
 export interface OpenedNode {
-  readonly log: ReplicatedLog<Applied> & { readonly identity: LogIdentity };
+  readonly log: ReplicatedLog<AppliedEntry> & { readonly identity: LogIdentity };
   readonly state: NodeState | SharedState;
   /** Call this once the log has started. */
   readonly onStarted: () => void;
@@ -30,7 +30,7 @@ export interface OpenedNode {
 
 /** Where the log is stored: on each node's disk, or in a shared database. */
 export interface LogEngine {
-  open(dataSource: DataSource, dependencies: NodeParts, signal: AbortSignal): Promise<OpenedNode>;
+  open(dataSource: DataSource, dependencies: EngineDependencies, signal: AbortSignal): Promise<OpenedNode>;
   /**
    * Replaces the log and the tables together. Nothing on this node may use them in the meantime. `install` replaces the
    * tables. `lastIndex` is the log's last index at the time the caller decided to replace it.

@@ -8,7 +8,7 @@ import type { PersisterOptions } from './persister/options';
 import { restoreState } from './restore-state';
 import type { InstalledSnapshot } from './snapshots/install-snapshot';
 import { NodeSnapshots } from './snapshots/node-snapshots';
-import type { Applied, StateMachine } from './state-machine';
+import type { AppliedEntry, StateMachine } from './state-machine';
 
 export interface NodeStateOptions extends Pick<PersisterOptions, 'onFatal' | 'log'> {
   readonly windowLength?: number;
@@ -19,14 +19,14 @@ export interface NodeStateOptions extends Pick<PersisterOptions, 'onFatal' | 'lo
   readonly persister?: Partial<PersisterOptions>;
 }
 
-type Log = Pick<ReplicatedLog<Applied>, 'release' | 'status'> & {
+type Log = Pick<ReplicatedLog<AppliedEntry>, 'release' | 'status'> & {
   readonly identity: Parameters<typeof restoreState>[2];
 };
 
 /**
  * Keeps the in-memory state and its copy in the database consistent by restoring, changing and replacing them together.
  */
-export class NodeState implements LogConsumer<Applied> {
+export class NodeState implements LogConsumer<AppliedEntry> {
   readonly snapshots: StateSnapshots;
   #machine: StateMachine;
   #persister: Persister;
@@ -75,7 +75,7 @@ export class NodeState implements LogConsumer<Applied> {
     return this.#machine.membership;
   }
 
-  apply(entries: readonly CommittedEntry[]): readonly Applied[] {
+  apply(entries: readonly CommittedEntry[]): readonly AppliedEntry[] {
     const machine = this.#machine;
     const results = entries.map((entry) => {
       const applied = machine.apply(entry);

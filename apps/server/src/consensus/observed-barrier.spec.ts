@@ -1,4 +1,4 @@
-import { observedBarrier, observedRound } from './observed-barrier';
+import { observeBarrier, observeRound } from './observed-barrier';
 
 const recorded: (readonly [level: string, outcome: string, seconds: number])[] = [];
 const observed = { onBarrier: (...call: (typeof recorded)[number]) => void recorded.push(call) };
@@ -6,8 +6,8 @@ const recordedOutcomes = () => recorded.map(([level, outcome]) => `${level} ${ou
 beforeEach(() => recorded.splice(0));
 
 it('records each read that waits on its own, with its outcome', async () => {
-  await observedBarrier(observed, 'local', () => Promise.resolve('value'));
-  await expect(observedBarrier(observed, 'linearizable', () => Promise.reject(new Error('no leader')))).rejects.toThrow(
+  await observeBarrier(observed, 'local', () => Promise.resolve('value'));
+  await expect(observeBarrier(observed, 'linearizable', () => Promise.reject(new Error('no leader')))).rejects.toThrow(
     'no leader',
   );
   expect(recordedOutcomes()).toEqual(['local passed', 'linearizable refused']);
@@ -17,8 +17,8 @@ it('records each read that waits on its own, with its outcome', async () => {
 it('records a round once, no matter how many reads wait for it', async () => {
   const [first, second] = [Promise.resolve(), Promise.reject(new Error('lost'))];
   for (let n = 0; n < 3; n++) {
-    expect(observedRound(observed, first)).toBe(first);
-    await expect(observedRound(observed, second)).rejects.toThrow('lost');
+    expect(observeRound(observed, first)).toBe(first);
+    await expect(observeRound(observed, second)).rejects.toThrow('lost');
   }
   expect(recordedOutcomes().sort()).toEqual(['linearizable passed', 'linearizable refused']);
 });

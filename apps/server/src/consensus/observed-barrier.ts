@@ -3,7 +3,7 @@ import { inSpan } from '../common/tracing';
 import type { NodeObservation } from './node-observation';
 
 /** Measures how long a read waits at the barrier, and wraps the wait in a span. */
-export function observedBarrier<T>(
+export function observeBarrier<T>(
   observed: Pick<NodeObservation, 'onBarrier'>,
   level: ReadLevel,
   wait: () => Promise<T>,
@@ -16,7 +16,7 @@ export function observedBarrier<T>(
 const recordedRounds = new WeakSet<Promise<unknown>>();
 
 /** Records the duration of a ReadIndex round once, even though many reads wait for the round. Returns the same promise. */
-export function observedRound<T>(observed: Pick<NodeObservation, 'onBarrier'>, round: Promise<T>): Promise<T> {
+export function observeRound<T>(observed: Pick<NodeObservation, 'onBarrier'>, round: Promise<T>): Promise<T> {
   if (recordedRounds.has(round)) return round;
   recordedRounds.add(round);
   recordWait(observed, 'linearizable', round);

@@ -43,7 +43,7 @@ interface SerializedOutcome {
   readonly commandId: string;
   readonly index: number;
   fingerprint: string;
-  readonly text: string;
+  readonly outcomeJson: string;
 }
 
 /**
@@ -68,7 +68,7 @@ export class OutcomeWindow {
   find(commandId: string): StoredOutcome | undefined {
     const stored = this.#byCommandId.get(commandId);
     return (
-      stored && { index: stored.index, fingerprint: stored.fingerprint, outcome: JSON.parse(stored.text) as Outcome }
+      stored && { index: stored.index, fingerprint: stored.fingerprint, outcome: JSON.parse(stored.outcomeJson) as Outcome }
     );
   }
 
@@ -79,7 +79,7 @@ export class OutcomeWindow {
 
   /** Adds an outcome, in the JSON form that `command_outcomes` stores. Must be called in log order. */
   add(commandId: string, index: number, fingerprint: string, outcomeJson: string): void {
-    const stored = { commandId, index, fingerprint, text: outcomeJson };
+    const stored = { commandId, index, fingerprint, outcomeJson };
     this.#byCommandId.set(commandId, stored);
     this.#order.push(stored);
   }

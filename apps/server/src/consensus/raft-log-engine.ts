@@ -8,12 +8,12 @@ import { endRestore, requireNoUnfinishedRestore } from '../common/unfinished-res
 import { CommandRegistry } from './command.registry';
 import { CONSENSUS_OPTIONS } from './consensus.options';
 import type { ConsensusOptions } from './consensus.options';
-import type { LogEngine, NodeParts, OpenedNode } from './log-engine';
+import type { LogEngine, EngineDependencies, OpenedNode } from './log-engine';
 import { recoverLogSwap, swapLog } from './log-swap';
 import { NodeState } from './node-state';
 import { LogBootstrap } from './peers/log-bootstrap';
 import { PeerNetwork } from './peers/peer-network';
-import type { Applied } from './state-machine';
+import type { AppliedEntry } from './state-machine';
 
 /** The Raft engine: the log is on this node's disk, and the node has its own database. */
 @Injectable()
@@ -26,7 +26,7 @@ export class RaftLogEngine implements LogEngine {
     private readonly logger: PinoLogger,
   ) {}
 
-  async open(dataSource: DataSource, dependencies: NodeParts, signal: AbortSignal): Promise<OpenedNode> {
+  async open(dataSource: DataSource, dependencies: EngineDependencies, signal: AbortSignal): Promise<OpenedNode> {
     const { logDirectory, windowLength, onFatal } = this.options;
     const swapRecovery = await recoverLogSwap(logDirectory, dataSource);
     if (swapRecovery !== 'none') this.logger.warn(`an interrupted restore or recovery has now been ${swapRecovery}`);
@@ -59,10 +59,10 @@ export class RaftLogEngine implements LogEngine {
     return swapLog(logDirectory, newLog, install).finally(unlock);
   }
 
-  async #openLog({ clock, observed }: NodeParts, signal: AbortSignal): Promise<RaftLog<Applied>> {
+  async #openLog({ clock, observed }: EngineDependencies, signal: AbortSignal): Promise<RaftLog<AppliedEntry>> {
     const { nodeId, logDirectory: directory, snapshotsDirectory, onFatal, timing } = this.options;
-    const begin = await this.bootstrap.find(directory, signal);
-    return openRaftLog<Applied>({
+    const begin = await this.bootstrap.findInitialLog(directory, signal);
+    return openRaftLog<AppliedEntry>({
       clock: { ...systemClock, stamp: () => clock.now },
       ...this.options.log,
       ...(begin && { begin }),

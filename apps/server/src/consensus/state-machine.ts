@@ -20,7 +20,7 @@ import { stateHash } from './state-hash';
 export type { StatePosition } from './state-hash';
 
 /** The effects of one log entry. */
-export interface Applied {
+export interface AppliedEntry {
   readonly index: number;
   readonly commandId: string | null;
   readonly outcome: Outcome | null;
@@ -95,7 +95,7 @@ export class StateMachine {
   }
 
   /** Throws if this build cannot apply the entry. The node must then halt, because it must never skip an entry. */
-  apply(committed: CommittedEntry): Applied {
+  apply(committed: CommittedEntry): AppliedEntry {
     const { index, at, membership } = committed;
     if (index !== this.#index + 1) throw new Error(`entry ${index} does not follow index ${this.#index}`);
     // Time must not go backward, but a new leader's clock may be behind its predecessor's, and only commands carry a
@@ -138,7 +138,7 @@ export class StateMachine {
     return prepared?.data === data ? prepared.envelope : decodeEnvelope(data);
   }
 
-  #applyCommand(entry: CommittedEntry, envelope: Envelope): Applied {
+  #applyCommand(entry: CommittedEntry, envelope: Envelope): AppliedEntry {
     const { index, term } = entry;
     const stored = this.window.find(envelope.id);
     if (stored) {
@@ -250,7 +250,7 @@ function auditRecordOf(
   };
 }
 
-const noEffect = (index: number): Applied => ({
+const noEffect = (index: number): AppliedEntry => ({
   index,
   commandId: null,
   outcome: null,

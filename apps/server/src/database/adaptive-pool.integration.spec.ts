@@ -3,7 +3,7 @@ import { createTestDatabase } from '../../../../test/support/postgres';
 import type { TestDatabase } from '../../../../test/support/postgres';
 import { queryOnce } from '../../../../test/support/postgres-directory';
 import { parseSettings } from '../common/settings/settings';
-import { databaseFault } from './database-fault';
+import { describeDatabaseFailure } from './database-fault';
 import { NodeDatabase } from './node-database';
 
 /** The role's total connection limit. */
@@ -51,7 +51,7 @@ describe('nodes whose PostgreSQL is short of connections', () => {
   it('report the cause when no connection becomes free in time', async () => {
     const node = await connectNode({ DATABASE_CONNECT_TIMEOUT: '300ms', DATABASE_POOL_MAX: '2' });
     const slow = [1, 2].map(() => node.dataSource.query('SELECT pg_sleep(2)'));
-    const fault = await node.dataSource.query('SELECT 1').then(() => undefined, databaseFault);
+    const fault = await node.dataSource.query('SELECT 1').then(() => undefined, describeDatabaseFailure);
     expect(fault).toBe("All of this node's PostgreSQL connections are busy.");
     await Promise.all(slow);
   });

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { anAuthority } from '../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../libs/raft-node/test/a-certificate';
 import { describeUnless } from '../../../../test/support/skip-reasons';
 import { PgBouncer, withoutPgBouncer } from '../../../../test/support/pgbouncer';
 import { createTestDatabase } from '../../../../test/support/postgres';
@@ -12,7 +12,7 @@ import { openDatabase } from './open-database';
 
 describeUnless(withoutPgBouncer, 'a database with a certificate from a private CA', () => {
   const directory = temporaryDirectory();
-  const certificateAuthority = anAuthority('database');
+  const certificateAuthority = aCertificateAuthority('database');
   const ca = (): string => join(directory.path, 'ca.crt');
   let database: TestDatabase;
   let server: PgBouncer;
@@ -20,7 +20,7 @@ describeUnless(withoutPgBouncer, 'a database with a certificate from a private C
   beforeAll(async () => {
     writeFileSync(ca(), certificateAuthority.ca);
     database = await createTestDatabase();
-    server = await PgBouncer.before(database.url, 'session', { tls: certificateAuthority.issue('127.0.0.1') });
+    server = await PgBouncer.inFrontOf(database.url, 'session', { tls: certificateAuthority.issue('127.0.0.1') });
   });
   afterAll(async () => {
     await server.close();

@@ -4,5 +4,5 @@ import { isTransient } from './transient-error';
 /**
  * Describes a transient database failure in terms that are safe to show any caller. Returns undefined for other errors.
  */
-export const databaseFault = (error: unknown): string | undefined =>
+export const describeDatabaseFailure = (error: unknown): string | undefined =>
   describeConnectionShortage(error) ?? (isTransient(error) ? "This node's database is unavailable." : undefined);

@@ -55,7 +55,7 @@ export class DatabaseSession {
   }
 
   /** The error that made the connection unusable, or undefined while it works. */
-  get lost(): Error | undefined {
+  get connectionError(): Error | undefined {
     return this.#connectionError;
   }
 

@@ -1,6 +1,6 @@
 import 'reflect-metadata';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { setDefaults } from '../../../../test/support/database-defaults';
+import { setUnusualDefaults } from '../../../../test/support/database-defaults';
 import { describeUnless } from '../../../../test/support/skip-reasons';
 import { openedDataSource } from '../../../../test/support/persisted-node';
 import type { PoolMode } from '../../../../test/support/pgbouncer';
@@ -29,7 +29,7 @@ describe('a database with non-standard defaults', () => {
   let dataSource: DataSource;
   beforeAll(async () => {
     database = await createTestDatabase();
-    await setDefaults(database);
+    await setUnusualDefaults(database);
     dataSource = await openedDataSource(database.url, { statementTimeoutMs: 600 });
   });
   afterAll(async () => {
@@ -71,8 +71,8 @@ describeUnless(withoutPgBouncer, 'behind PgBouncer', () => {
     'in %s mode, migrates a database with non-standard defaults exactly once (%s sessions)',
     async (mode, _which, isNew) => {
       const database = await createTestDatabase();
-      await setDefaults(database);
-      const bouncer = await PgBouncer.before(database.url, mode, { opensSessionEachTime: isNew });
+      await setUnusualDefaults(database);
+      const bouncer = await PgBouncer.inFrontOf(database.url, mode, { opensSessionEachTime: isNew });
       const dataSource = await openedDataSource(bouncer.url, { statementTimeoutMs: 600 });
       try {
         expect(await runMigrations(withSlowMigration(dataSource))).toHaveLength(migrations.length + 1);
@@ -88,7 +88,7 @@ describeUnless(withoutPgBouncer, 'behind PgBouncer', () => {
 
   it('in statement mode, fails immediately with advice', async () => {
     const database = await createTestDatabase();
-    const bouncer = await PgBouncer.before(database.url, 'statement');
+    const bouncer = await PgBouncer.inFrontOf(database.url, 'statement');
     const dataSource = await openedDataSource(bouncer.url);
     try {
       const message =

@@ -32,7 +32,7 @@ describe('a database with a standby', () => {
     const url = `postgresql://${role}@${pair.primary.address}/guardian`;
     const written = queryOnce(url, `CREATE TABLE of_${role} (id int)`);
     await eventually('the blocked commit is detected', () => commitsWaitForStandby(dataSource));
-    await pair.complete();
+    await pair.rebuildStandby();
     await written;
     expect(await commitsWaitForStandby(dataSource)).toBe(false);
     await dataSource.destroy();

@@ -15,7 +15,7 @@ import { projectNamesOf, requireProject } from '../projects/project.rules';
 
 interface InstanceUsage {
   readonly instances: number;
-  readonly unreachable: readonly string[];
+  readonly unreachableNodeIds: readonly string[];
 }
 
 /** Reports what a deletion would remove and how many running instances would be affected. */
@@ -86,7 +86,7 @@ export class DeletionPreviews {
   ): Promise<Pick<DeletionPreviewDto, 'environments' | 'instances' | 'unreachableNodes'>> {
     const ids = [projectId, ...environments.map((environment) => environment.projectId)];
     const usages = await Promise.all(ids.map((id) => this.#countInstances(id)));
-    const unreachableNodes = [...new Set(usages.flatMap(({ unreachable }) => unreachable))].sort();
+    const unreachableNodes = [...new Set(usages.flatMap(({ unreachableNodeIds: unreachable }) => unreachable))].sort();
     return {
       environments: environments.map(({ projectId: id, name, configs: count }, index) => ({
         projectId: id,
@@ -104,7 +104,7 @@ export class DeletionPreviews {
     const { items, unreachableNodes, startingNodes } = await this.instances.list(projectId);
     return {
       instances: items.filter(({ lost }) => !lost).length,
-      unreachable: [...unreachableNodes, ...startingNodes],
+      unreachableNodeIds: [...unreachableNodes, ...startingNodes],
     };
   }
 }

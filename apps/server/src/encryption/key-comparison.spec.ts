@@ -98,11 +98,11 @@ describe('a node with a mistyped key', () => {
     const cluster = aCluster();
     if (hasSecrets) cluster.store(a);
     const node = await cluster.start(a, a, typo('a'));
-    expect(node(3).comparison.own).toMatchObject({ status, isExcluded: true });
+    expect(node(3).comparison.ownStatus).toMatchObject({ status, isExcluded: true });
     expect(node(3).kid).toThrow(keyMissingError('n1, n2'));
     expect(node(3).log).toEqual([expect.stringMatching(/^error .*ey "a" has a different value/)]);
     expect(node(1).kid()).toBe('a');
-    expect(node(1).comparison.own).toMatchObject({ status: 'ok', isExcluded: false });
+    expect(node(1).comparison.ownStatus).toMatchObject({ status: 'ok', isExcluded: false });
     expect(node(1).comparison.statusOf('n3').status).toBe(status);
     expect(node(1).comparison.hasMismatch).toBe(true);
   });
@@ -111,7 +111,7 @@ describe('a node with a mistyped key', () => {
     const cluster = aCluster();
     cluster.store(a);
     const node = await cluster.start(a, typo('a'), typo('a'));
-    expect([1, 2, 3].map((n) => node(n).comparison.own.isExcluded)).toEqual([false, true, true]);
+    expect([1, 2, 3].map((n) => node(n).comparison.ownStatus.isExcluded)).toEqual([false, true, true]);
     expect(node(1).kid()).toBe('a');
   });
 
@@ -119,8 +119,8 @@ describe('a node with a mistyped key', () => {
     const cluster = aCluster();
     for (const keys of [a, typo('a')]) cluster.store(keys);
     const node = await cluster.start(a, a, typo('a'));
-    expect([1, 2, 3].map((n) => node(n).comparison.own.isExcluded)).toEqual([false, false, true]);
-    expect(node(1).comparison.own.status).toBe('cannot-decrypt');
+    expect([1, 2, 3].map((n) => node(n).comparison.ownStatus.isExcluded)).toEqual([false, false, true]);
+    expect(node(1).comparison.ownStatus.status).toBe('cannot-decrypt');
     expect(node(1).kid()).toBe('a');
     expect(node(3).kid).toThrow(keyMissingError('different value'));
   });
@@ -129,7 +129,7 @@ describe('a node with a mistyped key', () => {
     const node = await aCluster().start(a, 'down', typo('a'));
     expect(node(1).kid).toThrow(keyMissingError('Key "a" has a different value on n3'));
     expect(node(3).kid).toThrow(keyMissingError('Key "a" has a different value on n1'));
-    expect(node(1).comparison.own).toMatchObject({ status: 'mismatch', isExcluded: false });
+    expect(node(1).comparison.ownStatus).toMatchObject({ status: 'mismatch', isExcluded: false });
   });
 
   it('cannot encrypt while it cannot reach any other node', async () => {
@@ -139,7 +139,7 @@ describe('a node with a mistyped key', () => {
 
   it('is also excluded if it is a read replica', async () => {
     const node = await aCluster().start(a, a, a, typo('a'), typo('a'), typo('a'), typo('a'));
-    expect([1, 4].map((n) => node(n).comparison.own.isExcluded)).toEqual([false, true]);
+    expect([1, 4].map((n) => node(n).comparison.ownStatus.isExcluded)).toEqual([false, true]);
   });
 
   it('stays excluded when another node briefly stops responding', async () => {
@@ -148,7 +148,7 @@ describe('a node with a mistyped key', () => {
     const node = await cluster.start(a, 'down', typo('a'));
     cluster.disconnect('n1');
     await node(3).comparison.compare();
-    expect(node(3).comparison.own.isExcluded).toBe(true);
+    expect(node(3).comparison.ownStatus.isExcluded).toBe(true);
   });
 });
 
@@ -165,7 +165,7 @@ describe('a node that is down', () => {
     cluster.store(a);
     const node = await cluster.start(`${b},${a}`, `${b},${a}`, 'down');
     expect([node(1).kid(), node(1).keyring.rotationTarget]).toEqual(['a', undefined]);
-    expect(node(1).comparison.own.detail).toContain('Key "b" is not confirmed by n3');
+    expect(node(1).comparison.ownStatus.detail).toContain('Key "b" is not confirmed by n3');
     expect(node(1).comparison.statusOf('n3').status).toBe('unknown');
   });
 });
@@ -180,7 +180,7 @@ describe('key rotation', () => {
     const node = await cluster.start(`${b},${a}`, `${b},${a}`, `${a},${b}`, keys);
     expect([node(1).kid(), node(1).keyring.rotationTarget]).toEqual(['a', undefined]);
     expect(node(1).log).toEqual([expect.stringMatching(new RegExp(`^warn .*Key "b" ${problem}`))]);
-    expect([node(4).kid(), node(4).comparison.own.isExcluded]).toEqual(['a', false]);
+    expect([node(4).kid(), node(4).comparison.ownStatus.isExcluded]).toEqual(['a', false]);
   });
 
   it('reports no mismatch during the documented steps, and uses the new key once all nodes have it', async () => {
@@ -196,11 +196,11 @@ describe('key rotation', () => {
     const cluster = aCluster();
     for (const keys of [a, b]) cluster.store(keys);
     const node = await cluster.start(b, `${b},${a}`, `${b},${a}`);
-    expect(node(1).comparison.own).toMatchObject({
+    expect(node(1).comparison.ownStatus).toMatchObject({
       isExcluded: true,
       detail: expect.stringContaining('Cannot decrypt 1 secret (key "a" is missing)'),
     });
-    expect(node(2).comparison.own.detail).toBe('Keys in use: "a", "b".');
+    expect(node(2).comparison.ownStatus.detail).toBe('Keys in use: "a", "b".');
   });
 });
 
@@ -209,7 +209,7 @@ describe('the first key of a cluster', () => {
     const node = await aCluster().start(a, a, '');
     expect(node(1).kid).toThrow(keyMissingError('Key "a" is missing on n3'));
     expect(node(3).kid).toThrow(keyMissingError('Set SECRETS_KEYS'));
-    expect(node(3).comparison.own).toMatchObject({ status: 'ok', isExcluded: false });
+    expect(node(3).comparison.ownStatus).toMatchObject({ status: 'ok', isExcluded: false });
   });
 
   it('is not used before the first comparison', () => {
@@ -222,7 +222,7 @@ it('keeps all nodes ready and writable when all have lost a key', async () => {
   const cluster = aCluster();
   cluster.store(key('lost'));
   const node = await cluster.start(a, a, a);
-  expect(node(1).comparison.own).toMatchObject({ status: 'cannot-decrypt', isExcluded: false });
+  expect(node(1).comparison.ownStatus).toMatchObject({ status: 'cannot-decrypt', isExcluded: false });
   expect(node(1).kid()).toBe('a');
 });
 
@@ -237,7 +237,7 @@ describe('during a rolling upgrade from a release that does not report its keys'
     expect((await cluster.start(`${b},${a}`, 'old', 'old'))(1).kid()).toBe('a');
     const mistyped = (await cluster.start(typo('a'), 'old', 'old'))(1);
     expect(mistyped.kid).toThrow(keyMissingError('No key is safe'));
-    expect(mistyped.comparison.own.status).toBe('cannot-decrypt');
+    expect(mistyped.comparison.ownStatus.status).toBe('cannot-decrypt');
   });
 });
 
@@ -250,7 +250,7 @@ describe('SSO refresh tokens', () => {
     cluster.tokens.push({ token: ciphertext }, { token: fallback.encrypt('token', tokenPurpose) }, { token: '' });
     const node = await cluster.start(a, a, b);
     expect(node(1).comparison.usage?.undecryptable).toEqual([]);
-    expect(node(3).comparison.own.detail).toContain('Cannot decrypt 1 SSO refresh token (key "a" is missing)');
+    expect(node(3).comparison.ownStatus.detail).toContain('Cannot decrypt 1 SSO refresh token (key "a" is missing)');
   });
 
   it('stay readable on other nodes after a sign-in through a node with a mistyped key', async () => {

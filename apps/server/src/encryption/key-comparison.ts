@@ -70,7 +70,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   /** The status of this node, which is `unknown` until the first comparison. */
-  get own(): KeyStatus {
+  get ownStatus(): KeyStatus {
     return this.statusOf(this.network.identity.nodeId);
   }
 
@@ -129,13 +129,13 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
    * Call before encrypting. If no key is usable, this compares again, because the reports may predate another node's
    * restart.
    */
-  async recheckRefusal(): Promise<void> {
+  async recheckIfNoUsableKey(): Promise<void> {
     if (this.keyring.hasKeys && !this.keyring.choice.key) await this.compare();
   }
 
   async #compareAndSchedule(): Promise<void> {
     await this.compare();
-    if (this.own.isExcluded && !this.#isStopped) await this.#transferLeadership();
+    if (this.ownStatus.isExcluded && !this.#isStopped) await this.#transferLeadership();
     if (this.#isStopped) return;
     this.#timer = setTimeout(
       () => void this.#compareAndSchedule(),
@@ -186,7 +186,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
   async #takeInventory(): Promise<void> {
     const { state, position } = this.node.machine;
     if (this.#usage?.index === position.index) return;
-    this.#usage = { ...(await this.#inventory.take(state)), index: position.index };
+    this.#usage = { ...(await this.#inventory.scan(state)), index: position.index };
   }
 
   #ownReport(): KeyReport {
@@ -196,7 +196,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   /** Logs the status whenever it changes. */
   #logStatus(mismatch: string | undefined): void {
-    const { status, detail, isExcluded } = this.own;
+    const { status, detail, isExcluded } = this.ownStatus;
     const isFailing = isExcluded || status === 'cannot-decrypt';
     const message = `encryption keys: ${isFailing ? detail : (mismatch ?? detail)}`;
     if (message === this.#lastLoggedMessage) return;

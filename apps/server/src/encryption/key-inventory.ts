@@ -32,7 +32,7 @@ export class KeyInventory {
     private readonly fallback?: StringCipher,
   ) {}
 
-  async take(state: StateView): Promise<KeyUsage> {
+  async scan(state: StateView): Promise<KeyUsage> {
     const decryptable = new Map<KeyId, number>();
     const undecryptable: Undecryptable[] = [];
     const slicer = new TimeSlicer();

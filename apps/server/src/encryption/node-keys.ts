@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Settings } from '../common/settings/settings';
 import { namedSecretsFormat, parseNamedSecrets } from '../common/settings/login-settings';
 import type { NamedSecret } from '../common/settings/login-settings';
-import { readSecret, secretFile } from '../common/settings/secret-file';
+import { readSecret, readOrCreateSecret } from '../common/settings/secret-file';
 import { InvalidSettingError } from '../common/settings/setting';
 
 export type KeySettings = Pick<Settings, 'secretsKeys' | 'dataDir' | 'clusterSecrets' | 'consensus'>;
@@ -37,7 +37,7 @@ export function generateMissingKey(settings: KeySettings): string | undefined {
   if (!isSingleNode(settings) || loadKeys(settings).length > 0) return undefined;
   const path = generatedKeyPath(settings.dataDir);
   // The name is random too, so that it never collides with the key of a backup from another machine.
-  secretFile(path, 0, () => `generated-${randomBytes(4).toString('hex')}:${randomBytes(32).toString('hex')}`);
+  readOrCreateSecret(path, 0, () => `generated-${randomBytes(4).toString('hex')}:${randomBytes(32).toString('hex')}`);
   return path;
 }
 

@@ -7,7 +7,7 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
-import { mintApiKey } from '../projects/api-key';
+import { generateApiKey } from '../projects/api-key';
 import type { ProjectView } from '../projects/project.rules';
 import { requireProject, toProjectView } from '../projects/project.rules';
 import type { CreatedProjectDto } from '../projects/projects.dto';
@@ -36,7 +36,7 @@ export class EnvironmentsService {
 
   async create(projectId: string, dto: CreateEnvironmentDto, context: RequestContext): Promise<CreatedProjectDto> {
     const environmentId = randomUUID();
-    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = mintApiKey(environmentId);
+    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = generateApiKey(environmentId);
     const payload = {
       projectId,
       environmentId,

@@ -22,7 +22,7 @@ export async function parseExpectedConfigs(items: readonly unknown[]): Promise<r
   const positionByKey = new Map<string, number>();
   const slicer = new TimeSlicer();
   for (const [position, item] of items.entries()) {
-    if (errors.isFull) reject('validation-failed', { errors: errors.toUnfinishedArray() });
+    if (errors.isFull) reject('validation-failed', { errors: errors.toTruncatedArray() });
     const pointer = `/expected/${position}`;
     try {
       const config = pipe.transform(item, { type: 'body', metatype: ExpectedConfigDto }) as ExpectedConfigDto;

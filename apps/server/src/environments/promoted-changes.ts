@@ -54,7 +54,7 @@ export class PromotedChanges {
     versions: ProjectVersionLookup,
     maxBytes: number | undefined,
   ): Promise<PromotedConfig> {
-    const { key, sourceVersion, current, isNamed } = planned;
+    const { key, sourceVersion, current, isExplicitlyRequested: isNamed } = planned;
     const source = versions(key, sourceVersion);
     const base = versions(key, planned.baseVersion);
     const [sourceContent, baseContent] = [source?.content ?? null, base?.content ?? null];

@@ -28,7 +28,7 @@ export interface PlannedConfig {
   /** The environment's current config. */
   readonly current: ConfigEntity | undefined;
   /** True if the request listed this key, in which case a config deleted in the environment is recreated. */
-  readonly isNamed: boolean;
+  readonly isExplicitlyRequested: boolean;
 }
 
 /** Secrets are not promoted, so ignore versions that were created by a secret rotation. */
@@ -76,7 +76,7 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
     await slicer.next();
     const [sourceVersion, baseVersion, current] = [sources.get(key), bases.get(key) ?? null, currentByKey.get(key)];
     if (sourceVersion === undefined || (sourceVersion === baseVersion && (current || !isExplicitlyRequested))) continue;
-    planned.push({ key, sourceVersion, baseVersion, current, isNamed: isExplicitlyRequested });
+    planned.push({ key, sourceVersion, baseVersion, current, isExplicitlyRequested });
   }
   return planned;
 }

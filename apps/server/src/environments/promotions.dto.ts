@@ -17,7 +17,7 @@ import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
 import { NoteProperty } from '../common/http/note';
 import type { JsonValue } from '@config-guardian/values';
 import { keyPattern } from '../configs/config.rules';
-import { key, version } from '../configs/configs.dto';
+import { keyProperty, versionProperty } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
 import { maxVersion } from '../schemas/expected-version';
 
@@ -25,19 +25,19 @@ const positiveIntegerError = { message: 'must be a positive integer' };
 
 /** A subset of the fields of a dry run item. */
 export class ExpectedConfigDto {
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   @IsString()
   @Matches(keyPattern, { message: 'must be a valid config key' })
   readonly key: string;
 
-  @ApiProperty({ ...version, description: "The version of the base project's config to promote." })
+  @ApiProperty({ ...versionProperty, description: "The version of the base project's config to promote." })
   @IsInt(positiveIntegerError)
   @Min(1, positiveIntegerError)
   @Max(maxVersion)
   readonly baseVersion: number;
 
   @ApiProperty({
-    ...version,
+    ...versionProperty,
     nullable: true,
     example: 2,
     description: "The environment's current version of the config, or null if it has none.",
@@ -130,7 +130,7 @@ export class OverrideDto {
 }
 
 export class OverrideOfConfigDto extends OverrideDto {
-  @ApiProperty(key)
+  @ApiProperty(keyProperty)
   readonly key: string;
 
   @ApiPropertyOptional({

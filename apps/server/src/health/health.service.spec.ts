@@ -56,7 +56,7 @@ function createHealthService(
       readiness,
       redis as RedisConnections,
       { dataDir: process.cwd() },
-      { own: nodeState.keys },
+      { ownStatus: nodeState.keys },
     ),
   };
 }

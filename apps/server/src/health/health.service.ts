@@ -41,7 +41,7 @@ export class HealthService {
     private readonly nodeReadiness: Readiness,
     private readonly redis: RedisConnections,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'dataDir'>,
-    @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'own'>,
+    @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'ownStatus'>,
   ) {}
 
   async readiness(): Promise<ReadinessDto> {
@@ -52,7 +52,7 @@ export class HealthService {
       this.redis.limits && runCheck(checkTimeoutMs, () => this.#checkRedis()),
     ]);
     const checks = { database, raft, applied };
-    const { status: keyStatus, detail, isExcluded } = this.keys.own;
+    const { status: keyStatus, detail, isExcluded } = this.keys.ownStatus;
     const encryption: CheckDto = { status: keyStatus === 'ok' ? 'ok' : 'unavailable', detail };
     // A key problem counts only if other nodes have the right keys. Otherwise a lost key would take every config
     // offline.

@@ -22,7 +22,7 @@ function aStream(appliedIndex: number): InstanceStream {
 describe('InstanceRegistry', () => {
   it('lists an instance while it streams, marks it lost for a minute, and then removes it', () => {
     const { registry, time, listed } = aRegistry();
-    const onClose = registry.join('p', shop, 'sdk', aStream(5));
+    const onClose = registry.registerStream('p', shop, 'sdk', aStream(5));
     expect(registry.acknowledge('p', shop, 7)).toBe(true);
     time.now += 3_600 * second;
     expect(listed()).toEqual([['a', 'streaming', 7]]);
@@ -36,8 +36,8 @@ describe('InstanceRegistry', () => {
 
   it('does not mark an instance lost if it reconnects before the old stream ends, or leaves cleanly', () => {
     const { registry, listed } = aRegistry();
-    const onClose = registry.join('p', shop, 'sdk', aStream(5));
-    const onSecondClose = registry.join('p', shop, 'sdk', aStream(6));
+    const onClose = registry.registerStream('p', shop, 'sdk', aStream(5));
+    const onSecondClose = registry.registerStream('p', shop, 'sdk', aStream(6));
     onClose();
     expect(listed()).toEqual([['a', 'streaming', 6]]);
     registry.leave('p', shop);
@@ -59,27 +59,27 @@ describe('InstanceRegistry', () => {
 
   it('marks an instance refused from its first request with an invalid key until it uses a valid one', () => {
     const { registry, time, listed } = aRegistry();
-    const onClose = registry.join('p', shop, 'sdk', aStream(5));
-    expect(registry.refuse(shop)).toBe(false);
+    const onClose = registry.registerStream('p', shop, 'sdk', aStream(5));
+    expect(registry.recordInvalidKey(shop)).toBe(false);
     onClose();
-    expect(registry.refuse({ ...shop, client: '2' })).toBe(false);
-    expect(registry.refuse(shop)).toBe(true);
+    expect(registry.recordInvalidKey({ ...shop, client: '2' })).toBe(false);
+    expect(registry.recordInvalidKey(shop)).toBe(true);
     time.now += 59 * second;
     expect(listed()).toEqual([['a', 'refused', 5]]);
-    registry.join('p', shop, 'sdk', aStream(6));
+    registry.registerStream('p', shop, 'sdk', aStream(6));
     expect(listed()).toEqual([['a', 'streaming', 6]]);
   });
 
   it('is warming up until the node has served for 15 seconds', () => {
     const { registry, time } = aRegistry();
     time.now += 60 * second;
-    expect(registry.isFilling).toBe(true);
+    expect(registry.isWarmingUp).toBe(true);
     registry.open();
     time.now += 14 * second;
     registry.open();
-    expect(registry.isFilling).toBe(true);
+    expect(registry.isWarmingUp).toBe(true);
     time.now += second;
-    expect(registry.isFilling).toBe(false);
+    expect(registry.isWarmingUp).toBe(false);
   });
 
   it('holds at most 10,000 instances per project, and frees room as they expire', () => {

@@ -14,7 +14,7 @@ interface InstanceEntry extends InstanceIdentity {
   reportedIndex: number;
   lastSeenAt: number;
   /** Whether the instance's latest request was rejected because its API key is invalid. */
-  isRefused: boolean;
+  hasInvalidKey: boolean;
 }
 
 const maxInstancesPerProject = 10_000;
@@ -46,18 +46,18 @@ export class InstanceRegistry {
   }
 
   /** True shortly after startup, while instances may still be reconnecting. */
-  get isFilling(): boolean {
+  get isWarmingUp(): boolean {
     return this.#openedAt === undefined || this.now() - this.#openedAt < warmUpMs;
   }
 
   /** Registers a stream. Returns a function to call when it ends. */
-  join(projectId: string, identity: InstanceIdentity, sdk: string, stream: InstanceStream): () => void {
+  registerStream(projectId: string, identity: InstanceIdentity, sdk: string, stream: InstanceStream): () => void {
     const entry = this.#findOrCreate(projectId, identity, sdk);
     // The project has reached its instance limit, so this instance is not listed. Its stream stays open, because
     // streams have a separate limit.
     if (!entry) return () => undefined;
     entry.stream = stream;
-    entry.isRefused = false;
+    entry.hasInvalidKey = false;
     entry.connectedSince = new Date().toISOString();
     return () => {
       if (entry.stream !== stream) return;
@@ -85,7 +85,7 @@ export class InstanceRegistry {
     if (!entry) return false;
     entry.reportedIndex = index;
     entry.lastSeenAt = this.now();
-    entry.isRefused = false;
+    entry.hasInvalidKey = false;
     return true;
   }
 
@@ -93,12 +93,12 @@ export class InstanceRegistry {
    * Records that an instance sent an invalid API key. The key no longer identifies a project, so all projects are
    * searched. Returns false if the instance is unknown or has a stream.
    */
-  refuse(identity: InstanceIdentity): boolean {
+  recordInvalidKey(identity: InstanceIdentity): boolean {
     const instanceKey = keyOf(identity);
     for (const entries of this.#byProject.values()) {
       const entry = entries.get(instanceKey);
       if (!entry || entry.stream) continue;
-      entry.isRefused = true;
+      entry.hasInvalidKey = true;
       entry.lastSeenAt = this.now();
       return true;
     }
@@ -118,7 +118,7 @@ export class InstanceRegistry {
       const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
       // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
       // lost.
-      const offlinePresence = entry.isRefused ? 'refused' : silentMs < lostAfterMs ? 'polling' : 'lost';
+      const offlinePresence = entry.hasInvalidKey ? 'refused' : silentMs < lostAfterMs ? 'polling' : 'lost';
       const presence = stream ? 'streaming' : offlinePresence;
       const appliedIndex = stream?.appliedIndex ?? reportedIndex;
       return { app, instance, client, sdk, connectedSince, appliedIndex, presence, silentMs };
@@ -146,7 +146,7 @@ export class InstanceRegistry {
       stream: undefined,
       reportedIndex: 0,
       lastSeenAt: this.now(),
-      isRefused: false,
+      hasInvalidKey: false,
     };
     this.#byProject.set(projectId, entries.set(instanceKey, entry));
     return entry;

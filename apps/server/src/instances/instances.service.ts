@@ -15,7 +15,7 @@ import { mergeInstances } from './merge-instances.rules';
 import type { InstancesDto } from './instances.dto';
 
 /** An instance's report of the index that it has applied. */
-export interface Report extends InstanceIdentity {
+export interface AppliedReport extends InstanceIdentity {
   readonly projectId: string;
   readonly index: number;
   readonly isLeaving: boolean;
@@ -52,22 +52,22 @@ export class InstancesService implements OnModuleInit {
     });
     this.streams.onOpened((stream, { headers }, { projectId }) => {
       const identity = identityOf(headers);
-      return identity && this.#registry.join(projectId, identity, sdkOf(headers), stream);
+      return identity && this.#registry.registerStream(projectId, identity, sdkOf(headers), stream);
     });
     this.authentication.onInvalidKey(({ headers }) => {
       const identity = identityOf(headers);
-      if (identity && !this.#registry.refuse(identity)) void this.#requestFromPeers(refusalMethod, identity);
+      if (identity && !this.#registry.recordInvalidKey(identity)) void this.#requestFromPeers(refusalMethod, identity);
     });
-    this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.refuse(body as InstanceIdentity) }));
+    this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.recordInvalidKey(body as InstanceIdentity) }));
     this.network.on(listMethod, (body) => this.#listLocal((body as { projectId: string }).projectId));
-    this.network.on(reportMethod, (body) => ({ isKnown: this.#record(body as Report) }));
+    this.network.on(reportMethod, (body) => ({ isKnown: this.#record(body as AppliedReport) }));
   }
 
   /**
    * Records a report. Behind a load balancer the instance's stream may be on another node, so the report is forwarded
    * if necessary.
    */
-  async report(report: Report, sdk: string): Promise<void> {
+  async report(report: AppliedReport, sdk: string): Promise<void> {
     const isKnown = this.#record(report);
     if (isKnown && !report.isLeaving) return;
     const { responses } = await this.#requestFromPeers<{ readonly isKnown: boolean }>(reportMethod, report);
@@ -99,11 +99,11 @@ export class InstancesService implements OnModuleInit {
   }
 
   #listLocal(projectId: string): NodeInstances {
-    return { seen: this.#registry.list(projectId), isFilling: this.#registry.isFilling };
+    return { seen: this.#registry.list(projectId), isFilling: this.#registry.isWarmingUp };
   }
 
   /** Returns true if the instance's stream is on this node. */
-  #record({ projectId, index, isLeaving, ...identity }: Report): boolean {
+  #record({ projectId, index, isLeaving, ...identity }: AppliedReport): boolean {
     const isKnown = this.#registry.acknowledge(projectId, identity, index);
     if (isLeaving) this.#registry.leave(projectId, identity);
     return isKnown;

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { createPseudonymizer } from '../common/settings/shared-secrets';
-import { clientAddresses } from '../common/http/trusted-proxy';
+import { createClientAddressResolver } from '../common/http/trusted-proxy';
 import { sendProblem } from '../common/http/problem-details.filter';
 import { networkOf } from './network-of';
 import { rateLimited, setRateLimitHeaders } from './rate-limited';
@@ -31,7 +31,7 @@ export class AddressLimit {
     const { rateLimitAddress, trustProxy } = settings;
     this.#pseudonymize = createPseudonymizer(settings);
     this.#limit = limits.perMinute('address', rateLimitAddress);
-    this.#addressOf = clientAddresses(trustProxy);
+    this.#addressOf = createClientAddressResolver(trustProxy);
   }
 
   /**

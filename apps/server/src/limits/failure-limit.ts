@@ -90,7 +90,7 @@ export interface FailureLimitOptions {
    * Returns the number of nodes. Set it if the limit must hold cluster-wide even while the shared counter is
    * unavailable.
    */
-  readonly nodes?: () => number;
+  readonly nodeCount?: () => number;
 }
 
 /** Creates failure limits, shared among the nodes if Redis is configured. */
@@ -100,7 +100,7 @@ export class FailureLimits {
     private readonly nameOf: SharedFailures['nameOf'] = (key) => key,
   ) {}
 
-  create({ name, failures, windowSeconds, nodes: nodeCount }: FailureLimitOptions): FailureLimit {
+  create({ name, failures, windowSeconds, nodeCount }: FailureLimitOptions): FailureLimit {
     const options = { points: failures, duration: windowSeconds };
     const local = new RateLimiterMemory(options);
     const { limits } = this.redis;

@@ -1,7 +1,7 @@
 import { configs, configTombstones } from '../configs/configs.table';
 import type { ConfigTombstoneEntity } from '../configs/config-tombstone.entity';
 import type { ConfigEntity } from '../configs/config.entity';
-import type { Applied } from '../consensus/state-machine';
+import type { AppliedEntry } from '../consensus/state-machine';
 import type { StateView } from '../consensus/state/state';
 import { encodeKey } from '../consensus/state/table-definition';
 import { TableWalk } from '../consensus/state/table-walk';
@@ -21,7 +21,7 @@ export const toMirrorChange = ({ projectId, key, version, content, modIndex }: C
 });
 
 /** Returns the config changes made by a log entry. */
-export function mirrorChanges({ index, changes }: Pick<Applied, 'index' | 'changes'>): readonly MirrorChange[] {
+export function mirrorChanges({ index, changes }: Pick<AppliedEntry, 'index' | 'changes'>): readonly MirrorChange[] {
   return changes
     .filter(({ table }) => table.name === configs.name)
     .map(({ before, after }) => {

@@ -31,7 +31,7 @@ async function recoverStopped(node: StoppedNode, isConfirmed: boolean, invocatio
   );
 }
 
-function printStatus({ identity, stored, lastIndex, lastTerm, term, lastAt, others }: Recovery): void {
+function printStatus({ identity, stored, lastIndex, lastTerm, term, lastAt, otherMembers: others }: Recovery): void {
   const members = others.map(({ nodeId, row }) => (row ? `${nodeId} (${row.standing}, ${row.raftAddress})` : nodeId));
   printLines(
     `Node ${identity.nodeId} of cluster ${identity.clusterId}:`,
@@ -43,7 +43,7 @@ function printStatus({ identity, stored, lastIndex, lastTerm, term, lastAt, othe
   );
 }
 
-function printWarnings({ identity, lastIndex, others }: Recovery): void {
+function printWarnings({ identity, lastIndex, otherMembers: others }: Recovery): void {
   const names = others.map(({ nodeId }) => nodeId).join(', ');
   printLines(
     'Use this only if the cluster has permanently lost its quorum. If you can restart enough nodes, do that ' +

@@ -3,10 +3,10 @@ import { createReadStream } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { requireEmptyCluster } from '../backup/empty-cluster.rules';
-import type { CheckedBackup, RestoreResult } from '../backup/restore-backup';
+import type { VerifiedBackup, RestoreResult } from '../backup/restore-backup';
 import { withBackup } from '../backup/restore-backup';
 import type { StoppedNode } from '../backup/stopped-node';
-import { checkBackup } from '../backup/unpack-backup';
+import { verifyBackup } from '../backup/unpack-backup';
 import { prepareDataDirectory } from '../common/data-directory';
 import { containsNode, requireUsableForNode } from '../common/node-directory';
 import type { Settings } from '../common/settings/settings';
@@ -49,17 +49,17 @@ async function restoreFrom(file: string): Promise<void> {
 async function prepareNewNode({ dataDir, nodeId }: Settings, file: string): Promise<void> {
   if (containsNode(dataDir)) return;
   requireUsableForNode(dataDir);
-  await checkBackup(createReadStream(file), createRegistry().tables);
+  await verifyBackup(createReadStream(file), createRegistry().tables);
   printLines(`There is no node in ${resolve(dataDir)} (DATA_DIR) yet; creating ${nodeId} there.`, '');
   prepareDataDirectory(dataDir);
   beginRestore(dataDir, file);
 }
 
-function installBackup(node: StoppedNode, { begin, install }: CheckedBackup): Promise<RestoreResult> {
+function installBackup(node: StoppedNode, { begin, install }: VerifiedBackup): Promise<RestoreResult> {
   return node.replace(begin, () => install(node.dataSource, node.registry));
 }
 
-function printBackup({ backup, rows }: CheckedBackup): void {
+function printBackup({ backup, rows }: VerifiedBackup): void {
   const { nodeId, clusterId, takenAt, release, index, stateHash } = backup;
   printLines(
     `Verified the backup: ${rows} rows at index ${index}, taken at ${takenAt}`,
@@ -70,7 +70,7 @@ function printBackup({ backup, rows }: CheckedBackup): void {
 
 function printResult(
   { index, stateHash, clusterId, warnings }: RestoreResult,
-  { backup }: CheckedBackup,
+  { backup }: VerifiedBackup,
   nodeId: string,
 ): void {
   if (stateHash !== backup.stateHash)

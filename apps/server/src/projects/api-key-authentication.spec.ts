@@ -2,12 +2,12 @@ import { FailureLimits } from '../limits/failure-limit';
 import { aConsensus, aContext } from '../../../../test/support/consensus';
 import { aMachineWithMembers, aProject, asRoot } from '../../../../test/support/members';
 import type { ContextRequest } from '../common/http/request-context';
-import { hashApiKey, isApiKey, mintApiKey } from './api-key';
+import { hashApiKey, isApiKey, generateApiKey } from './api-key';
 import { ApiKeyAuthentication, ApiKeyStrategy } from './api-key-authentication';
 import { ApiKeys } from './api-keys';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 
-const { apiKey, hash } = mintApiKey('shop');
+const { apiKey, hash } = generateApiKey('shop');
 
 function createAuthenticator() {
   const machine = aMachineWithMembers();
@@ -25,7 +25,7 @@ function createAuthenticator() {
 
 describe('an API key', () => {
   it('has the documented format, a hint and a SHA-256 hash', () => {
-    const generated = mintApiKey('shop');
+    const generated = generateApiKey('shop');
     expect(generated.apiKey).toMatch(/^cfg_[A-Za-z0-9_-]{43}$/);
     expect(generated.apiKey.endsWith(generated.hint)).toBe(true);
     expect(generated.hint).toHaveLength(4);
@@ -43,7 +43,7 @@ describe('an API key', () => {
     const { machine, authenticate } = createAuthenticator();
     const invalidKeyError = { code: 'invalid-api-key' };
     await expect(authenticate(undefined)).rejects.toMatchObject(invalidKeyError);
-    for (const wrong of ['', 'cfg_', apiKey.slice(1), `${apiKey}a`, `${apiKey}\n`, hash, mintApiKey('shop').apiKey])
+    for (const wrong of ['', 'cfg_', apiKey.slice(1), `${apiKey}a`, `${apiKey}\n`, hash, generateApiKey('shop').apiKey])
       await expect(authenticate(wrong)).rejects.toMatchObject(invalidKeyError);
     const next = { projectId: 'bank', apiKeyHash: 'next', apiKeyHint: 'next', graceMs: 0, ifMatch: null };
     machine.run(regenerateApiKey, next, asRoot);

@@ -1,7 +1,7 @@
 import { hash, randomBytes } from 'node:crypto';
 import { fingerprintLength, projectFingerprint } from './project-fingerprint';
 
-export interface MintedApiKey {
+export interface GeneratedApiKey {
   /** Shown once and never stored. */
   readonly apiKey: string;
   readonly hash: string;
@@ -18,7 +18,7 @@ const bodyLength = 43;
  * A key consists of the prefix, the project's fingerprint and 186 random bits. The fingerprint lets a client recognize
  * cached values of the same project without contacting a node.
  */
-export function mintApiKey(projectId: string): MintedApiKey {
+export function generateApiKey(projectId: string): GeneratedApiKey {
   const secret = randomBytes(24)
     .toString('base64url')
     .slice(0, bodyLength - fingerprintLength);

@@ -53,7 +53,7 @@ export const projectEtag = ({ modIndex, myRole }: Pick<ProjectView, 'modIndex' |
  * The maximum number of replaced keys in their grace period per project. Beyond that, the key that expires first is
  * revoked.
  */
-export const maxKeysInGrace = 4;
+export const maxKeysInGracePeriod = 4;
 
 /** Sorts by expiry, latest first. Ties are broken by hash, so that the order is the same on every node. */
 function latestExpiryFirst(a: ApiKeyEntity, b: ApiKeyEntity): number {
@@ -77,7 +77,7 @@ export function retireApiKeys(
   const keysInGracePeriod = projectKeys
     .filter(({ expiresAt }) => expiresAt !== null && expiresAt > at)
     .sort(latestExpiryFirst);
-  const retainedKeys = graceEndsAt === null ? [] : keysInGracePeriod.slice(0, maxKeysInGrace - currentKeys.length);
+  const retainedKeys = graceEndsAt === null ? [] : keysInGracePeriod.slice(0, maxKeysInGracePeriod - currentKeys.length);
   for (const key of projectKeys) if (!retainedKeys.includes(key)) keys.delete(key.hash);
   if (graceEndsAt !== null)
     for (const key of currentKeys) keys.put({ ...key, expiresAt: graceEndsAt, modIndex: index });

@@ -11,7 +11,7 @@ import { toDeletionView } from '../consensus/deletions/deletion.rules';
 import { actorName } from '../roles/actor-name.rules';
 import { highestRole } from '../roles/role.rules';
 import { requireMember } from '../roles/roles.permissions';
-import { mintApiKey } from './api-key';
+import { generateApiKey } from './api-key';
 import { createProject } from './commands/create-project.command';
 import { deleteProject } from './commands/delete-project.command';
 import { restoreProject } from './commands/restore-project.command';
@@ -92,7 +92,7 @@ export class ProjectsService {
 
   async create({ name, description }: CreateProjectDto, context: RequestContext): Promise<CreatedProjectDto> {
     const projectId = randomUUID();
-    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = mintApiKey(projectId);
+    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = generateApiKey(projectId);
     const payload = {
       projectId,
       name: name.trim(),
@@ -140,7 +140,7 @@ export class ProjectsService {
     { gracePeriodSeconds = 0 }: RegenerateApiKeyDto,
     context: RequestContext,
   ): Promise<RegeneratedApiKeyDto> {
-    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = mintApiKey(projectId);
+    const { apiKey, hash: apiKeyHash, hint: apiKeyHint } = generateApiKey(projectId);
     const ifMatch = ifMatchOf(context, this.#etag(projectId, context));
     const payload = { projectId, apiKeyHash, apiKeyHint, graceMs: gracePeriodSeconds * 1000, ifMatch };
     const write = this.consensus.execute(regenerateApiKey, payload, context);

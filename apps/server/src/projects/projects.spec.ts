@@ -6,7 +6,7 @@ import { deleteProject } from './commands/delete-project.command';
 import { expireApiKeys } from './commands/expire-api-keys.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { updateProject } from './commands/update-project.command';
-import { maxKeysInGrace } from './project.rules';
+import { maxKeysInGracePeriod } from './project.rules';
 import { apiKeys, projects } from './projects.table';
 
 const asAdam = { actor: 'adam' };
@@ -129,10 +129,10 @@ describe('an API key', () => {
 
   it('is revoked early if too many keys are in their grace period and it expires first', () => {
     const machine = aMachineWithMembers();
-    for (let n = 1; n <= maxKeysInGrace + 1; n += 1)
+    for (let n = 1; n <= maxKeysInGracePeriod + 1; n += 1)
       machine.run(regenerateApiKey, regeneratePayload(`k${n}`, n * 60_000), { ...asAdam, at: noon });
     const kept = Object.keys(keysOf(machine)).sort();
-    expect(kept).toEqual(Array.from({ length: maxKeysInGrace + 1 }, (_, n) => `k${n + 1}`));
+    expect(kept).toEqual(Array.from({ length: maxKeysInGracePeriod + 1 }, (_, n) => `k${n + 1}`));
   });
 
   it("expires based on the log entry's timestamp, so that all nodes agree", () => {

@@ -11,7 +11,7 @@ import { ProtectionEntity } from './protection.entity';
 export const projects = defineTable<ProjectEntity>()({
   name: 'projects',
   entity: ProjectEntity,
-  firstColumns: ['id', 'name', 'description', 'apiKeyHint', ...stamps],
+  originalColumns: ['id', 'name', 'description', 'apiKeyHint', ...stamps],
   key: ['id'],
   unique: { name: ['name'] },
   isRestorable: true,
@@ -20,7 +20,7 @@ export const projects = defineTable<ProjectEntity>()({
 export const apiKeys = defineTable<ApiKeyEntity>()({
   name: 'api_keys',
   entity: ApiKeyEntity,
-  firstColumns: ['hash', 'projectId', 'hint', 'expiresAt', 'createdAt', 'modIndex'],
+  originalColumns: ['hash', 'projectId', 'hint', 'expiresAt', 'createdAt', 'modIndex'],
   key: ['hash'],
   indexes: { byProject: ['projectId'] },
 });
@@ -28,7 +28,7 @@ export const apiKeys = defineTable<ApiKeyEntity>()({
 export const environments = defineTable<EnvironmentEntity>()({
   name: 'environments',
   entity: EnvironmentEntity,
-  firstColumns: ['projectId', 'parentId', 'name', 'modIndex'],
+  originalColumns: ['projectId', 'parentId', 'name', 'modIndex'],
   key: ['projectId'],
   unique: { name: ['parentId', 'name'] },
   indexes: { byProject: ['projectId'], byParent: ['parentId'] },
@@ -37,7 +37,7 @@ export const environments = defineTable<EnvironmentEntity>()({
 export const protections = defineTable<ProtectionEntity>()({
   name: 'protections',
   entity: ProtectionEntity,
-  firstColumns: ['projectId', 'approvals', 'undoHours', 'emergency', ...stamps],
+  originalColumns: ['projectId', 'approvals', 'undoHours', 'emergency', ...stamps],
   key: ['projectId'],
   indexes: { byProject: ['projectId'] },
 });

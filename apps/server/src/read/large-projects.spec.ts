@@ -5,10 +5,10 @@ import { aReadApp } from '../../../../test/support/read-app';
 import type { MachineWithLog } from '../../../../test/support/state-machine';
 import { updateConfig } from '../configs/commands/update-config.command';
 import { configs } from '../configs/configs.table';
-import { mintApiKey } from '../projects/api-key';
+import { generateApiKey } from '../projects/api-key';
 import { createProject } from '../projects/commands/create-project.command';
 
-const { apiKey, hash, hint } = mintApiKey('shop');
+const { apiKey, hash, hint } = generateApiKey('shop');
 const path = `/v1/read/${apiKey}`;
 const large = JSON.stringify('x'.repeat(1024 ** 2));
 

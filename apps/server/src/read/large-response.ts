@@ -58,19 +58,19 @@ export class LargeResponse {
     do {
       const chunk = this.#textFrom(next);
       if (!this.#textChunks.has(next) && this.#tryReserve(chunk)) this.#textChunks.set(next, chunk);
-      next = chunk.next;
+      next = chunk.nextRow;
       yield chunk.bytes;
     } while (next < this.rows.length);
   }
 
   async *gzip(): AsyncGenerator<Buffer> {
     yield gzipHeader;
-    let last: Omit<DeflatedChunk, 'bytes'> = { next: 0, crc: 0, textBytes: 0 };
+    let last: Omit<DeflatedChunk, 'bytes'> = { nextRow: 0, crc: 0, textBytes: 0 };
     do {
       const chunk: DeflatedChunk = await this.#deflateAfter(last);
       last = chunk;
       yield chunk.bytes;
-    } while (last.next < this.rows.length);
+    } while (last.nextRow < this.rows.length);
     yield gzipTrailer(last);
   }
 
@@ -80,7 +80,7 @@ export class LargeResponse {
 
   /** Returns the compressed chunk that follows `last`. Concurrent callers share one compression. */
   #deflateAfter(last: Omit<DeflatedChunk, 'bytes'>): Promise<DeflatedChunk> {
-    const firstRow = last.next;
+    const firstRow = last.nextRow;
     const cached = this.#deflatedChunks.get(firstRow);
     if (cached) return cached;
     const deflating = this.#deflate(last);
@@ -92,10 +92,10 @@ export class LargeResponse {
     return deflating;
   }
 
-  async #deflate({ next, crc, textBytes }: Omit<DeflatedChunk, 'bytes'>): Promise<DeflatedChunk> {
+  async #deflate({ nextRow: next, crc, textBytes }: Omit<DeflatedChunk, 'bytes'>): Promise<DeflatedChunk> {
     const text = this.#textFrom(next);
     const bytes = await compress(text.bytes, independentChunkOptions);
-    return { next: text.next, bytes, crc: crc32(text.bytes, crc), textBytes: textBytes + text.bytes.length };
+    return { nextRow: text.nextRow, bytes, crc: crc32(text.bytes, crc), textBytes: textBytes + text.bytes.length };
   }
 
   /** Reserves cache space for a chunk. Returns false if the cache is full. */

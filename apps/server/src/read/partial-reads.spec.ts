@@ -5,11 +5,11 @@ import { aReadApp } from '../../../../test/support/read-app';
 import { StringCipher } from '../common/string-cipher';
 import { createConfig } from '../configs/commands/create-config.command';
 import { putSecret } from '../secrets/commands/put-secret.command';
-import { mintApiKey } from '../projects/api-key';
+import { generateApiKey } from '../projects/api-key';
 import { createProject } from '../projects/commands/create-project.command';
 import { purposeOf } from '../secrets/core/encrypted-secrets';
 
-const { apiKey, hash, hint } = mintApiKey('shop');
+const { apiKey, hash, hint } = generateApiKey('shop');
 const partial = { 'X-Config-Partial': 'true' };
 const flags = { key: 'flags', version: 1, content: { on: true } };
 let app: ReadApp['app'];

@@ -11,7 +11,7 @@ const chunkCharacters = 64 * 1024;
 export interface ProjectChunk {
   readonly bytes: Buffer;
   /** The position of the first row after this chunk. The response is complete when it is past the last row. */
-  readonly next: number;
+  readonly nextRow: number;
 }
 
 /** The fields of a project response other than `items`. */
@@ -31,7 +31,7 @@ export function buildProjectChunk(head: ProjectHead, rows: readonly ConfigEntity
     characters += text.length;
   }
   if (next >= rows.length) parts.push(']}');
-  return { bytes: Buffer.from(parts.join('')), next };
+  return { bytes: Buffer.from(parts.join('')), nextRow: next };
 }
 
 /** Lazily yields the JSON response with all configs of a project, in chunks. */
@@ -39,7 +39,7 @@ export function* projectChunks(head: ProjectHead, rows: readonly ConfigEntity[])
   let next = 0;
   do {
     const chunk = buildProjectChunk(head, rows, next);
-    next = chunk.next;
+    next = chunk.nextRow;
     yield chunk.bytes;
   } while (next < rows.length);
 }

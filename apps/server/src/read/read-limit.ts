@@ -32,7 +32,7 @@ export class ReadLimit {
    * Counts the read and returns the rate limit headers. Returns undefined, without counting, if the limit might be
    * exceeded.
    */
-  countNow(apiKey: string): readonly Header[] | undefined {
+  tryCount(apiKey: string): readonly Header[] | undefined {
     if (!this.#limit) return noHeaders;
     const allowance = this.#limit.consumeNow(hashApiKey(apiKey));
     return allowance && rateLimitHeaders(allowance);

@@ -10,7 +10,7 @@ import { rollbackConfig } from '../configs/commands/rollback-config.command';
 import { updateConfig } from '../configs/commands/update-config.command';
 import type { CommandDefinition, CommandResult } from '../consensus/command';
 import { DomainEvents } from '../consensus/domain-events';
-import { mintApiKey } from '../projects/api-key';
+import { generateApiKey } from '../projects/api-key';
 import { ApiKeyAuthentication } from '../projects/api-key-authentication';
 import { createProject } from '../projects/commands/create-project.command';
 import { regenerateApiKey } from '../projects/commands/regenerate-api-key.command';
@@ -18,7 +18,7 @@ import { apiKeys } from '../projects/projects.table';
 import { updateProject } from '../projects/commands/update-project.command';
 import { ProjectRevisions } from './project-revisions';
 
-const { apiKey, hash, hint } = mintApiKey('shop');
+const { apiKey, hash, hint } = generateApiKey('shop');
 const content = '{"10":1,"2":[1.5,null],"__proto__":{"ü":"\\u2028"},"port":8080}';
 const closure = [{ schemaId: 's1', version: 1 }];
 
@@ -47,7 +47,7 @@ describe('the read API', () => {
 
     it('is not awaited with an unknown API key', async () => {
       onFarIndex(() => never);
-      const { body } = await get(path(mintApiKey('shop').apiKey)).expect(401);
+      const { body } = await get(path(generateApiKey('shop').apiKey)).expect(401);
       expect(body.code).toBe('invalid-api-key');
     });
 
@@ -55,7 +55,7 @@ describe('the read API', () => {
       const barrier = onFarIndex(() => Promise.resolve(0));
       await get(path(apiKey)).expect(200);
       expect(barrier).toHaveBeenCalledTimes(1);
-      const fresh = mintApiKey('shop');
+      const fresh = generateApiKey('shop');
       barrier.mockImplementation((read) => {
         const project = { projectId: 'new', name: 'new', description: null, apiKeyHash: fresh.hash, apiKeyHint: 'x' };
         if (read.minIndex === null) machine.run(createProject, project, root);
@@ -152,7 +152,7 @@ describe('the read API', () => {
     });
 
     it('reads a config whose key looks like an API key with path authentication, but not with the header', async () => {
-      const key = mintApiKey('shop').apiKey;
+      const key = generateApiKey('shop').apiKey;
       apply(createConfig, { projectId: 'shop', key, schemaId: 's1', content: '1', closure });
       await get(`/${apiKey}/${key}`).expect(200, { key, version: 1, content: 1 });
       const { body } = await get(`/${key}`).set('X-API-Key', apiKey).expect(400);
@@ -217,8 +217,8 @@ describe('the read API', () => {
   });
 
   it.each([
-    ['an unknown key', () => get(`/${mintApiKey('shop').apiKey}/app`)],
-    ['an unknown key in the header', () => get('/app').set('X-API-Key', mintApiKey('shop').apiKey)],
+    ['an unknown key', () => get(`/${generateApiKey('shop').apiKey}/app`)],
+    ['an unknown key in the header', () => get('/app').set('X-API-Key', generateApiKey('shop').apiKey)],
     ['a config key without an API key', () => get('/app')],
     ['two segments without an API key', () => get('/app/db')],
     ['no key', () => get('')],
@@ -231,7 +231,7 @@ describe('the read API', () => {
 
   it('rejects a key as soon as it is rotated, even while the request is waiting', async () => {
     await get(`/${apiKey}/app`).expect(200);
-    const next = mintApiKey('shop');
+    const next = generateApiKey('shop');
     const authentication = app.get(ApiKeyAuthentication);
     const authenticate = authentication.authenticate.bind(authentication);
     jest.spyOn(authentication, 'authenticate').mockImplementation(async (incoming) => {

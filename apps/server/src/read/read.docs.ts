@@ -1,13 +1,13 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiExtraModels, ApiHeader, ApiOperation, ApiResponse, getSchemaPath } from '@nestjs/swagger';
-import { age } from '../common/http/api-docs';
+import { ageHeader } from '../common/http/api-docs';
 import { Problems } from '../common/http/problem-docs';
 import { ReadConfigDto, ReadSnapshotDto } from './read.dto';
 
 const headers = {
   ETag: { description: 'Send this value in If-None-Match to revalidate.', schema: { type: 'string' as const } },
   'X-Config-Index': { description: 'The log index that this response reflects.', schema: { type: 'integer' as const } },
-  ...age,
+  ...ageHeader,
   'Content-Encoding': {
     description:
       'gzip or br, if the client accepts it and the body is larger than 1 KiB. Each encoding has its own ETag.',

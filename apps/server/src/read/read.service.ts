@@ -52,7 +52,7 @@ export class ReadService {
   /** Returns the response with all configs if it is cached, or if the client's ETag matches and no body is needed. */
   cachedProject(projectId: string, ifNoneMatch?: string): CachedResponse | undefined {
     const revision = this.revisions.of(projectId);
-    const cached = this.cache.preparedProject(revision);
+    const cached = this.cache.cachedProject(revision);
     if (cached) return cached;
     const etag = etagOf(revision);
     return listsEtag(ifNoneMatch, etag) ? this.cache.withoutBody(etag) : undefined;

@@ -23,10 +23,10 @@ describe('ResponseCache', () => {
     const cache = new ResponseCache();
     const rows = jest.fn(() => [aRow(1)]);
     const [revision, next] = [{}, {}];
-    expect(cache.preparedProject(revision)).toBeUndefined();
+    expect(cache.cachedProject(revision)).toBeUndefined();
     const first = cache.project(revision, '"1"', { index: 1 }, rows);
     expect(cache.project(revision, '"1"', { index: 1 }, rows)).toBe(first);
-    expect(cache.preparedProject(revision)).toBe(first);
+    expect(cache.cachedProject(revision)).toBe(first);
     expect(rows).toHaveBeenCalledTimes(1);
     expect(cache.project(next, '"2"', { index: 2 }, rows)).not.toBe(first);
   });

@@ -83,7 +83,7 @@ export class ResponseCache {
   }
 
   /** Returns the response with all configs of a revision, if it is cached. */
-  preparedProject(revision: object): CachedResponse | undefined {
+  cachedProject(revision: object): CachedResponse | undefined {
     return this.#projects.get(revision);
   }
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { createServer as createTlsServer } from 'node:tls';
 import { inspect } from 'node:util';
-import { anAuthority } from '../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../libs/raft-node/test/a-certificate';
 import { Circuit } from '../common/resilience/circuit';
 import { RedisConnection } from './redis-connection';
 
@@ -72,7 +72,7 @@ describe('Redis over TLS', () => {
     ['localhost', 'localhost'],
     ['127.0.0.1', false],
   ])('sends SNI only for a host name: %s', async (host, name) => {
-    const authority = anAuthority('Redis');
+    const authority = aCertificateAuthority('Redis');
     const server = createTlsServer(authority.issue(host)).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const connected = once(server, 'secureConnection') as Promise<[TLSSocket & { servername: string | false }]>;

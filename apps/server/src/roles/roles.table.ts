@@ -8,7 +8,7 @@ import { RoleEntity } from './role.entity';
 export const roles = defineTable<RoleEntity>()({
   name: 'roles',
   entity: RoleEntity,
-  firstColumns: ['projectId', 'userId', 'role', ...stamps],
+  originalColumns: ['projectId', 'userId', 'role', ...stamps],
   key: ['projectId', 'userId'],
   indexes: { byProject: ['projectId'], byUser: ['userId'] },
 });
@@ -16,7 +16,7 @@ export const roles = defineTable<RoleEntity>()({
 export const groupRoles = defineTable<GroupRoleEntity>()({
   name: 'group_roles',
   entity: GroupRoleEntity,
-  firstColumns: ['projectId', 'group', 'role', ...stamps],
+  originalColumns: ['projectId', 'group', 'role', ...stamps],
   key: ['projectId', 'group'],
   indexes: { byProject: ['projectId'], byGroup: ['group'] },
 });

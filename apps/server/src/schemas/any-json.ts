@@ -7,11 +7,11 @@ interface AnyJsonOptions {
   readonly example: unknown;
   readonly required?: boolean;
   /** The query parameter that can omit this field. If unset, the field is always present. */
-  readonly leftOutBy?: string;
+  readonly omittedBy?: string;
 }
 
 /** Documents a field that holds any JSON value, including null. */
-export const AnyJson = ({ leftOutBy, required = leftOutBy === undefined, ...options }: AnyJsonOptions) =>
+export const AnyJson = ({ omittedBy: leftOutBy, required = leftOutBy === undefined, ...options }: AnyJsonOptions) =>
   ApiProperty({
     ...options,
     required,

@@ -71,7 +71,7 @@ export class SchemaChecks {
       content,
       maxErrors + 1,
     );
-    return { valid, errors: errors.map(inContent) };
+    return { valid, errors: errors.map(withContentPointer) };
   }
 
   /**
@@ -103,14 +103,14 @@ export class SchemaChecks {
     }
     const references = catalogue.idsOf(inspection.references.filter((uri) => uri !== schemaUri));
     const closure = catalogue.versionsOf(inspection.closure);
-    const warnings = inspection.warnings.map(inContent);
+    const warnings = inspection.warnings.map(withContentPointer);
     return { draft: inspection.draft, schemaUri, references, closure, sources: inspection.closure, warnings };
   }
 
   /** Returns the warnings of a stored schema, or none if one of its references has been deleted. */
   async warningsOf(content: JsonValue): Promise<readonly ValidationError[]> {
     try {
-      return (await this.validator.inspect(content, new SchemaCatalogue(this.consensus.state))).warnings.map(inContent);
+      return (await this.validator.inspect(content, new SchemaCatalogue(this.consensus.state))).warnings.map(withContentPointer);
     } catch (error) {
       if (error instanceof Rejected && error.code === 'schema-invalid') return [];
       throw error;
@@ -122,12 +122,12 @@ export class SchemaChecks {
    * schema pauses config writes (see `SchemaHolds`), so use this only for content that is about to be proposed.
    */
   async requireValid(schemaId: string, content: JsonValue): Promise<readonly SchemaVersionRef[]> {
-    await this.holds.untilReleased(schemaId);
+    await this.holds.waitForRelease(schemaId);
     const { state } = this.consensus;
     const closure = closureOf(state, schemaId).map(versionOf);
     const { valid, errors } = await this.validator.validate(bundleOf(state, schemaId), content);
-    if (!valid) reject('content-invalid', { detail: describeCause(errors), errors: errors.map(inContent) });
-    await this.holds.untilReleased(schemaId);
+    if (!valid) reject('content-invalid', { detail: describeCause(errors), errors: errors.map(withContentPointer) });
+    await this.holds.waitForRelease(schemaId);
     return closure;
   }
 
@@ -136,7 +136,7 @@ export class SchemaChecks {
       return await this.validator.inspect(content, catalogue);
     } catch (error) {
       if (!(error instanceof Rejected) || error.detail.errors === undefined) throw error;
-      throw new Rejected(error.code, { ...error.detail, errors: error.detail.errors.map(inContent) });
+      throw new Rejected(error.code, { ...error.detail, errors: error.detail.errors.map(withContentPointer) });
     }
   }
 
@@ -153,7 +153,7 @@ export function candidateOf(schemaId: string, uri: string, text: string): Schema
 }
 
 /** Prefixes a pointer with /content, because pointers in responses are relative to the request body or resource. */
-export function inContent<E extends { readonly pointer?: string }>(error: E): E & { readonly pointer: string } {
+export function withContentPointer<E extends { readonly pointer?: string }>(error: E): E & { readonly pointer: string } {
   return { ...error, pointer: `/content${error.pointer ?? ''}` };
 }
 
@@ -182,7 +182,7 @@ function requireWithinSize(text: string, maxBytes: number, setting: string): str
 
 function requireDoubleSafeNumbers(text: string): void {
   const rounded = findRawNumbers(text)
-    .map(({ at, end }) => text.slice(at, end))
+    .map(({ start: at, end }) => text.slice(at, end))
     .find((token) => !isExactNumber(token));
   if (rounded === undefined) return;
   const detail =

@@ -16,7 +16,7 @@ function twoNodes() {
 }
 
 const isPaused = async (holds: SchemaHolds, schemaId: string): Promise<boolean> => {
-  const released = holds.untilReleased(schemaId).then(() => false);
+  const released = holds.waitForRelease(schemaId).then(() => false);
   return Promise.race([released, setImmediate(true)]);
 };
 
@@ -26,7 +26,7 @@ describe('SchemaHolds', () => {
     await requester.hold('base');
     for (const node of [requester, other])
       expect(await Promise.all(['base', 'top', 'alone'].map((id) => isPaused(node, id)))).toEqual([true, true, false]);
-    const waiting = other.untilReleased('top');
+    const waiting = other.waitForRelease('top');
     const change = { schemaId: 'base', content: 'true', draft: '2020-12', schemaUri: 'https://example.com/base' };
     const validation = { references: [], closure: [], checkedIndex: machine.index };
     machine.run(updateSchema, { ...change, ...validation, ...noPrecondition }, root);
@@ -38,7 +38,7 @@ describe('SchemaHolds', () => {
     const { requester, other } = twoNodes();
     await requester.hold('base');
     await requester.hold('base');
-    const waiting = other.untilReleased('top');
+    const waiting = other.waitForRelease('top');
     await requester.release('base');
     await waiting;
     expect(await isPaused(other, 'base')).toBe(false);

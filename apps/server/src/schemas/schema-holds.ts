@@ -12,8 +12,8 @@ const holdMs = 5_000;
 
 /** A pause of the writes to all configs that use one of the schemas. */
 class Hold {
-  end: () => void = () => undefined;
-  readonly released = new Promise<void>((resolve) => (this.end = resolve));
+  release: () => void = () => undefined;
+  readonly released = new Promise<void>((resolve) => (this.release = resolve));
 
   /** `schemaIds` are the schemas whose configs are affected. */
   constructor(readonly schemaIds: ReadonlySet<string>) {}
@@ -50,7 +50,7 @@ export class SchemaHolds {
   }
 
   /** Resolves once the schema is no longer on hold. */
-  async untilReleased(schemaId: string): Promise<void> {
+  async waitForRelease(schemaId: string): Promise<void> {
     for (let hold = this.#findHold(schemaId); hold; hold = this.#findHold(schemaId)) await hold.released;
   }
 
@@ -70,7 +70,7 @@ export class SchemaHolds {
   }
 
   #end(schemaId: string): void {
-    this.#holds.get(schemaId)?.end();
+    this.#holds.get(schemaId)?.release();
     this.#holds.delete(schemaId);
   }
 }

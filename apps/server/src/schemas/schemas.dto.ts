@@ -186,7 +186,7 @@ export class SchemaVersionDto {
 }
 
 export class SchemaVersionItemDto extends OmitType(SchemaVersionDto, ['content']) {
-  @AnyJson({ ...schemaContent, leftOutBy: 'content' })
+  @AnyJson({ ...schemaContent, omittedBy: 'content' })
   readonly content?: JsonValue;
 }
 

@@ -7,7 +7,7 @@ import { SchemaEntity } from './schema.entity';
 export const schemas = defineTable<SchemaEntity>()({
   name: 'schemas',
   entity: SchemaEntity,
-  firstColumns: ['id', 'name', 'description', 'schemaUri', 'draft', 'version', 'content', ...stamps],
+  originalColumns: ['id', 'name', 'description', 'schemaUri', 'draft', 'version', 'content', ...stamps],
   key: ['id'],
   unique: { name: ['name'], schemaUri: ['schemaUri'] },
   isRestorable: true,
@@ -16,7 +16,7 @@ export const schemas = defineTable<SchemaEntity>()({
 export const schemaReferences = defineTable<SchemaReferenceEntity>()({
   name: 'schema_references',
   entity: SchemaReferenceEntity,
-  firstColumns: ['schemaId', 'referredId', 'modIndex'],
+  originalColumns: ['schemaId', 'referredId', 'modIndex'],
   key: ['schemaId', 'referredId'],
   indexes: { bySchema: ['schemaId'], byReferred: ['referredId'] },
 });

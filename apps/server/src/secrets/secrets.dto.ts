@@ -4,7 +4,7 @@ import { nameProperty, StampedDto } from '../common/http/stamped.dto';
 import { maxVersion } from '../schemas/expected-version';
 import { secretNamePattern } from './core/secret.rules';
 
-export const secretName = { pattern: secretNamePattern.source, maxLength: 255, example: 'db-password' };
+export const secretNameProperty = { pattern: secretNamePattern.source, maxLength: 255, example: 'db-password' };
 
 const expectedVersionProperty = {
   type: 'integer',
@@ -37,7 +37,7 @@ export class SecretDto extends StampedDto {
   @ApiProperty({ example: '9b1d3c52-6a0f-4d0e-8a55-1f6f4f1f0a11' })
   readonly projectId: string;
 
-  @ApiProperty(secretName)
+  @ApiProperty(secretNameProperty)
   readonly name: string;
 
   @ApiProperty({ type: 'integer', minimum: 1, example: 3, description: 'Incremented each time the value is set.' })

@@ -1,5 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
-import { closeValidator, named, services, validator } from '../../../../test/support/checked-services';
+import { closeValidator, namedSchema, createServices, validator } from '../../../../test/support/checked-services';
 import { aConfigMachine, aContext, consensusOf } from '../../../../test/support/config-machine';
 import { secretsOf } from '../../../../test/support/machine-secrets';
 import { parseSettings } from '../common/settings/settings';
@@ -23,10 +23,10 @@ async function aProject(schema: JsonValue) {
   const consensus = Object.create(consensusOf(machine), supportAllCommands) as ConsensusService;
   const settings = parseSettings({});
   const checks = new SchemaChecks(consensus, validator, new SchemaHolds(consensus, machine.events), settings);
-  const keys = { recheckRefusal: () => Promise.resolve() };
+  const keys = { recheckIfNoUsableKey: () => Promise.resolve() };
   const secrets = new SecretsService(consensus, secretsOf(consensus, machine.events).values, keys, checks, settings);
-  const { schemas, configs, changes } = services(machine);
-  const { id: schemaId } = await schemas.create(named('any', schema), aContext());
+  const { schemas, configs, changes } = createServices(machine);
+  const { id: schemaId } = await schemas.create(namedSchema('any', schema), aContext());
   const rejectionOf = (change: Promise<unknown>): Promise<Rejected> =>
     change.then(
       () => Promise.reject(new Error('expected a rejection')),
@@ -130,7 +130,7 @@ it('blocks a schema change on a missing encryption key only if it affects the se
 it('rejects a config that is invalid with a concurrently rotated secret', async () => {
   const { machine, schemaId, put, rejectionOf } = await aProject({ additionalProperties: { minLength: 4 } });
   await put('long enough');
-  const { configs, rounds } = services(machine, (round) => (round === 1 ? put('xyz') : undefined));
+  const { configs, rounds } = createServices(machine, (round) => (round === 1 ? put('xyz') : undefined));
   const input = { key: 'app', schemaId, content: { password: db } };
   expect(await rejectionOf(configs.create('p1', input, aContext()))).toMatchObject({ code: 'content-invalid' });
   expect(rounds()).toBe(1);

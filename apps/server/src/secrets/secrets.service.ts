@@ -46,7 +46,7 @@ export class SecretsService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly values: SecretValues,
-    @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'recheckRefusal'>,
+    @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'recheckIfNoUsableKey'>,
     private readonly checks: SchemaChecks,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
@@ -70,7 +70,7 @@ export class SecretsService {
     this.consensus.requireSupported(putSecret);
     requireName(secret.name);
     requireValue(value);
-    await this.keys.recheckRefusal();
+    await this.keys.recheckIfNoUsableKey();
     const prepare = async () => {
       const { state, appliedIndex: checkedIndex } = this.consensus;
       const version = (state.of(secrets).get(secret.projectId, secret.name)?.version ?? 0) + 1;

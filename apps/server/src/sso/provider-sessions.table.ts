@@ -8,7 +8,7 @@ import { ProviderSessionEntity } from './provider-session.entity';
 export const providerSessions = defineTable<ProviderSessionEntity>()({
   name: 'provider_sessions',
   entity: ProviderSessionEntity,
-  firstColumns: ['userId', 'token', 'askedAt', 'refusedAt', 'modIndex'],
+  originalColumns: ['userId', 'token', 'askedAt', 'refusedAt', 'modIndex'],
   key: ['userId'],
   indexes: { byUser: ['userId'] },
   isHashed: false,

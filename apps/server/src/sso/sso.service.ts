@@ -44,7 +44,7 @@ const renewAfterMs = 5 * 60_000;
 /** Signs users in with an identity that the provider has verified, links accounts, and encrypts refresh tokens. */
 @Injectable()
 export class SsoService {
-  readonly sealing: Pick<StringCipher, 'encrypt' | 'decrypt'>;
+  readonly cipher: Pick<StringCipher, 'encrypt' | 'decrypt'>;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -56,7 +56,7 @@ export class SsoService {
     keyring: Keyring,
   ) {
     // The fallback decrypts tokens that were stored before SECRETS_KEYS was set.
-    this.sealing = keyring.withFallback(new StringCipher(sharedSecrets(settings)));
+    this.cipher = keyring.withFallback(new StringCipher(sharedSecrets(settings)));
   }
 
   /** Starts a browser session. Rejects with `account-not-linked` if the email address belongs to a password user. */
@@ -138,12 +138,12 @@ export class SsoService {
 
   /** Encrypts a provider refresh token before it is written to the Raft log. */
   encryptToken(refreshToken: string): string {
-    return this.sealing.encrypt(refreshToken, tokenPurpose);
+    return this.cipher.encrypt(refreshToken, tokenPurpose);
   }
 
   /** Returns undefined if the token's encryption key is no longer configured. */
   decryptToken(ciphertext: string): string | undefined {
-    return this.sealing.decrypt(ciphertext, tokenPurpose);
+    return this.cipher.decrypt(ciphertext, tokenPurpose);
   }
 
   #randomPasswordHash({ deadline }: RequestContext): Promise<string> {

@@ -4,7 +4,7 @@ import type { Counter } from 'prom-client';
 import { auditRecords } from '../consensus/audit-chain';
 import type { AuditRecordEntity } from '../consensus/audit-record.entity';
 import { ConsensusNode } from '../consensus/consensus-node';
-import type { Applied } from '../consensus/state-machine';
+import type { AppliedEntry } from '../consensus/state-machine';
 import { Metrics } from './metrics';
 
 /**
@@ -32,7 +32,7 @@ export class CommandMetrics implements OnModuleInit {
   /**
    * Reads the type and outcome from the entry's audit record. A duplicate command has none, so it is not counted twice.
    */
-  count({ changes }: Pick<Applied, 'changes'>): void {
+  count({ changes }: Pick<AppliedEntry, 'changes'>): void {
     const auditChange = changes.find(({ table }) => table.name === auditRecords.name);
     if (!auditChange?.after) return;
     const { command, code } = auditChange.after as AuditRecordEntity;

@@ -189,7 +189,7 @@ export class StateMetrics {
     this.metrics.counter(
       'watchers_cut_off_total',
       'Watch streams closed because the client was not reading fast enough.',
-      () => watchers.cutOffs,
+      () => watchers.slowClientCloses,
     );
   }
 
@@ -197,7 +197,7 @@ export class StateMetrics {
     this.#gaugeAfterStart(
       'webhooks_failing',
       'Webhooks with no successful delivery since their last failure. Reported by the leader.',
-      () => webhooks.failing,
+      () => webhooks.failingCount,
     );
     this.metrics.counterBy('webhook_attempts_total', 'Webhook delivery attempts, by outcome.', ['outcome'], () =>
       attemptOutcomes.map((outcome) => [{ outcome }, webhooks.attempts[outcome]]),

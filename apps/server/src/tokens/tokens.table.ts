@@ -9,7 +9,7 @@ import { TokenEntity } from './token.entity';
 export const tokens = defineTable<TokenEntity>()({
   name: 'tokens',
   entity: TokenEntity,
-  firstColumns: [
+  originalColumns: [
     'id',
     'userId',
     'name',

@@ -37,7 +37,7 @@ export async function* parseEntries(
       if (entry && errors.isEmpty) yield entry;
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
-      const { line } = part.place;
+      const { line } = part.position;
       errors.addAll(
         error.detail.errors.map((partError) => ({
           ...partError,
@@ -45,7 +45,7 @@ export async function* parseEntries(
           message: `${partError.message} (line ${line})`,
         })),
       );
-      if (errors.isFull) reject('validation-failed', { errors: errors.toUnfinishedArray() });
+      if (errors.isFull) reject('validation-failed', { errors: errors.toTruncatedArray() });
     }
   }
   if (!seen.has('/format') && errors.isEmpty)
@@ -53,7 +53,7 @@ export async function* parseEntries(
   if (!errors.isEmpty) reject('validation-failed', { errors: errors.toArray() });
 }
 
-async function parsePart({ path, text, place }: FilePart, limits: ParseLimits): Promise<JsonValue> {
+async function parsePart({ path, text, position: place }: FilePart, limits: ParseLimits): Promise<JsonValue> {
   try {
     // A config entry has the same shape as a request body, so a large entry is parsed by the worker that parses large
     // bodies, and its content stays text.

@@ -10,7 +10,7 @@ export interface FilePart {
   /** The value as JSON text, not yet validated. */
   readonly text: string;
   /** The position in the file. */
-  readonly place: TextPosition;
+  readonly position: TextPosition;
 }
 
 /** The maximum length of a part. A content can be 2 MiB, and several times that when indented. */

@@ -11,7 +11,7 @@ import type { YamlThread } from './yaml-thread';
 /** Runs the YAML worker's code inline, without starting a thread. */
 const thread = {
   read: (mappings: readonly string[], anchors: readonly RetainedAnchor[], maxAnchorChars: number) => {
-    const reply = handleYamlRequest({ kind: 'read', mappings, anchors, mostKept: maxAnchorChars });
+    const reply = handleYamlRequest({ kind: 'read', mappings, anchors, maxAnchorChars });
     return Promise.resolve(reply.kind === 'read' ? reply.mappings : []);
   },
 } as unknown as YamlThread;
@@ -22,7 +22,7 @@ async function* inChunks(text: string, size: number): AsyncGenerator<string, voi
 
 async function read(text: string, size = 7, type = ''): Promise<readonly (readonly [string, string, number])[]> {
   const parts: [string, string, number][] = [];
-  for await (const { path, text: value, place } of splitFile(inChunks(text, size), type, thread))
+  for await (const { path, text: value, position: place } of splitFile(inChunks(text, size), type, thread))
     parts.push([path.join(' / '), value, place.line]);
   return parts;
 }

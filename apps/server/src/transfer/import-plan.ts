@@ -32,7 +32,7 @@ export class ImportPlan {
   ) {}
 
   /** One error for each existing config that differs from the file. */
-  get differing(): readonly InputError[] {
+  get conflicts(): readonly InputError[] {
     return this.#conflicts;
   }
 

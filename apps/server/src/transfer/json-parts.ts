@@ -41,7 +41,7 @@ class JsonStreamReader {
     if ((await this.peek()) === '}') return this.#advance();
     for (;;) {
       if ((await this.peek()) !== '"') await this.fail('a member name in double quotes');
-      const { text, place } = await this.value([]);
+      const { text, position: place } = await this.value([]);
       await this.#expect(':', "':'");
       assertValidSyntax(text, place);
       yield JSON.parse(text) as string;
@@ -67,7 +67,7 @@ class JsonStreamReader {
     const text = this.#text.slice(from, this.#offset);
     // The value is unterminated, so let the parser report the exact error.
     if (!isComplete) assertValidSyntax(text, position);
-    return { text, place: position };
+    return { text, position };
   }
 
   /** Returns the next non-whitespace character without consuming it, or undefined at the end. */

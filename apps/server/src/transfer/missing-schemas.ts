@@ -12,7 +12,7 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { environmentOf } from '../projects/environment.rules';
 import type { SchemaCandidate, SchemaCandidates } from '../schemas/schema-bundle';
 import { candidatesOf, declaredUri } from '../schemas/schema-bundle';
-import { candidateOf, inContent, SchemaChecks } from '../schemas/schema-checks';
+import { candidateOf, withContentPointer, SchemaChecks } from '../schemas/schema-checks';
 import { schemaCreator } from '../schemas/schemas.permissions';
 import { SchemasService } from '../schemas/schemas.service';
 import { SchemaValidator } from '../schemas/validation/schema-validator';
@@ -67,7 +67,7 @@ export class MissingSchemas {
         if (!(error instanceof Rejected) || error.code === 'overloaded') throw error;
         firstRejection ??= error;
         errors.addAll(toFileErrors(name, error));
-        if (errors.isFull) reject(firstRejection.code, { errors: errors.toUnfinishedArray() });
+        if (errors.isFull) reject(firstRejection.code, { errors: errors.toTruncatedArray() });
       }
     }
     if (firstRejection) reject(firstRejection.code, { errors: errors.toArray() });
@@ -77,7 +77,7 @@ export class MissingSchemas {
   /** Rejects invalid content in the same way as for a stored schema. */
   async requireValid({ bundle }: MissingSchema, content: JsonValue): Promise<void> {
     const { valid, errors } = await this.validator.validate(bundle, content);
-    if (!valid) reject('content-invalid', { errors: errors.map(inContent) });
+    if (!valid) reject('content-invalid', { errors: errors.map(withContentPointer) });
   }
 
   /** Creates each schema in its own log entry. Schemas that form a cycle share one entry. */

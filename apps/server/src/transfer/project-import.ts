@@ -129,7 +129,7 @@ export class ProjectImport {
     const byName = new Map(missing.map((schema) => [schema.name, schema]));
     const plan = new ImportPlan(projectId, file, new Set(byName.keys()), () => this.consensus.state);
     await plan.build(onConflict);
-    if (plan.differing.length > 0 && !dryRun) reject('import-differs', { errors: plan.differing });
+    if (plan.conflicts.length > 0 && !dryRun) reject('import-differs', { errors: plan.conflicts });
     const series: SeriesInput = {
       title,
       note: note || null,
@@ -185,7 +185,7 @@ export class ProjectImport {
       if (protection && emergency !== undefined) requireEmergencyAllowed(protection, state, context);
       const rejection = protection && emergency === undefined ? { rejection: approvalRequiredError(protection) } : {};
       const version = lastVersionOf(state, item) + 1;
-      return { content, version, replaced, bytes: itemSizeBytes(state, itemWithText), newSchema, ...rejection };
+      return { content, version, currentContent: replaced, bytes: itemSizeBytes(state, itemWithText), newSchema, ...rejection };
     };
     return simulate();
   }

@@ -15,5 +15,5 @@ export function isSameValue(a: string, b: string): boolean {
   if (a === b) return true;
   if (a.length !== b.length || checksum(a) !== checksum(b)) return false;
   const ids = new StructuralIds();
-  return ids.of(parseStored(a)) === ids.of(parseStored(b));
+  return ids.idOf(parseStored(a)) === ids.idOf(parseStored(b));
 }

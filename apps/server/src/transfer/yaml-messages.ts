@@ -18,18 +18,18 @@ export type YamlRequest =
       /** The anchors that the mappings may reference. */
       readonly anchors: readonly RetainedAnchor[];
       /** The maximum total size of the new anchors to return, in characters. */
-      readonly mostKept: number;
+      readonly maxAnchorChars: number;
     }
-  | { readonly kind: 'write'; readonly members: readonly YamlEntry[]; readonly margin: string };
+  | { readonly kind: 'write'; readonly entries: readonly YamlEntry[]; readonly indent: string };
 
 export interface YamlMapping {
-  readonly members: readonly YamlEntry[];
+  readonly entries: readonly YamlEntry[];
   readonly anchors: readonly RetainedAnchor[];
 }
 
 /** A parse error in a mapping. `line` and `column` start at 1. */
 export interface MappingError {
-  readonly says: string;
+  readonly message: string;
   readonly line: number;
   readonly column: number | null;
 }
@@ -47,14 +47,14 @@ export function handleYamlRequest(request: YamlRequest): YamlReply {
         isTooDeepToIndent(text) ? { flowLevel: 1 } : {},
       );
       // Do not indent empty lines.
-      return yaml.replace(/^(?=.)/gm, request.margin);
+      return yaml.replace(/^(?=.)/gm, request.indent);
     };
-    return { kind: 'written', texts: request.members.map(textOf) };
+    return { kind: 'written', texts: request.entries.map(textOf) };
   }
   const knownAnchors = new Map<string, Anchor | undefined>();
   for (const [name, text, depth] of request.anchors)
     knownAnchors.set(name, text === null ? undefined : { value: parseStored(text), size: text.length, depth });
-  let remainingChars = request.mostKept;
+  let remainingChars = request.maxAnchorChars;
   const retain = ([name, { value, size, depth }]: readonly [string, Anchor]): RetainedAnchor => {
     remainingChars -= size;
     return [name, remainingChars < 0 ? null : jsonText(value), depth];
@@ -62,13 +62,13 @@ export function handleYamlRequest(request: YamlRequest): YamlReply {
   const read = (text: string): YamlMapping | MappingError => {
     try {
       const { value, anchors } = readYaml(text, knownAnchors);
-      if (!isJsonObject(value)) return { says: 'Expected a mapping such as name: value', line: 1, column: null };
+      if (!isJsonObject(value)) return { message: 'Expected a mapping such as name: value', line: 1, column: null };
       for (const [name, anchor] of anchors) knownAnchors.set(name, anchor);
       const entries = Object.keys(value).map((name): YamlEntry => [name, canonicalText(value[name] ?? null)]);
-      return { members: entries, anchors: [...anchors].map(retain) };
+      return { entries, anchors: [...anchors].map(retain) };
     } catch (error) {
       if (!(error instanceof YamlSyntaxError)) throw error;
-      return { says: error.message, line: error.line, column: error.column };
+      return { message: error.message, line: error.line, column: error.column };
     }
   };
   return { kind: 'read', mappings: request.mappings.map(read) };

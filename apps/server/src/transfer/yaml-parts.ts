@@ -65,8 +65,8 @@ export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThre
     for (const [index, mapping] of parsed.entries()) {
       const { section, line } = batch[index] as Mapping;
       if ('line' in mapping)
-        rejectYaml(`${mapping.says}${file.lines === 1 ? singleLineHint : ''}`, line + mapping.line - 1, mapping.column);
-      for (const [name, value] of mapping.members) yield* partsOf(section, name, value, line);
+        rejectYaml(`${mapping.message}${file.lines === 1 ? singleLineHint : ''}`, line + mapping.line - 1, mapping.column);
+      for (const [name, value] of mapping.entries) yield* partsOf(section, name, value, line);
       anchors.add(mapping.anchors);
     }
     [batch, characters] = [[], 0];
@@ -85,8 +85,8 @@ function* partsOf(section: string | null, name: string, text: string, line: numb
   const value = section === null && sections.has(name) ? parseStored(text) : null;
   if (isJsonObject(value))
     for (const entryName of Object.keys(value))
-      yield { path: [name, entryName], text: canonicalText(value[entryName] ?? null), place: position };
-  else yield { path: section === null ? [name] : [section, name], text, place: position };
+      yield { path: [name, entryName], text: canonicalText(value[entryName] ?? null), position };
+  else yield { path: section === null ? [name] : [section, name], text, position };
 }
 
 const multipleDocumentsMessage = 'Only one YAML document is allowed, but another one starts';

@@ -20,13 +20,13 @@ export class YamlThread implements OnModuleDestroy {
 
   /** Serializes each entry as a separate mapping that ends with a line break. */
   async write(entries: readonly YamlEntry[], indent = ''): Promise<readonly string[]> {
-    const reply = await this.#send({ kind: 'write', members: entries, margin: indent });
+    const reply = await this.#send({ kind: 'write', entries, indent });
     return reply.kind === 'written' ? reply.texts : failUnexpected(reply);
   }
 
   /** Returns the entries and anchors of each mapping, or its parse error. */
   async read(mappings: readonly string[], anchors: readonly RetainedAnchor[], maxAnchorChars: number) {
-    const reply = await this.#send({ kind: 'read', mappings, anchors, mostKept: maxAnchorChars });
+    const reply = await this.#send({ kind: 'read', mappings, anchors, maxAnchorChars });
     return reply.kind === 'read' ? reply.mappings : failUnexpected(reply);
   }
 

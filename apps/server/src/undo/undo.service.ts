@@ -5,7 +5,7 @@ import { ChangesetHistory } from '../changesets/changeset-history';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import type { Proposal } from '../changesets/proposed-changes';
 import { ProposedChanges } from '../changesets/proposed-changes';
-import { visibleTo } from '../changesets/visible-projects';
+import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { ChangeInput } from '../changesets/change-input';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
@@ -60,7 +60,7 @@ export class UndoService {
     }
     const { projectId = null, key = '', version = null } = row ?? {};
     if (projectId === null || version === null) return reject('changeset-not-found', changeNotFoundMessage);
-    const isVisible = visibleTo(state, context)?.has(projectId) ?? true;
+    const isVisible = projectsVisibleTo(state, context)?.has(projectId) ?? true;
     if (!isVisible || !state.of(projects).get(projectId)) reject('changeset-not-found', changeNotFoundMessage);
     return [await this.#loadItem(projectId, key, version, context)];
   }

@@ -8,7 +8,7 @@ import { users } from './users.table';
 export const accounts = defineTable<AccountEntity>()({
   name: 'accounts',
   entity: AccountEntity,
-  firstColumns: ['issuer', 'subject', 'userId', 'createdAt', 'modIndex'],
+  originalColumns: ['issuer', 'subject', 'userId', 'createdAt', 'modIndex'],
   key: ['issuer', 'subject'],
   indexes: { byUser: ['userId'] },
 });

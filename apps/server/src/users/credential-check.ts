@@ -43,7 +43,7 @@ export class CredentialCheck {
       name: 'login-account',
       failures: maxFailuresPerAccount,
       windowSeconds: accountWindowSeconds,
-      nodes: () => consensus.memberCount,
+      nodeCount: () => consensus.memberCount,
     });
   }
 

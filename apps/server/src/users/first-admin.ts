@@ -6,7 +6,7 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { printText } from '../common/print';
 import { InvalidSettingError } from '../common/settings/setting';
-import { readSecret, secretFile } from '../common/settings/secret-file';
+import { readSecret, readOrCreateSecret } from '../common/settings/secret-file';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { LeaderTask } from '../consensus/leader-tasks';
 import { LeaderTasks } from '../consensus/leader-tasks';
@@ -55,7 +55,7 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
     // The file is written before the command, so that a retry after a crash uses the same password.
     const password =
       adminPassword ??
-      secretFile(passwordFile(dataDir), minPasswordLength, () => randomBytes(18).toString('base64url'));
+      readOrCreateSecret(passwordFile(dataDir), minPasswordLength, () => randomBytes(18).toString('base64url'));
     await this.consensus.executeAsSystem(createFirstAdmin, {
       userId: randomUUID(),
       email: normalizeEmail(adminEmail),

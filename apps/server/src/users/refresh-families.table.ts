@@ -7,7 +7,7 @@ import { RefreshFamilyEntity } from './refresh-family.entity';
 export const refreshFamilies = defineTable<RefreshFamilyEntity>()({
   name: 'refresh_families',
   entity: RefreshFamilyEntity,
-  firstColumns: ['id', 'userId', 'tokenHash', 'expiresAt', 'createdAt', 'modIndex'],
+  originalColumns: ['id', 'userId', 'tokenHash', 'expiresAt', 'createdAt', 'modIndex'],
   key: ['id'],
   indexes: { byUser: ['userId'] },
 });

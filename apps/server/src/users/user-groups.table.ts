@@ -7,7 +7,7 @@ import { users } from './users.table';
 export const userGroups = defineTable<UserGroupEntity>()({
   name: 'user_groups',
   entity: UserGroupEntity,
-  firstColumns: ['userId', 'group', 'isAdmin', 'modIndex'],
+  originalColumns: ['userId', 'group', 'isAdmin', 'modIndex'],
   key: ['userId', 'group'],
   indexes: { byUser: ['userId'], byGroup: ['group'] },
 });

@@ -4,7 +4,7 @@ import { UserEntity } from './user.entity';
 export const users = defineTable<UserEntity>()({
   name: 'users',
   entity: UserEntity,
-  firstColumns: ['id', 'email', 'name', 'passwordHash', 'isAdmin', ...stamps],
+  originalColumns: ['id', 'email', 'name', 'passwordHash', 'isAdmin', ...stamps],
   key: ['id'],
   unique: { email: ['email'] },
   indexes: { byAdmin: ['isAdmin'] },

@@ -4,7 +4,7 @@ import { escapeChatText, formatChatMessage } from './chat-text';
 import type { WebhookEvent } from './webhook-message';
 import { eventTypes } from './webhook.rules';
 
-const names: ChatNames = { actor: 'ada', places: ['shop / production'] };
+const names: ChatNames = { actor: 'ada', projects: ['shop / production'] };
 const event: WebhookEvent = {
   type: 'config.changed',
   index: 42,

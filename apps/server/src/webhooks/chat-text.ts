@@ -6,7 +6,7 @@ export interface ChatNames {
   /** Null for the system. */
   readonly actor: string | null;
   /** The names of the affected projects and environments. */
-  readonly places: readonly string[];
+  readonly projects: readonly string[];
 }
 
 /** Limits that keep a message from flooding the channel. */
@@ -37,7 +37,7 @@ export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: 
 
 function describeEvent(
   { type, changes = [], request, protection, secret }: WebhookEvent,
-  { actor, places: projects }: ChatNames,
+  { actor, projects }: ChatNames,
 ): string {
   const actorLabel = actor === null ? 'Config Guardian' : escapeChatText(actor);
   const projectsLabel = formatList(projects.map(escapeChatText));

@@ -15,7 +15,7 @@ const batchSize = 50;
 /** A test harness with a growing event history, a mock receiver and a manual clock. */
 class Receiver {
   now = startTime;
-  newest = 0;
+  lastIndex = 0;
   result: (index: number) => string | Promise<string> = () => '200';
   /** The Retry-After that the receiver sends with a 429. */
   pauseMs = minute;
@@ -37,7 +37,7 @@ class Receiver {
   /** Runs one round of the leader's task, and lets the resulting work settle. */
   async round(): Promise<void> {
     const queue = this.#queue;
-    queue.work();
+    queue.sendDue();
     this.#feed(queue);
     for (let turns = 0; turns < 5; turns += 1) await turn();
   }
@@ -74,8 +74,8 @@ class Receiver {
         if (result === '200') this.accepted.add(index);
         return { result, pauseMs: result === '429' ? this.pauseMs : undefined };
       },
-      find: ({ index }) => Promise.resolve(eventAt(index)),
-      onRoom: () => this.#feed(queue),
+      findEvent: ({ index }) => Promise.resolve(eventAt(index)),
+      onNeedsEvents: () => this.#feed(queue),
       now: () => this.now,
       random: () => 0,
     };
@@ -85,10 +85,10 @@ class Receiver {
 
   #feed(queue: DeliveryQueue): void {
     const after = queue.nextReadIndex;
-    if (after === undefined || after >= this.newest || queue !== this.#queue) return;
-    const upTo = Math.min(after + batchSize, this.newest);
+    if (after === undefined || after >= this.lastIndex || queue !== this.#queue) return;
+    const upTo = Math.min(after + batchSize, this.lastIndex);
     const events = Array.from({ length: upTo - after }, (_, n) => eventAt(after + n + 1));
-    queue.receive({ events, upTo } satisfies EventBatch, this.newest);
+    queue.receive({ events, upTo } satisfies EventBatch, this.lastIndex);
   }
 }
 
@@ -104,7 +104,7 @@ const upTo = (count: number): readonly number[] => Array.from({ length: count },
 describe('DeliveryQueue', () => {
   it('delivers every event once and in order, across batches', async () => {
     const receiver = new Receiver();
-    receiver.newest = 175;
+    receiver.lastIndex = 175;
     while (receiver.accepted.size < 175) await receiver.round();
     expect(receiver.indexes).toEqual(upTo(175));
     // Only the last hundred first-attempt successes are recorded.
@@ -114,10 +114,10 @@ describe('DeliveryQueue', () => {
 
   it('retries on the Standard Webhooks schedule without blocking other events', async () => {
     const receiver = new Receiver();
-    receiver.newest = 1;
+    receiver.lastIndex = 1;
     receiver.result = (index) => (index === 1 ? '500' : '200');
     await receiver.round();
-    receiver.newest = 2;
+    receiver.lastIndex = 2;
     const delays = [
       5 * second,
       5 * minute,
@@ -142,14 +142,14 @@ describe('DeliveryQueue', () => {
 
   it('honors Retry-After across a leader change, and then continues in order', async () => {
     const receiver = new Receiver();
-    receiver.newest = 5;
+    receiver.lastIndex = 5;
     receiver.result = (index) => (index === 3 ? '429' : '200');
     await receiver.round();
     expect(receiver.indexes).toEqual([1, 2, 3]);
     expect(receiver.queue.hasNewPause).toBe(true);
     receiver.recordProgress();
     expect(receiver.queue.hasNewPause).toBe(false);
-    receiver.newest = 7;
+    receiver.lastIndex = 7;
     for (const event of ['round', 'failover', 'round']) {
       if (event === 'failover') receiver.failOver();
       await receiver.roundAfter(19 * second);
@@ -164,7 +164,7 @@ describe('DeliveryQueue', () => {
 
   it('keeps the order if the same message is throttled repeatedly, with one attempt per pause', async () => {
     const receiver = new Receiver();
-    receiver.newest = 3;
+    receiver.lastIndex = 3;
     receiver.result = () => '429';
     for (let minutes = 0; minutes < 5; minutes += 1) {
       await receiver.round();
@@ -180,7 +180,7 @@ describe('DeliveryQueue', () => {
 
   it('retries immediately and in order if the webhook is updated during a pause', async () => {
     const receiver = new Receiver();
-    receiver.newest = 3;
+    receiver.lastIndex = 3;
     receiver.pauseMs = 24 * hour;
     receiver.result = () => '429';
     await receiver.round();
@@ -193,7 +193,7 @@ describe('DeliveryQueue', () => {
 
   it('disables the webhook after five days without a successful delivery, and no earlier', async () => {
     const receiver = new Receiver();
-    receiver.newest = 3;
+    receiver.lastIndex = 3;
     receiver.result = () => 'timeout';
     await receiver.round();
     for (let days = 0; days < 4.9; days += 0.1) await receiver.roundAfter(2.4 * hour);
@@ -210,7 +210,7 @@ describe('DeliveryQueue', () => {
 
   it('disables the webhook immediately on 410', async () => {
     const receiver = new Receiver();
-    receiver.newest = 3;
+    receiver.lastIndex = 3;
     receiver.result = () => '410';
     await receiver.round();
     expect([receiver.queue.disableReason, receiver.indexes]).toEqual(['gone', [1]]);
@@ -221,7 +221,7 @@ describe('DeliveryQueue', () => {
     receiver.result = () => 'ECONNREFUSED';
     const sizes = new Set<number>();
     for (let hours = 0; hours < 7 * 24; hours += 1) {
-      receiver.newest += 1_000;
+      receiver.lastIndex += 1_000;
       await receiver.roundAfter(hour);
       receiver.queue.resetIfUpdated(hours);
       receiver.recordProgress();
@@ -230,12 +230,12 @@ describe('DeliveryQueue', () => {
     expect(Math.max(...sizes)).toBe(maxPendingDeliveries);
     expect(receiver.stored.position).toBe(maxPendingDeliveries);
     receiver.result = () => '200';
-    for (let rounds = 0; receiver.accepted.size < receiver.newest; rounds += 1) {
+    for (let rounds = 0; receiver.accepted.size < receiver.lastIndex; rounds += 1) {
       expect(rounds).toBeLessThan(10_000);
       await receiver.roundAfter(hour);
     }
     const first = [...new Set(receiver.indexes)];
-    expect(first).toEqual(upTo(receiver.newest));
+    expect(first).toEqual(upTo(receiver.lastIndex));
   }, 600_000);
 
   it('loses no event if the leader fails at any point, and makes first attempts in order', async () => {
@@ -263,7 +263,7 @@ describe('DeliveryQueue', () => {
         return isFailing && index % 4 !== 0 ? '503' : '200';
       };
       for (const action of steps) {
-        if (action === 'write') receiver.newest += 7;
+        if (action === 'write') receiver.lastIndex += 7;
         if (action === 'round') await receiver.round();
         if (action === 'record') receiver.recordProgress();
         if (action === 'failover') receiver.failOver();
@@ -273,11 +273,11 @@ describe('DeliveryQueue', () => {
         if (action === 'recover') isFailing = isBusy = false;
       }
       isFailing = isBusy = false;
-      for (let rounds = 0; receiver.accepted.size < receiver.newest; rounds += 1) {
-        if (rounds > 1_000) throw new Error(`only ${receiver.accepted.size} of ${receiver.newest} arrived`);
+      for (let rounds = 0; receiver.accepted.size < receiver.lastIndex; rounds += 1) {
+        if (rounds > 1_000) throw new Error(`only ${receiver.accepted.size} of ${receiver.lastIndex} arrived`);
         await receiver.roundAfter(hour);
       }
-      expect([...new Set(receiver.indexes)]).toEqual(upTo(receiver.newest));
+      expect([...new Set(receiver.indexes)]).toEqual(upTo(receiver.lastIndex));
     };
     await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), run), { numRuns: 100 });
   }, 600_000);

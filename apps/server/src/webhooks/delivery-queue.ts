@@ -1,12 +1,12 @@
 import type { WebhookProgress } from './commands/record-webhook-progress.command';
-import { delayAfter, disableAfterMs, isAccepted, isGone } from './retries.rules';
+import { retryDelayMs, disableAfterMs, isAccepted, isGone } from './retries.rules';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import type { EventBatch } from './project-events';
 import type { WebhookEvent } from './webhook-message';
 import type { WebhookSenderEntity } from './webhook-sender.entity';
 import type { WebhookEntity } from './webhook.entity';
 import type { AttemptResult } from './webhook-requests';
-import { isWaiting, maxRetainedDeliveries, maxPendingDeliveries } from './webhook.rules';
+import { isPending, maxRetainedDeliveries, maxPendingDeliveries } from './webhook.rules';
 
 type Delivery = WebhookProgress['deliveries'][number];
 
@@ -18,9 +18,9 @@ export interface DeliveryContext {
   eventFor(event: WebhookEvent): WebhookEvent | undefined;
   post(event: WebhookEvent): Promise<AttemptResult>;
   /** Reads an event again in the form in which it was delivered. */
-  find(delivery: Pick<Delivery, 'index' | 'type'>): Promise<WebhookEvent | undefined>;
+  findEvent(delivery: Pick<Delivery, 'index' | 'type'>): Promise<WebhookEvent | undefined>;
   /** Called when the queue can take more events. */
-  onRoom(): void;
+  onNeedsEvents(): void;
   /** Milliseconds since the epoch. */
   now(): number;
   /** A random number between 0 and 1. */
@@ -76,7 +76,7 @@ export class DeliveryQueue {
     this.#position = this.#cursor = position;
     this.#failingSince = failingSince;
     this.#pausedUntil = pausedUntil;
-    for (const delivery of deliveries) if (isWaiting(delivery)) this.schedule(delivery);
+    for (const delivery of deliveries) if (isPending(delivery)) this.schedule(delivery);
   }
 
   /** Why the webhook must be disabled, if it must. */
@@ -103,7 +103,7 @@ export class DeliveryQueue {
     this.#queue = [...events];
     this.#cursor = upTo;
     this.#hasMore = upTo < appliedIndex;
-    this.work();
+    this.sendDue();
   }
 
   /** Schedules a delivery that a user requested, or that was pending when this node became the leader. */
@@ -121,7 +121,7 @@ export class DeliveryQueue {
   }
 
   /** Starts the deliveries that are due. */
-  work(): void {
+  sendDue(): void {
     if (!this.#isSending.firstAttempts) void this.#sendNext();
     if (!this.#isSending.retries) void this.#sendRetries();
   }
@@ -183,7 +183,7 @@ export class DeliveryQueue {
       if (subscribed) {
         const { index, type } = subscribed;
         const delivery = this.#recordAttempt({ index, type, attempts: 0 }, await this.context.post(subscribed));
-        if (isWaiting(delivery)) this.#unrecordedRetries.set(index, delivery);
+        if (isPending(delivery)) this.#unrecordedRetries.set(index, delivery);
         else this.#unrecordedSuccesses = [...this.#unrecordedSuccesses, delivery].slice(-maxRetainedDeliveries);
       }
       this.#queue.shift();
@@ -192,13 +192,13 @@ export class DeliveryQueue {
     this.#isSending.firstAttempts = false;
     if (this.#queue.length > 0) return;
     this.#position = this.#cursor;
-    if (this.#hasMore) this.context.onRoom();
+    if (this.#hasMore) this.context.onNeedsEvents();
   }
 
   async #sendRetries(): Promise<void> {
     this.#isSending.retries = true;
     for (let due = this.#nextDue(); due && this.#canSend; due = this.#nextDue()) {
-      const event = await this.context.find(due).catch(() => undefined);
+      const event = await this.context.findEvent(due).catch(() => undefined);
       // The database is unavailable. The next round retries.
       if (!event) break;
       this.#unrecordedRetries.set(due.index, this.#recordAttempt(due, await this.context.post(event)));
@@ -232,7 +232,7 @@ export class DeliveryQueue {
     if (isGone(result)) this.#disableReason = 'gone';
     else if (now - Date.parse(this.#failingSince) >= disableAfterMs) this.#disableReason = 'failing';
     if (pauseMs !== undefined) this.#pausedUntil = new Date(Math.max(this.#pauseEndsAt, now + pauseMs)).toISOString();
-    const backoffAt = new Date(now + delayAfter(attempts, this.context.random())).toISOString();
+    const backoffAt = new Date(now + retryDelayMs(attempts, this.context.random())).toISOString();
     const delivery = { ...attempt, nextAttemptAt: pauseMs === undefined ? backoffAt : this.#pausedUntil };
     this.#pendingRetries.set(index, delivery);
     return delivery;

@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { RequestEventType } from '../change-requests/core/request-event.entity';
-import { visibleNote } from '../change-requests/event-notes';
+import { filterEventNote } from '../change-requests/event-notes';
 import type { EventChangeRequest, WebhookEvent } from './webhook-message';
 import type { EventType } from './webhook.rules';
 
@@ -15,7 +15,7 @@ export interface EventRange {
    */
   readonly withUnchanged?: boolean;
   /** All projects that the webhook covers. Defaults to this project only. */
-  readonly visible?: ReadonlySet<string>;
+  readonly coveredProjectIds?: ReadonlySet<string>;
 }
 
 export interface EventBatch {
@@ -122,7 +122,7 @@ interface RequestRow extends EventChangeRequest {
 /** Reads the next batch of a project's events. */
 export async function readProjectEvents(
   transaction: EntityManager,
-  { projectId, after, upTo, withUnchanged = false, visible: coveredProjectIds = new Set([projectId]) }: EventRange,
+  { projectId, after, upTo, withUnchanged = false, coveredProjectIds = new Set([projectId]) }: EventRange,
 ): Promise<EventBatch> {
   let end = upTo;
   /** If a query hits its limit, the following queries must not read past its last index. */
@@ -156,7 +156,7 @@ export async function readProjectEvents(
   }
   for (const row of requestRows) {
     const index = Number(row.index);
-    const note = await visibleNote(transaction, { ...row, requestId: row.request_id, index }, coveredProjectIds);
+    const note = await filterEventNote(transaction, { ...row, requestId: row.request_id, index }, coveredProjectIds);
     events.set(index, toRequestEvent({ ...row, note }, projectId, events.get(index)));
   }
   const complete = [...events.values()].filter(({ index }) => index <= end);

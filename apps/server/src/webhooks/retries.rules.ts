@@ -10,7 +10,7 @@ const jitter = 0.2;
 export const disableAfterMs = 5 * 24 * hour;
 
 /** Returns the delay after this many attempts. `random` is between 0 and 1. */
-export const delayAfter = (attempts: number, random: number): number =>
+export const retryDelayMs = (attempts: number, random: number): number =>
   Math.round((delaysMs[Math.min(attempts, delaysMs.length) - 1] ?? 0) * (1 + jitter * random));
 
 /** Any 2xx status means that the receiver accepted the message. */

@@ -49,7 +49,7 @@ export class WebhookBodies {
     const projectIds = new Set(changes.map((change) => change.projectId ?? projectId));
     const names: ChatNames = {
       actor: actorId === null ? null : (actor ?? 'A deleted user'),
-      places: Array.from(projectIds.size === 0 ? [projectId] : projectIds, (id) => projectLabel(state, id)),
+      projects: Array.from(projectIds.size === 0 ? [projectId] : projectIds, (id) => projectLabel(state, id)),
     };
     return JSON.stringify({ text: formatChatMessage(event, names, link) });
   }

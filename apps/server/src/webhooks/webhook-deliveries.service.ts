@@ -3,7 +3,7 @@ import type { Page, PageQuery } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
-import { roleFinder } from '../configs/impact-visibility.rules';
+import { createRoleLookup } from '../configs/impact-visibility.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { redeliverWebhook } from './commands/redeliver-webhook.command';
 import { testWebhook } from './commands/test-webhook.command';
@@ -14,7 +14,7 @@ import type { WebhookEvent } from './webhook-message';
 import { WebhookMessageIds } from './webhook-message-ids';
 import { scopeOf } from './webhook-scope.rules';
 import { WebhookUrls } from './webhook-urls';
-import { deliveriesOf, isWaiting, pauseOf, requireWebhook, viewOf } from './webhook.rules';
+import { deliveriesOf, isPending, pauseOf, requireWebhook, viewOf } from './webhook.rules';
 import type { WebhookDeliveryDto, WebhookMessageDto } from './webhooks.dto';
 
 /**
@@ -57,9 +57,9 @@ export class WebhookDeliveriesService {
     const { state } = this.consensus;
     const webhook = requireWebhook(state, projectId, webhookId);
     const delivery = this.#find(webhookId, deliveryId);
-    const event = (await this.history.at(scopeOf(state, webhook), delivery)) ?? reject('delivery-not-found');
+    const event = (await this.history.findEvent(scopeOf(state, webhook), delivery)) ?? reject('delivery-not-found');
     this.#requireVisible(event, context);
-    return { ...this.#toDto(delivery), url: this.urls.show(webhook), body: this.bodies.of(webhook, event) };
+    return { ...this.#toDto(delivery), url: this.urls.toDisplayUrl(webhook), body: this.bodies.of(webhook, event) };
   }
 
   async test(projectId: string, webhookId: string, context: RequestContext): Promise<WebhookDeliveryDto> {
@@ -78,7 +78,7 @@ export class WebhookDeliveriesService {
     const scope = scopeOf(state, requireWebhook(state, projectId, webhookId));
     const { index, type } = this.#find(webhookId, deliveryId);
     // The caller may have pointed the webhook at their own receiver since the event, so check that they may see it.
-    const event = scope.environmentIds.length > 0 ? await this.history.at(scope, { index, type }) : undefined;
+    const event = scope.environmentIds.length > 0 ? await this.history.findEvent(scope, { index, type }) : undefined;
     if (event) this.#requireVisible(event, context);
     const { result } = await this.consensus.execute(redeliverWebhook, { projectId, webhookId, index }, context);
     return this.#toDto(result);
@@ -86,7 +86,7 @@ export class WebhookDeliveriesService {
 
   /** A project administrator may have no role in some of the project's environments. */
   #requireVisible({ projectId, changes = [] }: WebhookEvent, context: RequestContext): void {
-    const roleIn = roleFinder(this.consensus.state, context);
+    const roleIn = createRoleLookup(this.consensus.state, context);
     if ([projectId, ...changes.flatMap((change) => change.projectId ?? [])].some((id) => roleIn(id) === null))
       reject('forbidden', 'This delivery concerns an environment in which you have no role.');
   }
@@ -98,7 +98,7 @@ export class WebhookDeliveriesService {
 
   #toDto(delivery: WebhookDeliveryEntity): WebhookDeliveryDto {
     const { webhookId, index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt, lastDurationMs } = delivery;
-    const status = isWaiting(delivery) ? 'waiting' : 'delivered';
+    const status = isPending(delivery) ? 'waiting' : 'delivered';
     const pausedUntil = pauseOf(this.consensus.state, webhookId) ?? '';
     return {
       id: this.ids.of(webhookId, index),

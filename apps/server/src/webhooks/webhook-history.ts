@@ -62,7 +62,7 @@ export class WebhookHistory {
   }
 
   /** Reads an event again in the form in which it was delivered. */
-  async at(
+  async findEvent(
     scope: WebhookScope,
     { index, type }: Pick<WebhookEvent, 'index'> & { readonly type: string },
   ): Promise<WebhookEvent | undefined> {
@@ -99,7 +99,7 @@ function planRead(input: HistoryRange, removedEnvironmentIds: readonly string[])
   const ids = [...new Set([...environmentIds, ...removedEnvironmentIds])].sort();
   const coveredProjectIds = new Set([projectId, ...ids]);
   return {
-    ranges: Array.from(coveredProjectIds, (id) => ({ ...range, projectId: id, visible: coveredProjectIds })),
+    ranges: Array.from(coveredProjectIds, (id) => ({ ...range, projectId: id, coveredProjectIds })),
     isMerged: true,
   };
 }

@@ -1,6 +1,6 @@
 import { Webhook } from 'standardwebhooks';
 import type { WebhookEvent } from './webhook-message';
-import { bodyOf, messageIdOf, mintSecret, signHeaders, eventFor } from './webhook-message';
+import { bodyOf, messageIdOf, generateSecret, signHeaders, eventFor } from './webhook-message';
 
 const event: WebhookEvent = {
   type: 'config.changed',
@@ -16,11 +16,11 @@ describe('a webhook message', () => {
   const body = bodyOf(event);
 
   it('passes Standard Webhooks verification with each of its secrets, and with no other', () => {
-    const secrets = [mintSecret(), mintSecret()];
+    const secrets = [generateSecret(), generateSecret()];
     const headers = signHeaders(id, body, secrets, Date.now());
     const verify = (secret: string, text = body) => new Webhook(secret).verify(text, headers);
     for (const secret of secrets) expect(verify(secret)).toEqual(JSON.parse(body));
-    expect(() => verify(mintSecret())).toThrow('No matching signature found');
+    expect(() => verify(generateSecret())).toThrow('No matching signature found');
     expect(() => verify(secrets[0] ?? '', body.replace('app', 'api'))).toThrow('No matching signature found');
     expect(headers['webhook-signature']).toMatch(/^v1,\S{44} v1,\S{44}$/);
   });

@@ -64,7 +64,7 @@ export const messageIdOf = (clusterId: string, webhookId: string, index: number)
 const secretPrefix = 'whsec_';
 const secretBytes = 32;
 
-export const mintSecret = (): string => secretPrefix + randomBytes(secretBytes).toString('base64');
+export const generateSecret = (): string => secretPrefix + randomBytes(secretBytes).toString('base64');
 
 /** Returns the Standard Webhooks 1.0.0 headers, with one signature per secret. */
 export function signHeaders(

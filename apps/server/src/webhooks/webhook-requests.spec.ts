@@ -9,7 +9,7 @@ const message = [{ 'webhook-id': 'one' }, '{"type":"webhook.test"}'] as const;
 /** Every name resolves to loopback, where only the test's receiver listens. */
 const resolver = {
   resolve: () => Promise.resolve(['127.0.0.1']),
-  resolveKnown: () => Promise.resolve(['127.0.0.1']),
+  resolveAllowedHost: () => Promise.resolve(['127.0.0.1']),
 } as Partial<HostResolver> as HostResolver;
 
 describe('WebhookRequests', () => {
@@ -28,7 +28,7 @@ describe('WebhookRequests', () => {
 
   it('delivers messages and reuses the connection', async () => {
     const ports = new Set<number | undefined>();
-    receiver.answer = (response) => {
+    receiver.respond = (response) => {
       ports.add(response.socket?.remotePort);
       response.writeHead(202).end('thank you');
     };
@@ -47,7 +47,7 @@ describe('WebhookRequests', () => {
 
   it('does not follow redirects', async () => {
     const other = await WebhookReceiver.start();
-    receiver.answer = (response) => void response.writeHead(307, { location: other.url }).end();
+    receiver.respond = (response) => void response.writeHead(307, { location: other.url }).end();
     await expect(requests.post(urlAt('hooks.test'), ...message)).resolves.toEqual({ result: '307' });
     expect(other.received).toEqual([]);
     await other.stop();
@@ -66,7 +66,7 @@ describe('WebhookRequests', () => {
     jest.useFakeTimers({
       doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask', 'performance', 'Date', 'setInterval'],
     });
-    const arrived = new Promise<void>((resolve) => (receiver.answer = () => resolve()));
+    const arrived = new Promise<void>((resolve) => (receiver.respond = () => resolve()));
     const result = requests.post(urlAt('hooks.test'), ...message);
     await arrived;
     jest.advanceTimersByTime(15_000);
@@ -75,10 +75,10 @@ describe('WebhookRequests', () => {
   });
 
   it('limits the size of response headers and how much of the body it drains', async () => {
-    receiver.answer = (response) => void response.writeHead(200, { 'x-long': 'x'.repeat(20_000) }).end();
+    receiver.respond = (response) => void response.writeHead(200, { 'x-long': 'x'.repeat(20_000) }).end();
     await expect(requests.post(urlAt('hooks.test'), ...message)).resolves.toEqual({ result: 'HPE_HEADER_OVERFLOW' });
     const closed = new Promise<void>((resolve) => {
-      receiver.answer = (response) => {
+      receiver.respond = (response) => {
         response.once('close', resolve);
         const writeMore = (): void => {
           while (!response.destroyed && response.write('x'.repeat(10_000)));
@@ -94,7 +94,7 @@ describe('WebhookRequests', () => {
 
   it('aborts requests on shutdown without resolving them', async () => {
     const closed = new Promise<void>((resolve) => {
-      receiver.answer = (response) => void response.once('close', resolve);
+      receiver.respond = (response) => void response.once('close', resolve);
     });
     let isSettled = false;
     void requests.post(urlAt('hooks.test'), ...message).then(() => (isSettled = true));

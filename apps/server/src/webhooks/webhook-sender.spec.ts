@@ -43,7 +43,7 @@ function aSender(
   const { consensus, events } = aConsensus(machine);
   const sent: { readonly url: string; readonly headers: Readonly<Record<string, string>> }[] = [];
   const history = {
-    at: (_scope: unknown, { index: at }: WebhookEvent) => Promise.resolve(eventLog.find(({ index }) => index === at)),
+    findEvent: (_scope: unknown, { index: at }: WebhookEvent) => Promise.resolve(eventLog.find(({ index }) => index === at)),
     read: (ranges: readonly HistoryRange[]) =>
       Promise.resolve(
         ranges.map(({ after, upTo }) => ({
@@ -161,7 +161,7 @@ describe('WebhookSender', () => {
     expect(sentTo('hook')).toBe(1);
     change(1);
     await round();
-    expect([sentTo('hook'), sender.failing]).toEqual([2, 0]);
+    expect([sentTo('hook'), sender.failingCount]).toEqual([2, 0]);
   });
 
   it.each([

@@ -58,7 +58,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
   ) {}
 
   /** The number of webhooks whose last attempt failed. Always 0 unless this node is the leader. */
-  get failing(): number {
+  get failingCount(): number {
     return this.#isLeaderIn(this.#term) ? [...this.#queues.values()].filter(({ isFailing }) => isFailing).length : 0;
   }
 
@@ -79,7 +79,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     this.#term = term;
     this.#closeQueues();
     this.#openQueues();
-    for (const queue of this.#queues.values()) queue.work();
+    for (const queue of this.#queues.values()) queue.sendDue();
     void this.#refill();
     await this.#recordProgress();
     await this.#disableFailedWebhooks();
@@ -121,8 +121,8 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
         return eventFor(event, ({ type, webhookId: subjectId }) => subjectId !== webhookId && types.includes(type));
       },
       post: (event) => this.#post(webhookId, event),
-      find: (delivery) => this.#findEvent(webhookId, delivery),
-      onRoom: () => void this.#refill(),
+      findEvent: (delivery) => this.#findEvent(webhookId, delivery),
+      onNeedsEvents: () => void this.#refill(),
       now: () => this.consensus.now,
       random: Math.random,
     };
@@ -156,7 +156,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
   async #findEvent(webhookId: string, delivery: Pick<WebhookDeliveryEntity, 'index' | 'type'>) {
     const { state } = this.consensus;
     const webhook = state.of(webhooks).get(webhookId);
-    return webhook && this.history.at(scopeOf(state, webhook), delivery);
+    return webhook && this.history.findEvent(scopeOf(state, webhook), delivery);
   }
 
   /** Reads more events for all queues that need them, in one batch. */

@@ -31,7 +31,7 @@ export function applyV2Settings(
 ): WebhookRow {
   const environmentsSince = webhook.environmentsSince ?? null;
   const includesEnvironments = includeEnvironments ?? environmentsSince !== null;
-  if (includesEnvironments && environmentsSince === null) requireAdminEverywhere(state, webhook, context);
+  if (includesEnvironments && environmentsSince === null) requireAdminInEnvironments(state, webhook, context);
   return state.of(webhooks).put({
     ...webhook,
     format: format === 'slack' ? format : null,
@@ -43,7 +43,7 @@ export function applyV2Settings(
  * Requires the admin role in each environment of the project, because a project admin may have no access to an
  * environment such as production.
  */
-export function requireAdminEverywhere(state: StateView, { projectId }: WebhookRow, context: Caller): void {
+export function requireAdminInEnvironments(state: StateView, { projectId }: WebhookRow, context: Caller): void {
   if (requireActor(state, context).isAdmin) return;
   for (const environment of environmentsOf(state, projectId))
     if (roleOf(state, context, environment.projectId) !== 'admin')

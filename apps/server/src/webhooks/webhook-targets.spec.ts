@@ -10,7 +10,7 @@ function setUp(dnsResults: readonly (readonly string[])[], allowed: readonly str
     queries.push(`${kind} ${name}`);
     return Promise.resolve(dnsResults[Math.min(queries.length, dnsResults.length) - 1] ?? []);
   };
-  const resolver = { resolve: next('dns'), resolveKnown: next('system') } as Partial<HostResolver> as HostResolver;
+  const resolver = { resolve: next('dns'), resolveAllowedHost: next('system') } as Partial<HostResolver> as HostResolver;
   const targets = new WebhookTargets(resolver, { webhookAllowedHosts: allowed });
   const lookup = (name: string) =>
     new Promise<string | readonly LookupAddress[]>((resolve) =>
@@ -27,7 +27,7 @@ describe('WebhookTargets', () => {
     'https://a:b@hooks.example.com/',
   ])('rejects %s', async (url) => {
     const { targets, queries } = setUp([['1.1.1.1']]);
-    await expect(targets.require(url)).rejects.toMatchObject({ code: 'validation-failed' });
+    await expect(targets.requireAllowedUrl(url)).rejects.toMatchObject({ code: 'validation-failed' });
     expect(queries).toEqual([]);
   });
 
@@ -37,14 +37,14 @@ describe('WebhookTargets', () => {
     ['https://localhost/', 'webhook-address-refused'],
   ])('rejects %s with a hint about WEBHOOK_ALLOWED_HOSTS', async (url, code) => {
     const { targets } = setUp([]);
-    const rejection: unknown = await targets.require(url).catch((error: unknown) => error);
+    const rejection: unknown = await targets.requireAllowedUrl(url).catch((error: unknown) => error);
     expect(rejection).toMatchObject({ code });
     expect(JSON.stringify((rejection as Rejected).detail)).toContain('WEBHOOK_ALLOWED_HOSTS');
   });
 
   it('normalizes the URL', async () => {
     const { targets } = setUp([['1.1.1.1']]);
-    await expect(targets.require('HTTPS:\\\\Hooks.Example.com')).resolves.toBe('https://hooks.example.com/');
+    await expect(targets.requireAllowedUrl('HTTPS:\\\\Hooks.Example.com')).resolves.toBe('https://hooks.example.com/');
   });
 
   it.each([
@@ -55,13 +55,13 @@ describe('WebhookTargets', () => {
   ])('rejects a name %s, both on creation and on delivery', async (_label, addresses) => {
     const { targets, lookup } = setUp([addresses]);
     const refused = { code: 'webhook-address-refused' };
-    await expect(targets.require('https://hooks.example.com/')).rejects.toMatchObject(refused);
+    await expect(targets.requireAllowedUrl('https://hooks.example.com/')).rejects.toMatchObject(refused);
     await expect(lookup('hooks.example.com')).resolves.toBe('webhook-address-refused');
   });
 
   it('checks the addresses that it connects to, in case DNS has changed', async () => {
     const { targets, queries, lookup } = setUp([['1.1.1.1'], ['2606:4700:4700::1111', '1.1.1.1'], ['127.0.0.1']]);
-    await targets.require('https://hooks.example.com/');
+    await targets.requireAllowedUrl('https://hooks.example.com/');
     await expect(lookup('hooks.example.com')).resolves.toEqual([
       { address: '2606:4700:4700::1111', family: 6 },
       { address: '1.1.1.1', family: 4 },
@@ -72,11 +72,11 @@ describe('WebhookTargets', () => {
 
   it('allows private addresses and HTTP for allowed hosts, and uses the system resolver for them', async () => {
     const { targets, queries, lookup } = setUp([['10.0.0.1']], ['hooks.internal', '::1']);
-    await targets.require('http://hooks.internal:8080/');
-    await targets.require('http://[::1]:8080/');
+    await targets.requireAllowedUrl('http://hooks.internal:8080/');
+    await targets.requireAllowedUrl('http://[::1]:8080/');
     await expect(lookup('hooks.internal')).resolves.toEqual([{ address: '10.0.0.1', family: 4 }]);
     expect(queries).toEqual(['system hooks.internal', 'system hooks.internal']);
-    await expect(targets.require('http://sub.hooks.internal/')).rejects.toMatchObject({ code: 'validation-failed' });
-    await expect(targets.require('https://10.0.0.1/')).rejects.toMatchObject({ code: 'webhook-address-refused' });
+    await expect(targets.requireAllowedUrl('http://sub.hooks.internal/')).rejects.toMatchObject({ code: 'validation-failed' });
+    await expect(targets.requireAllowedUrl('https://10.0.0.1/')).rejects.toMatchObject({ code: 'webhook-address-refused' });
   });
 });

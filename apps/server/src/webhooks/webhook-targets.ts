@@ -22,7 +22,7 @@ export class HostResolver {
   }
 
   /** Resolves a name allowed by the operator, which may be in the machine's hosts file. */
-  async resolveKnown(name: string): Promise<readonly string[]> {
+  async resolveAllowedHost(name: string): Promise<readonly string[]> {
     const entries = await lookup(name, { all: true }).catch(() => []);
     return entries.map(({ address }) => address);
   }
@@ -43,7 +43,7 @@ export class WebhookTargets {
   }
 
   /** Returns the normalized URL. Rejects if it is invalid, or if its host currently resolves to a forbidden address. */
-  async require(text: string): Promise<string> {
+  async requireAllowedUrl(text: string): Promise<string> {
     const { hostname, href } = this.urlOf(text);
     await this.addressesOf(hostname);
     return href;
@@ -68,7 +68,7 @@ export class WebhookTargets {
       literal !== undefined
         ? [literal]
         : isAllowed
-          ? await this.resolver.resolveKnown(hostname)
+          ? await this.resolver.resolveAllowedHost(hostname)
           : await this.resolver.resolve(hostname);
     const hint = isAllowed ? '' : ` To use a private host, add it to ${allowedHostsSetting}.`;
     if (addresses.length === 0) reject('webhook-address-refused', `${hostname} could not be resolved.${hint}`);

@@ -31,7 +31,7 @@ function aCluster(clusterVersion = 4) {
   const nodeWith = (keys: string) => {
     const { keyring } = secretsOf(consensus, events, keys);
     const urls = new WebhookUrls(consensus, {} as LeaderTasks, keyring);
-    const targets = { require: (text: string) => Promise.resolve(text) } as WebhookTargets;
+    const targets = { requireAllowedUrl: (text: string) => Promise.resolve(text) } as WebhookTargets;
     return { keyring, urls, service: new WebhooksService(consensus, targets, urls, { maxResponseBytes: 1_000_000 }) };
   };
   const stored = (id = 'chat') => machine.state.withDeleted(webhooks).get(id) as WebhookEntity;
@@ -83,7 +83,7 @@ describe('the URL of a chat webhook', () => {
     const { urls, service, keyring } = nodeWith(newKey);
     await urls.perform();
     expect(service.get('shop', 'chat').url).toBe('https://chat.example.com/#encrypted');
-    const { undecryptable } = await new KeyInventory(webhooksFeature.encrypted ?? [], keyring).take(machine.state);
+    const { undecryptable } = await new KeyInventory(webhooksFeature.encrypted ?? [], keyring).scan(machine.state);
     expect(undecryptable).toEqual([{ noun: 'webhook URL', kid: 'old', count: 1 }]);
     expect(nodeWith(oldKey).service.get('shop', 'chat').url).toBe(url);
   });

@@ -55,7 +55,7 @@ export class WebhookUrls implements LeaderTask, OnModuleInit {
    * Returns the URL for API responses. If the key is missing, returns a placeholder with a fragment, so that a client
    * cannot overwrite the real URL by sending it back.
    */
-  show(stored: StoredUrl): string {
+  toDisplayUrl(stored: StoredUrl): string {
     return this.decrypt(stored) ?? withFragment(stored.url, 'encrypted');
   }
 

@@ -91,12 +91,12 @@ export function pauseOf(state: StateView, webhookId: string): string | null {
 export const deliveriesOf = (state: StateView, webhookId: string): readonly WebhookDeliveryEntity[] =>
   [...state.of(webhookDeliveries).list('byWebhook', [webhookId])].sort((a, b) => a.index - b.index);
 
-export const isWaiting = ({ nextAttemptAt }: Pick<WebhookDeliveryEntity, 'nextAttemptAt'>): boolean =>
+export const isPending = ({ nextAttemptAt }: Pick<WebhookDeliveryEntity, 'nextAttemptAt'>): boolean =>
   nextAttemptAt !== null;
 
 /** Keeps only the most recent successful deliveries. */
 export function pruneDelivered(state: WritableState, webhookId: string): void {
-  const delivered = deliveriesOf(state, webhookId).filter((delivery) => !isWaiting(delivery));
+  const delivered = deliveriesOf(state, webhookId).filter((delivery) => !isPending(delivery));
   for (const { index } of delivered.slice(0, Math.max(0, delivered.length - maxRetainedDeliveries)))
     state.of(webhookDeliveries).delete(webhookId, String(index));
 }

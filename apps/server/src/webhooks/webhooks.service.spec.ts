@@ -14,7 +14,7 @@ import { webhooksFeature } from './webhooks.feature';
 import { WebhooksService } from './webhooks.service';
 
 const targets = {
-  require: () => Promise.reject(new Error('unexpected address lookup')),
+  requireAllowedUrl: () => Promise.reject(new Error('unexpected address lookup')),
 } as Partial<WebhookTargets> as WebhookTargets;
 
 it('shows no next attempt for a pending delivery while the webhook is disabled', () => {

@@ -17,8 +17,8 @@ import { deleteWebhook } from './commands/delete-webhook.command';
 import { restoreWebhook } from './commands/restore-webhook.command';
 import { rotateWebhookSecret } from './commands/rotate-webhook-secret.command';
 import { updateWebhook } from './commands/update-webhook.command';
-import { mintSecret } from './webhook-message';
-import { requireAdminEverywhere } from './webhook-settings.rules';
+import { generateSecret } from './webhook-message';
+import { requireAdminInEnvironments } from './webhook-settings.rules';
 import { WebhookTargets } from './webhook-targets';
 import { WebhookUrls } from './webhook-urls';
 import type { WebhookEntity } from './webhook.entity';
@@ -72,7 +72,7 @@ export class WebhooksService {
     const { events = defaultEventTypes, description = null, format, includeEnvironments } = dto;
     const url = await this.#validateUrl(dto.url, context);
     this.#requireSupportedEvents(events);
-    const [webhookId, secret] = [randomUUID(), mintSecret()];
+    const [webhookId, secret] = [randomUUID(), generateSecret()];
     const payload = {
       projectId,
       webhookId,
@@ -109,7 +109,7 @@ export class WebhooksService {
 
   previewDeletion(projectId: string, webhookId: string): DeletionPreviewDto {
     const { state } = this.consensus;
-    const url = this.urls.show(requireWebhook(state, projectId, webhookId));
+    const url = this.urls.toDisplayUrl(requireWebhook(state, projectId, webhookId));
     const restorableUntil = projectedRestoreDeadline(state, deleteWebhook, this.consensus.now);
     return { ...unusedPreview(url, restorableUntil), ...projectNamesOf(state, projectId) };
   }
@@ -125,7 +125,7 @@ export class WebhooksService {
   }
 
   async rotateSecret(projectId: string, webhookId: string, context: RequestContext): Promise<RotatedWebhookSecretDto> {
-    const secret = mintSecret();
+    const secret = generateSecret();
     const payload = { projectId, webhookId, secret, ifMatch: ifMatchOf(context, this.#etag(webhookId)) };
     const write = this.consensus.execute(rotateWebhookSecret, payload, context);
     const { result, repeated } = await this.#withEtagInRejection(webhookId, context, write);
@@ -134,7 +134,7 @@ export class WebhooksService {
   }
 
   #view(webhook: WebhookRow): WebhookView {
-    return { ...viewOf(this.consensus.state, webhook), url: this.urls.show(webhook) };
+    return { ...viewOf(this.consensus.state, webhook), url: this.urls.toDisplayUrl(webhook) };
   }
 
   /**
@@ -153,13 +153,13 @@ export class WebhooksService {
     context: RequestContext,
   ): Promise<string | undefined> {
     if (dto.url === undefined || this.consensus.findRepeated(context)) return dto.url;
-    const url = await this.targets.require(dto.url);
+    const url = await this.targets.requireAllowedUrl(dto.url);
     const { state } = this.consensus;
     const webhook = requireWebhook(state, projectId, webhookId);
     const { format, includeEnvironments } = viewOf(state, webhook);
     // Redirecting environment events requires the same roles as subscribing to them.
     if (includeEnvironments && dto.includeEnvironments !== false && url !== this.urls.decrypt(webhook))
-      requireAdminEverywhere(state, webhook, context);
+      requireAdminInEnvironments(state, webhook, context);
     return (dto.format ?? format) === 'slack' ? this.urls.encrypt({ id: webhookId, url }) : url;
   }
 
@@ -168,7 +168,7 @@ export class WebhooksService {
    * resolve differently now.
    */
   async #validateUrl(url: string, context: RequestContext): Promise<string> {
-    return this.consensus.findRepeated(context) ? url : this.targets.require(url);
+    return this.consensus.findRepeated(context) ? url : this.targets.requireAllowedUrl(url);
   }
 
   #withEtagInRejection<T>(webhookId: string, context: RequestContext, write: Promise<T>): Promise<T> {

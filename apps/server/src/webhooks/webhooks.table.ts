@@ -9,7 +9,7 @@ import { WebhookEntity } from './webhook.entity';
 export const webhooks = defineTable<WebhookEntity>()({
   name: 'webhooks',
   entity: WebhookEntity,
-  firstColumns: ['id', 'projectId', 'url', 'description', 'events', 'disabledReason', ...stamps],
+  originalColumns: ['id', 'projectId', 'url', 'description', 'events', 'disabledReason', ...stamps],
   key: ['id'],
   indexes: { byProject: ['projectId'] },
   isRestorable: true,
@@ -22,7 +22,7 @@ export const webhooks = defineTable<WebhookEntity>()({
 export const webhookSenders = defineTable<WebhookSenderEntity>()({
   name: 'webhook_senders',
   entity: WebhookSenderEntity,
-  firstColumns: [
+  originalColumns: [
     'webhookId',
     'secret',
     'previousSecret',
@@ -39,7 +39,7 @@ export const webhookSenders = defineTable<WebhookSenderEntity>()({
 export const webhookDeliveries = defineTable<WebhookDeliveryEntity>()({
   name: 'webhook_deliveries',
   entity: WebhookDeliveryEntity,
-  firstColumns: ['webhookId', 'index', 'type', 'attempts', 'lastAttemptAt', 'lastResult', 'nextAttemptAt', 'modIndex'],
+  originalColumns: ['webhookId', 'index', 'type', 'attempts', 'lastAttemptAt', 'lastResult', 'nextAttemptAt', 'modIndex'],
   key: ['webhookId', 'index'],
   indexes: { byWebhook: ['webhookId'] },
   isHashed: false,

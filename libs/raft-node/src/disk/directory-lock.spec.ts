@@ -136,7 +136,7 @@ describe('lockDirectory', () => {
       pause(3_000);
       for (let attempt = 0; attempt < 2; attempt += 1) {
         expect(() => file.writeAt(0, Buffer.from('lost'))).toThrow(DirectoryInUse);
-        expect(() => watch.assertHeld()).toThrow(DirectoryInUse);
+        expect(() => watch.assertLockHeld()).toThrow(DirectoryInUse);
       }
       expect(readFileSync(join(temp.directory, 'file'))).toEqual(Buffer.alloc(8));
       expect(lostLockMessages).toHaveLength(1);
@@ -149,7 +149,7 @@ describe('lockDirectory', () => {
       const unlock = await lockDirectory(temp.directory, (message) => lostLockMessages.push(message));
       unlinkSync(path());
       pause(6_000);
-      expect(() => unlock.assertHeld()).toThrow(DirectoryInUse);
+      expect(() => unlock.assertLockHeld()).toThrow(DirectoryInUse);
       expect(lostLockMessages).toEqual([expect.stringContaining('is missing')]);
       unlock();
     });
@@ -157,7 +157,7 @@ describe('lockDirectory', () => {
     it('keeps the lock if no other process took it', async () => {
       const unlock = await lockDirectory(temp.directory);
       pause(3_600_000);
-      expect(() => unlock.assertHeld()).not.toThrow();
+      expect(() => unlock.assertLockHeld()).not.toThrow();
       unlock();
     });
   });

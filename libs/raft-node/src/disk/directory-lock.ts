@@ -30,7 +30,7 @@ interface LockOwner {
 /** Call this function to release the lock. */
 export type HeldLock = (() => void) & {
   /** Throws if another process has taken over the lock. Usually costs only one comparison. */
-  assertHeld(): void;
+  assertLockHeld(): void;
 };
 
 /**
@@ -105,7 +105,7 @@ function startHeartbeat(path: string, self: LockOwner, onLost: (message: string)
     const owner = readOwner(path);
     if (typeof owner === 'object' && owner.token === self.token) fs.unlinkSync(path);
   };
-  return Object.assign(unlock, { assertHeld: () => watch.assertHeld() });
+  return Object.assign(unlock, { assertLockHeld: () => watch.assertLockHeld() });
 }
 
 /** Watches this process's lock from another thread. Returns undefined if the directory is not locked. */
@@ -143,7 +143,7 @@ export class LockWatch {
   /**
    * Calls `onLost` and throws if another process has the lock. Costs only a comparison if the last check was recent.
    */
-  assertHeld(): void {
+  assertLockHeld(): void {
     if (!this.isLost && performance.now() - this.checkedAt < CHECK_VALID_MS) return;
     if (!this.check()) throw new DirectoryInUse(`This process no longer holds the lock ${this.path}.`);
   }

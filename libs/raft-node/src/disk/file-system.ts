@@ -24,10 +24,10 @@ export interface FileSystem {
 }
 
 /**
- * Unlocks a directory. `assertHeld`, which only the real file system provides, throws if another process has taken over
+ * Unlocks a directory. `assertLockHeld`, which only the real file system provides, throws if another process has taken over
  * the lock.
  */
-export type Unlock = (() => void) & { readonly assertHeld?: () => void };
+export type Unlock = (() => void) & { readonly assertLockHeld?: () => void };
 
 export interface OpenFile {
   readonly size: number;

@@ -6,7 +6,7 @@ import type { FileSystem, OpenFile, Unlock } from './file-system';
 
 const ZEROES = Buffer.alloc(1 << 20);
 
-type Lock = Pick<LockWatch, 'assertHeld'> | undefined;
+type Lock = Pick<LockWatch, 'assertLockHeld'> | undefined;
 
 class RealFile implements OpenFile {
   constructor(
@@ -28,7 +28,7 @@ class RealFile implements OpenFile {
   }
 
   writeAt(position: number, bytes: Uint8Array): void {
-    this.lock?.assertHeld();
+    this.lock?.assertLockHeld();
     let written = 0;
     while (written < bytes.byteLength) {
       written += fs.writeSync(this.descriptor, bytes, written, bytes.byteLength - written, position + written);

@@ -1,6 +1,6 @@
 import type { Entry } from '@config-guardian/raft';
 import type { CommittedEntry, LogConsumer } from '../replicated-log';
-import { HEADER_BYTES, timeOf } from './command-header';
+import { HEADER_BYTES, timestampOf } from './command-header';
 
 /** Small enough that a batch does not block the event loop noticeably. */
 const MAX_BATCH_ENTRIES = 256;
@@ -34,7 +34,7 @@ export class ApplyQueue<Result> {
     return this.running === undefined;
   }
 
-  async idle(): Promise<void> {
+  async waitUntilIdle(): Promise<void> {
     while (this.running !== undefined) await this.running;
   }
 
@@ -108,7 +108,7 @@ export function toCommittedEntry(entry: Entry): CommittedEntry {
   const { index, term } = entry;
   switch (entry.type) {
     case 'command':
-      return { index, term, at: timeOf(entry.data), data: entry.data.subarray(HEADER_BYTES), membership: null };
+      return { index, term, at: timestampOf(entry.data), data: entry.data.subarray(HEADER_BYTES), membership: null };
     case 'no-op':
       return { index, term, at: 0, data: null, membership: null };
     case 'configuration':

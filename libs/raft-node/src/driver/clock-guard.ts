@@ -45,7 +45,7 @@ export class ClockGuard {
   }
 
   /** Returns false while this leader is trying to transfer leadership because its clock jumped. */
-  mayStamp(): boolean {
+  canTimestampEntries(): boolean {
     this.check();
     return this.distrustedUntil === undefined;
   }

@@ -1,4 +1,4 @@
-import { logMemory } from './log-memory';
+import { allocateLogMemory } from './log-memory';
 
 /**
  * A command entry's data starts with a 20-byte little-endian header: the leader's timestamp (8 bytes, milliseconds
@@ -16,7 +16,7 @@ const backingBuffers = new WeakMap<Uint8Array, Buffer>();
  * Allocates a buffer for a large proposal. The log uses it without copying, so it must not be modified after `propose`.
  * Copying a large command would take longer than all other processing of it.
  */
-export function proposalMemory(length: number): Buffer {
+export function allocateProposal(length: number): Buffer {
   const backingBuffer = Buffer.from(new SharedArrayBuffer(HEADER_BYTES + length));
   const data = backingBuffer.subarray(HEADER_BYTES);
   backingBuffers.set(data, backingBuffer);
@@ -28,7 +28,7 @@ export function withHeader(origin: number, sequence: number, data: Uint8Array): 
   const preallocated = backingBuffers.get(data);
   // If the same buffer is proposed again it must be copied, because each proposal needs its own header.
   backingBuffers.delete(data);
-  const command = preallocated ?? logMemory(HEADER_BYTES + data.byteLength);
+  const command = preallocated ?? allocateLogMemory(HEADER_BYTES + data.byteLength);
   command.fill(0, 0, 8);
   command.writeUIntLE(origin, 8, 6);
   command.writeUIntLE(sequence, 14, 6);
@@ -36,13 +36,13 @@ export function withHeader(origin: number, sequence: number, data: Uint8Array): 
   return command;
 }
 
-export function stamp(command: Buffer, at: number): void {
+export function writeTimestamp(command: Buffer, at: number): void {
   command.writeUInt32LE(at % UINT32_RANGE, 0);
   command.writeUInt32LE(Math.floor(at / UINT32_RANGE), 4);
 }
 
 /** Reads individual bytes, because creating a view for each entry would take longer than everything else done here. */
-export function timeOf(command: Uint8Array): number {
+export function timestampOf(command: Uint8Array): number {
   return readUint32(command, 0) + readUint32(command, 4) * UINT32_RANGE;
 }
 

@@ -1,8 +1,8 @@
 import type { RawNode, Ready } from '@config-guardian/raft';
 
-export interface LoopWork {
+export interface CoreLoopHandlers {
   /** Passes buffered input to the core. */
-  gather(): void;
+  flushInput(): void;
   process(ready: Ready): void;
   fail(error: unknown): void;
 }
@@ -18,11 +18,11 @@ export class CoreLoop {
 
   constructor(
     private readonly node: RawNode,
-    private readonly handlers: LoopWork,
+    private readonly handlers: CoreLoopHandlers,
   ) {}
 
   /** Schedules a turn to run after all events that are already pending in the event loop. */
-  wake(): void {
+  scheduleTurn(): void {
     if (this.isScheduled || this.isEnded) return;
     this.isScheduled = true;
     setImmediate(() => this.turn());
@@ -36,14 +36,14 @@ export class CoreLoop {
     } catch (error) {
       return this.handlers.fail(error);
     }
-    this.wake();
+    this.scheduleTurn();
   }
 
   turn(): void {
     this.isScheduled = false;
     if (this.isEnded) return;
     try {
-      this.handlers.gather();
+      this.handlers.flushInput();
       while (!this.isEnded && this.node.hasReady()) this.handlers.process(this.node.ready());
     } catch (error) {
       this.handlers.fail(error);

@@ -1,4 +1,4 @@
-import { logMemory } from './log-memory';
+import { allocateLogMemory } from './log-memory';
 
 /**
  * Encodes several proposals as one request to the leader. Each is its length (u32, little-endian) followed by the
@@ -17,7 +17,7 @@ export function encodeForwarded(commands: readonly Uint8Array[]): Buffer {
 
 /** Copies the body, because the commands outlive the request's buffer in the log. */
 export function decodeForwarded(body: Uint8Array, minBytes: number, maxBytes: number): Buffer[] {
-  const bytes = logMemory(body.byteLength);
+  const bytes = allocateLogMemory(body.byteLength);
   bytes.set(body);
   const commands: Buffer[] = [];
   for (let offset = 0; offset < bytes.length;) {

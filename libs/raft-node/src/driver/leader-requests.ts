@@ -14,7 +14,7 @@ export type LeaderRequest =
 export interface LeaderRequestContext {
   readonly view: LeaderView;
   readonly clock: Clock;
-  readonly link: Pick<Transport, 'request'> | undefined;
+  readonly transport: Pick<Transport, 'request'> | undefined;
   /** Executes the request on this node, which is the leader. */
   readonly serve: (request: LeaderRequest, deadlineMs: number) => Promise<void>;
 }
@@ -27,7 +27,7 @@ export async function sendToLeader(
   request: LeaderRequest,
   deadlineMs: number,
 ): Promise<void> {
-  const { view, clock, link: transport, serve } = context;
+  const { view, clock, transport, serve } = context;
   for (;;) {
     try {
       if (view.leads) return await serve(request, deadlineMs);
@@ -43,7 +43,7 @@ export async function sendToLeader(
 }
 
 async function send(
-  { clock, link: transport }: LeaderRequestContext,
+  { clock, transport }: LeaderRequestContext,
   to: string,
   request: LeaderRequest,
   deadlineMs: number,

@@ -1,5 +1,5 @@
 import type { Message } from '@config-guardian/raft';
-import { inLogMemory } from './log-memory';
+import { copyToLogMemory } from './log-memory';
 
 const append = (data: Uint8Array): Message => ({
   type: 'append',
@@ -16,7 +16,7 @@ describe('copyToLogMemory', () => {
   const received = Buffer.alloc(65_536, 'other data ');
 
   it('copies a small command, so that the receive buffer is not retained', () => {
-    const stored = inLogMemory(append(received.subarray(100, 800)));
+    const stored = copyToLogMemory(append(received.subarray(100, 800)));
     expect(stored).toEqual(append(received.subarray(100, 800)));
     const [entry] = stored.type === 'append' ? stored.entries : [];
     expect(entry?.type === 'command' && entry.data.buffer).not.toBe(received.buffer);
@@ -24,7 +24,7 @@ describe('copyToLogMemory', () => {
 
   it('does not copy a command that fills most of the receive buffer', () => {
     const message = append(received.subarray(20));
-    const stored = inLogMemory(message);
+    const stored = copyToLogMemory(message);
     const [entry] = stored.type === 'append' ? stored.entries : [];
     expect(entry?.type === 'command' && entry.data.buffer).toBe(received.buffer);
   });

@@ -41,7 +41,7 @@ export class LogWriter {
   }
 
   /** Resolves when there are no writes in progress. */
-  async idle(): Promise<void> {
+  async waitUntilIdle(): Promise<void> {
     while (this.running !== undefined) await this.running;
   }
 

@@ -30,7 +30,7 @@ export class MembershipChanges {
   }
 
   /** Proposes the changes that the core has not accepted yet. */
-  gather(): void {
+  flush(): void {
     for (const pending of [...this.pendingChanges]) {
       if (pending.position !== null) continue;
       const proposal = this.node.proposeConfChange(pending.change);

@@ -50,7 +50,7 @@ export class PeerHandlers<Result> implements TransportHandlers {
     }
   };
 
-  readonly onUnreachable = (nodeId: string): void => this.getRunningMember()?.unreachable(nodeId);
+  readonly onUnreachable = (nodeId: string): void => this.getRunningMember()?.reportUnreachable(nodeId);
 
   readonly onPeer = (): void => undefined;
 }

@@ -1,4 +1,4 @@
-import type { Proposed } from '../replicated-log';
+import type { ProposalResult } from '../replicated-log';
 import { LogError } from '../replicated-log';
 import type { Entry } from '@config-guardian/raft';
 import { sequenceOf, HEADER_BYTES, originOf, withHeader } from './command-header';
@@ -13,14 +13,14 @@ export type Attempt =
   | { readonly state: 'sent'; readonly to: string }
   | { readonly state: 'appended'; readonly index: number; readonly term: number };
 
-export interface Pending<Result> {
-  readonly count: number;
+export interface PendingProposal<Result> {
+  readonly sequence: number;
   readonly command: Buffer;
   readonly deadlineMs: number;
-  readonly resolve: (proposed: Proposed<Result>) => void;
+  readonly resolve: (proposed: ProposalResult<Result>) => void;
   readonly reject: (error: LogError) => void;
   attempt: Attempt;
-  attempts: number;
+  attemptCount: number;
   /** Whether an earlier attempt may be in a log. */
   mayBeLogged: boolean;
 }
@@ -28,7 +28,7 @@ export interface Pending<Result> {
 /** This node's proposals that have no result yet, identified by their command header. */
 export class PendingProposals<Result> {
   // `origin` is a random ID of this process, which tells its proposals apart from those of other processes.
-  private readonly bySequence = new Map<number, Pending<Result>>();
+  private readonly bySequence = new Map<number, PendingProposal<Result>>();
   private readonly origin: number;
   private lastSequence = 0;
   private pendingBytes = 0;
@@ -45,12 +45,12 @@ export class PendingProposals<Result> {
     return this.bySequence.size;
   }
 
-  values(): Iterable<Pending<Result>> {
+  values(): Iterable<PendingProposal<Result>> {
     return this.bySequence.values();
   }
 
-  has(pending: Pending<Result>): boolean {
-    return this.bySequence.has(pending.count);
+  has(pending: PendingProposal<Result>): boolean {
+    return this.bySequence.has(pending.sequence);
   }
 
   /** Returns the error with which to reject a proposal of this size, or undefined if it is within the limits. */
@@ -64,18 +64,18 @@ export class PendingProposals<Result> {
     return undefined;
   }
 
-  add(data: Uint8Array, deadlineMs: number, settle: Pick<Pending<Result>, 'resolve' | 'reject'>): Pending<Result> {
+  add(data: Uint8Array, deadlineMs: number, settle: Pick<PendingProposal<Result>, 'resolve' | 'reject'>): PendingProposal<Result> {
     const sequence = (this.lastSequence += 1);
     const command = withHeader(this.origin, sequence, data);
     const attempt: Attempt = { state: 'waiting', notBefore: 0 };
-    const pending: Pending<Result> = {
-      count: sequence,
+    const pending: PendingProposal<Result> = {
+      sequence,
       command,
       deadlineMs,
       resolve: settle.resolve,
       reject: settle.reject,
       attempt,
-      attempts: 0,
+      attemptCount: 0,
       mayBeLogged: false,
     };
     this.bySequence.set(sequence, pending);
@@ -94,14 +94,14 @@ export class PendingProposals<Result> {
     pending.resolve({ index: entry.index, term: entry.term, result });
   }
 
-  reject(pending: Pending<Result>, error: LogError): void {
+  reject(pending: PendingProposal<Result>, error: LogError): void {
     if (!this.has(pending)) return;
     this.remove(pending);
     pending.reject(error);
   }
 
   /** Rejects each proposal whose deadline has passed, with the error that `errorFor` returns. */
-  expire(now: number, errorFor: (pending: Pending<Result>) => LogError): void {
+  expire(now: number, errorFor: (pending: PendingProposal<Result>) => LogError): void {
     if (now < this.nextDeadline) return;
     this.nextDeadline = Infinity;
     for (const pending of this.values()) {
@@ -110,17 +110,17 @@ export class PendingProposals<Result> {
     }
   }
 
-  rejectAll(errorFor: (pending: Pending<Result>) => LogError): void {
+  rejectAll(errorFor: (pending: PendingProposal<Result>) => LogError): void {
     for (const pending of this.values()) this.reject(pending, errorFor(pending));
   }
 
-  private remove(pending: Pending<Result>): void {
-    this.bySequence.delete(pending.count);
+  private remove(pending: PendingProposal<Result>): void {
+    this.bySequence.delete(pending.sequence);
     this.pendingBytes -= pending.command.byteLength - HEADER_BYTES;
   }
 }
 
 /** Whether the proposal may have been written to a log. */
-export function mayBeWritten({ attempt, mayBeLogged }: Pick<Pending<never>, 'attempt' | 'mayBeLogged'>): boolean {
+export function mayBeWritten({ attempt, mayBeLogged }: Pick<PendingProposal<never>, 'attempt' | 'mayBeLogged'>): boolean {
   return mayBeLogged || attempt.state !== 'waiting';
 }

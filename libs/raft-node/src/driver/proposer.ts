@@ -1,18 +1,18 @@
 import type { Entry, Position, Proposal, RawNode, RefusalReason } from '@config-guardian/raft';
 import { nodeOf } from '@config-guardian/raft';
 import type { Clock } from '../clock';
-import type { Proposed } from '../replicated-log';
+import type { ProposalResult } from '../replicated-log';
 import { LogError } from '../replicated-log';
 import type { Transport } from '../transport/transport';
 import { PeerError } from '../transport/transport';
 import { MAX_BATCH_WAIT_MS } from './batch-gate';
-import { HEADER_BYTES, stamp } from './command-header';
+import { HEADER_BYTES, writeTimestamp } from './command-header';
 import { decodeForwarded, decodePosition, encodeForwarded, encodePosition } from './forwarded-proposals';
 import type { LeaderView } from './leader-view';
 import { DEFAULT_TIMEOUT_MS } from './limits';
 import type { LogLimits } from './limits';
 import type { LogCache } from './log-cache';
-import type { Pending } from './pending-proposals';
+import type { PendingProposal } from './pending-proposals';
 import { mayBeWritten, PendingProposals } from './pending-proposals';
 
 export interface ProposerOptions {
@@ -23,10 +23,10 @@ export interface ProposerOptions {
   readonly clock: Clock;
   readonly random: () => number;
   /** Undefined in a single-node cluster. */
-  readonly link: Pick<Transport, 'request'> | undefined;
+  readonly transport: Pick<Transport, 'request'> | undefined;
   /** False while this leader's wall clock is unreliable. */
-  readonly mayStamp: () => boolean;
-  readonly wake: () => void;
+  readonly canTimestampEntries: () => boolean;
+  readonly scheduleTurn: () => void;
 }
 
 /** A follower's request to append its proposals. */
@@ -61,7 +61,7 @@ const definiteRejections = new Set<string>([
  */
 export class Proposer<Result> {
   readonly pending: PendingProposals<Result>;
-  private queue: Pending<Result>[] = [];
+  private queue: PendingProposal<Result>[] = [];
   private forwardedRequests: ForwardedRequest[] = [];
   private lastTimestamp = 0;
   private requests = { inFlight: 0, lastSentAt: 0 };
@@ -74,12 +74,12 @@ export class Proposer<Result> {
   propose(
     data: Uint8Array,
     deadlineMs = this.options.clock.monotonic() + DEFAULT_TIMEOUT_MS,
-  ): Promise<Proposed<Result>> {
+  ): Promise<ProposalResult<Result>> {
     const error = this.pending.checkLimits(data.byteLength);
     if (error !== undefined) return Promise.reject(error);
     return new Promise((resolve, reject) => {
       this.queue.push(this.pending.add(data, deadlineMs, { resolve, reject }));
-      this.options.wake();
+      this.options.scheduleTurn();
     });
   }
 
@@ -90,18 +90,18 @@ export class Proposer<Result> {
     const commands = decodeForwarded(body, HEADER_BYTES, HEADER_BYTES + this.options.limits.maxEntryBytes);
     return new Promise((resolve, reject) => {
       this.forwardedRequests.push({ commands, resolve, reject });
-      this.options.wake();
+      this.options.scheduleTurn();
     });
   }
 
-  get isWaiting(): boolean {
+  get hasQueuedProposals(): boolean {
     return this.queue.length > 0 || this.forwardedRequests.length > 0;
   }
 
   /** Passes waiting proposals to the core, or forwards them to the leader. */
-  gather(): void {
-    if (!this.isWaiting) return;
-    const { view, mayStamp: canTimestampEntries, link: transport } = this.options;
+  flush(): void {
+    if (!this.hasQueuedProposals) return;
+    const { view, canTimestampEntries, transport } = this.options;
     if (view.leads && canTimestampEntries()) {
       this.appendLocal(this.takeDue());
       for (const forwarded of this.forwardedRequests.splice(0)) this.appendForwarded(forwarded);
@@ -132,12 +132,12 @@ export class Proposer<Result> {
     for (const pending of this.pending.values()) {
       if (pending.attempt.state === 'sent' && pending.attempt.to !== view.leader) this.retry(pending, true);
     }
-    this.options.wake();
+    this.options.scheduleTurn();
   }
 
   expire(now: number): void {
     this.pending.expire(now, (pending) => this.timeoutError(pending));
-    if (this.queue.length > 0) this.options.wake();
+    if (this.queue.length > 0) this.options.scheduleTurn();
   }
 
   end(error: LogError): void {
@@ -156,10 +156,10 @@ export class Proposer<Result> {
 
   private onRequestEnd(): void {
     this.requests.inFlight -= 1;
-    if (this.queue.length > 0) this.options.wake();
+    if (this.queue.length > 0) this.options.scheduleTurn();
   }
 
-  private timeoutError(pending: Pending<Result>): LogError {
+  private timeoutError(pending: PendingProposal<Result>): LogError {
     if (mayBeWritten(pending))
       return new LogError('outcome-unknown', 'The proposal was not confirmed as committed before the deadline.');
     return new LogError('no-leader', 'No leader accepted the proposal in time.');
@@ -174,17 +174,17 @@ export class Proposer<Result> {
     }
   }
 
-  private retry(pending: Pending<Result>, mayBeLogged: boolean): void {
-    const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** Math.min(pending.attempts, 10));
+  private retry(pending: PendingProposal<Result>, mayBeLogged: boolean): void {
+    const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** Math.min(pending.attemptCount, 10));
     pending.attempt = { state: 'waiting', notBefore: this.options.clock.monotonic() + backoffMs };
     pending.mayBeLogged = mayBeLogged;
     this.queue.push(pending);
   }
 
-  private takeDue(): Pending<Result>[] {
+  private takeDue(): PendingProposal<Result>[] {
     const now = this.options.clock.monotonic();
-    const due: Pending<Result>[] = [];
-    const later: Pending<Result>[] = [];
+    const due: PendingProposal<Result>[] = [];
+    const later: PendingProposal<Result>[] = [];
     for (const pending of this.queue) {
       if (!this.pending.has(pending) || pending.attempt.state !== 'waiting') continue;
       (pending.attempt.notBefore <= now ? due : later).push(pending);
@@ -193,7 +193,7 @@ export class Proposer<Result> {
     return due;
   }
 
-  private appendLocal(batch: readonly Pending<Result>[]): void {
+  private appendLocal(batch: readonly PendingProposal<Result>[]): void {
     if (batch.length === 0) return;
     const proposal = this.append(batch.map(commandForNextAttempt));
     if (proposal.ok) {
@@ -215,18 +215,18 @@ export class Proposer<Result> {
     const { node, cache, clock, limits } = this.options;
     if (cache.unappliedBytes > limits.maxUnappliedBytes) return { ok: false, reason: 'overloaded' };
     this.lastTimestamp = Math.max(this.lastTimestamp, Math.floor(clock.stamp?.() ?? clock.wall()));
-    for (const command of commands) stamp(command, this.lastTimestamp);
+    for (const command of commands) writeTimestamp(command, this.lastTimestamp);
     return node.propose(commands);
   }
 
-  private onRejection(pending: Pending<Result>, reason: RefusalReason | (string & {})): void {
+  private onRejection(pending: PendingProposal<Result>, reason: RefusalReason | (string & {})): void {
     if (reason === 'overloaded' && !pending.mayBeLogged) {
       this.pending.reject(pending, new LogError('overloaded', 'The leader is overloaded. Try again later.'));
     } else this.retry(pending, pending.mayBeLogged);
   }
 
-  private forward(batch: readonly Pending<Result>[], to: string): void {
-    const { link: transport, clock } = this.options;
+  private forward(batch: readonly PendingProposal<Result>[], to: string): void {
+    const { transport, clock } = this.options;
     const now = clock.monotonic();
     const attempt = { state: 'sent', to } as const;
     const commands = batch.map(commandForNextAttempt);
@@ -234,7 +234,7 @@ export class Proposer<Result> {
     this.requests = { inFlight: this.requests.inFlight + 1, lastSentAt: now };
     const maxRemainingMs = Math.max(...batch.map(({ deadlineMs }) => deadlineMs - now));
     const timeoutMs = Math.max(1, Math.min(FORWARD_TIMEOUT_MS, maxRemainingMs));
-    const isCurrent = (pending: Pending<Result>): boolean => this.pending.has(pending) && pending.attempt === attempt;
+    const isCurrent = (pending: PendingProposal<Result>): boolean => this.pending.has(pending) && pending.attempt === attempt;
     transport!.request(nodeOf(to), 'propose', encodeForwarded(commands), { timeoutMs }).then(
       (body) => {
         this.onRequestEnd();
@@ -262,16 +262,16 @@ export class Proposer<Result> {
  * Counts an attempt and returns the command for it. A retry gets a copy, because the leader writes a timestamp into
  * the command, and an earlier attempt's entry may still be in the log and must not change.
  */
-function commandForNextAttempt<Result>(pending: Pending<Result>): Buffer {
-  pending.attempts += 1;
-  return pending.attempts === 1 ? pending.command : Buffer.from(pending.command);
+function commandForNextAttempt<Result>(pending: PendingProposal<Result>): Buffer {
+  pending.attemptCount += 1;
+  return pending.attemptCount === 1 ? pending.command : Buffer.from(pending.command);
 }
 
 function toPeerError(reason: RefusalReason): PeerError {
   return new PeerError(reason, `The proposal was rejected: ${reason}.`);
 }
 
-function* splitBySize<Result>(batch: readonly Pending<Result>[]): Generator<readonly Pending<Result>[]> {
+function* splitBySize<Result>(batch: readonly PendingProposal<Result>[]): Generator<readonly PendingProposal<Result>[]> {
   let [from, bytes] = [0, 0];
   for (const [position, { command }] of batch.entries()) {
     if (position > from && bytes + command.byteLength > MAX_FORWARD_BYTES) {

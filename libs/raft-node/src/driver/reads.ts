@@ -13,7 +13,7 @@ interface PendingRead {
  * Serves linearizable reads with Raft's ReadIndex. All reads that arrive in one turn share one request to the core,
  * which is retried if it fails.
  */
-export class Reads {
+export class ReadIndexRequests {
   private queue: PendingRead[] = [];
   private readonly inFlight = new Map<number, readonly PendingRead[]>();
   private nextDeadline = Infinity;
@@ -33,7 +33,7 @@ export class Reads {
   }
 
   /** Sends one ReadIndex request to the core for all queued reads. */
-  gather(): void {
+  flush(): void {
     if (this.queue.length === 0) return;
     const request = this.node.readIndex();
     if (!request.ok) return;

@@ -24,11 +24,11 @@ import type { LeaderView } from './leader-view';
 import { LeadershipTransfers } from './leadership-transfers';
 import type { LogLimits } from './limits';
 import type { LogCache } from './log-cache';
-import { inLogMemory } from './log-memory';
+import { copyToLogMemory } from './log-memory';
 import { LogWriter, type LogWriterOptions, type ObserveWrite } from './log-writer';
 import { MembershipChanges } from './membership-changes';
 import { Proposer } from './proposer';
-import { Reads } from './reads';
+import { ReadIndexRequests } from './reads';
 import { SnapshotTransfers } from './snapshots/snapshot-transfers';
 import { Ticker, TICK_MS } from './ticker';
 
@@ -64,12 +64,12 @@ export interface MemberOptions<Result> {
   readonly timing: Timing;
   readonly clock: Clock;
   readonly random: () => number;
-  readonly link: Pick<Transport, 'send' | 'request'> | undefined;
+  readonly transport: Pick<Transport, 'send' | 'request'> | undefined;
   /** The directory for snapshots that are being sent or received. */
   readonly snapshotsDirectory: string | undefined;
   readonly observeWrite: ObserveWrite | undefined;
   /** Throws if another process has taken over the data directory. */
-  readonly assertHeld: (() => void) | undefined;
+  readonly assertLockHeld: (() => void) | undefined;
   readonly warn: (message: string) => void;
   readonly fail: (error: unknown) => void;
 }
@@ -89,9 +89,9 @@ export class RunningMember<Result> {
   readonly node: RawNode;
   readonly loop: CoreLoop;
   readonly proposer: Proposer<Result>;
-  readonly reads: Reads;
-  readonly changes: MembershipChanges;
-  readonly transfers: LeadershipTransfers;
+  readonly reads: ReadIndexRequests;
+  readonly membershipChanges: MembershipChanges;
+  readonly leadershipTransfers: LeadershipTransfers;
   readonly appliedIndex: Watermark;
   readonly contacts: ContactTracker;
   readonly snapshotTransfers: SnapshotTransfers;
@@ -106,7 +106,7 @@ export class RunningMember<Result> {
   private readonly bootIndex: number;
 
   constructor(private readonly options: MemberOptions<Result>) {
-    const { member, log, cache, consumer, view, limits, clock, random, link: transport, warn, fail } = options;
+    const { member, log, cache, consumer, view, limits, clock, random, transport, warn, fail } = options;
     const electionTicks = Math.max(2, Math.round(options.timing.electionMs / TICK_MS));
     const node = new RawNode({
       id: member,
@@ -120,8 +120,8 @@ export class RunningMember<Result> {
       maxSizePerMsg: MAX_MESSAGE_BYTES,
     });
     this.node = node;
-    this.loop = new CoreLoop(node, { gather: () => this.flushInput(), process: (ready) => this.process(ready), fail });
-    const scheduleTurn = (): void => this.loop.wake();
+    this.loop = new CoreLoop(node, { flushInput: () => this.flushInput(), process: (ready) => this.process(ready), fail });
+    const scheduleTurn = (): void => this.loop.scheduleTurn();
     this.contacts = new ContactTracker(clock);
     this.appliedIndex = new Watermark(consumer.appliedIndex);
     this.clockGuard = new ClockGuard({
@@ -130,9 +130,9 @@ export class RunningMember<Result> {
       warn,
       transferTimeoutMs: 3 * options.timing.electionMs,
       hasOtherVoters: () => votersOf(node.status().configuration).length > 1,
-      transferLeadership: () => void this.transfers.begin(null),
+      transferLeadership: () => void this.leadershipTransfers.begin(null),
     });
-    const canTimestampEntries = (): boolean => this.clockGuard.mayStamp();
+    const canTimestampEntries = (): boolean => this.clockGuard.canTimestampEntries();
     this.proposer = new Proposer({
       node,
       cache,
@@ -140,13 +140,13 @@ export class RunningMember<Result> {
       limits,
       clock,
       random,
-      link: transport,
-      mayStamp: canTimestampEntries,
-      wake: scheduleTurn,
+      transport,
+      canTimestampEntries,
+      scheduleTurn,
     });
-    this.reads = new Reads(node, clock, scheduleTurn);
-    this.changes = new MembershipChanges(node, scheduleTurn);
-    this.transfers = new LeadershipTransfers(node, view, scheduleTurn);
+    this.reads = new ReadIndexRequests(node, clock, scheduleTurn);
+    this.membershipChanges = new MembershipChanges(node, scheduleTurn);
+    this.leadershipTransfers = new LeadershipTransfers(node, view, scheduleTurn);
     const { snapshotsDirectory: directory } = options;
     const durableIndex = (): number => Math.max(this.releasedIndex, this.bootIndex);
     this.bootIndex = consumer.appliedIndex;
@@ -155,7 +155,7 @@ export class RunningMember<Result> {
       cache,
       consumer,
       clock,
-      link: transport,
+      transport,
       warn,
       directory,
       durableIndex,
@@ -177,7 +177,7 @@ export class RunningMember<Result> {
     this.batchGate = new BatchGate(clock);
     this.commitNotifier = new CommitNotifier({
       send: (message) => transport?.send(message),
-      isAppendComing: () => this.proposer.isWaiting && this.isWaitingForBatch,
+      isAppendComing: () => this.proposer.hasQueuedProposals && this.isWaitingForBatch,
     });
     this.applyQueue = new ApplyQueue({ consumer, fail, onApplied: (...args) => this.onApplied(...args) });
     // Limit the ticks that are caught up at once. After this process was paused, it must read the messages that
@@ -186,7 +186,7 @@ export class RunningMember<Result> {
   }
 
   /** Whether this member is the only voter. */
-  get isAlone(): boolean {
+  get isOnlyVoter(): boolean {
     const voters = votersOf(this.node.status().configuration);
     return voters.length === 1 && voters[0] === this.options.member;
   }
@@ -199,7 +199,7 @@ export class RunningMember<Result> {
     await this.snapshotTransfers.begin();
     this.ticker.start();
     this.loop.change(() => {
-      if (this.isAlone) this.node.campaign();
+      if (this.isOnlyVoter) this.node.campaign();
     });
   }
 
@@ -212,21 +212,21 @@ export class RunningMember<Result> {
     if (hasEntries && cache.unappliedBytes > 2 * limits.maxUnappliedBytes) return;
     if (message.type === 'snapshot') return this.snapshotTransfers.receive(message);
     if (message.type === 'timeout-now') this.options.view.transferTerm = message.term;
-    this.loop.change(() => this.node.step(inLogMemory(message)));
+    this.loop.change(() => this.node.step(copyToLogMemory(message)));
   }
 
   /** Executes a request that only the leader can handle. */
   serve(request: LeaderRequest, deadlineMs: number): Promise<void> {
     if (!this.options.view.leads) return Promise.reject(new LogError('no-leader', 'This node is not the leader.'));
-    if (request.method === 'change-membership') return this.changes.change(request.change, deadlineMs);
-    return this.transfers.transfer(request.to, deadlineMs);
+    if (request.method === 'change-membership') return this.membershipChanges.change(request.change, deadlineMs);
+    return this.leadershipTransfers.transfer(request.to, deadlineMs);
   }
 
   now(): number {
     return this.options.clock.monotonic();
   }
 
-  unreachable(nodeId: string): void {
+  reportUnreachable(nodeId: string): void {
     this.loop.change(() => {
       for (const member of membersOf(this.node.status().configuration)) {
         if (nodeOf(member) === nodeId) this.node.reportUnreachable(member);
@@ -252,12 +252,12 @@ export class RunningMember<Result> {
     const term = cache.term(applied);
     if (compactTo === undefined || configuration === undefined || term === undefined) return;
     cache.compact(compactTo, { index: applied, term, configuration });
-    log.cutPrefix(compactTo).catch(fail);
+    log.compact(compactTo).catch(fail);
   }
 
   /** Resolves when all writes in progress are on disk. */
-  async idle(): Promise<void> {
-    await this.writer.idle();
+  async waitUntilIdle(): Promise<void> {
+    await this.writer.waitUntilIdle();
   }
 
   end(error: LogError): void {
@@ -268,14 +268,14 @@ export class RunningMember<Result> {
     this.applyQueue.suspend();
     this.snapshotTransfers.end();
     this.proposer.end(error);
-    for (const component of [this.reads, this.changes, this.transfers, this.appliedIndex]) component.end(error);
+    for (const component of [this.reads, this.membershipChanges, this.leadershipTransfers, this.appliedIndex]) component.end(error);
   }
 
   private flushInput(): void {
-    if (!this.isWaitingForBatch) this.proposer.gather();
-    else if (this.batchGate.countPauseTurn()) this.loop.wake();
-    this.reads.gather();
-    this.changes.gather();
+    if (!this.isWaitingForBatch) this.proposer.flush();
+    else if (this.batchGate.countPauseTurn()) this.loop.scheduleTurn();
+    this.reads.flush();
+    this.membershipChanges.flush();
   }
 
   private get isWaitingForBatch(): boolean {
@@ -284,7 +284,7 @@ export class RunningMember<Result> {
 
   private process(ready: Ready): void {
     // A process that lost its directory lock while paused must not send, vote, write or respond.
-    this.options.assertHeld?.();
+    this.options.assertLockHeld?.();
     const { softState, receipt, messages, committed, readStates, abortedReads } = ready;
     if (softState !== null || ready.hardState !== null) this.updateView(ready);
     if (ready.snapshot !== null) this.snapshotTransfers.onAccepted();
@@ -300,7 +300,7 @@ export class RunningMember<Result> {
     if (last !== undefined) this.batchGate.begin(last.index);
     if (hardState === null) return;
     this.batchGate.commit(hardState.commit);
-    if (this.proposer.isWaiting) this.loop.wake();
+    if (this.proposer.hasQueuedProposals) this.loop.scheduleTurn();
   }
 
   private updateView({ softState, hardState }: Ready): void {
@@ -309,7 +309,7 @@ export class RunningMember<Result> {
     if (!view.update(currentState, hardState?.term ?? view.term)) return;
     this.batchGate.open();
     this.proposer.onLeaderChange();
-    this.transfers.onLeaderChange();
+    this.leadershipTransfers.onLeaderChange();
   }
 
   private send(message: Message): void {
@@ -322,9 +322,9 @@ export class RunningMember<Result> {
     this.options.cache.onApplied(entries);
     this.node.markApplied(index);
     this.proposer.onApplied(entries, results);
-    this.changes.onApplied(entries);
+    this.membershipChanges.onApplied(entries);
     this.appliedIndex.raise(index);
-    this.loop.wake();
+    this.loop.scheduleTurn();
   }
 
   /**
@@ -347,7 +347,7 @@ export class RunningMember<Result> {
       for (let ticks = 0; ticks < count; ticks += 1) this.node.tick();
       const now = this.options.clock.monotonic();
       this.snapshotTransfers.tick(now);
-      for (const component of [this.proposer, this.reads, this.changes, this.transfers]) component.expire(now);
+      for (const component of [this.proposer, this.reads, this.membershipChanges, this.leadershipTransfers]) component.expire(now);
     });
   }
 }

@@ -20,7 +20,7 @@ export interface InitialLog {
   readonly startIndex?: number;
 }
 
-export function newPlan(nodeIds: readonly string[], useStartIndex = true): FormationPlan {
+export function createPlan(nodeIds: readonly string[], useStartIndex = true): FormationPlan {
   const clusterId = randomUUID();
   return {
     clusterId,
@@ -44,4 +44,4 @@ export function initialLogOf(plan: FormationPlan, nodeId: string): InitialLog {
 }
 
 /** Returns the initial log of a single-node cluster, which needs no agreement with peers. */
-export const singleNodeLog = (nodeId: string): InitialLog => initialLogOf(newPlan([nodeId]), nodeId);
+export const singleNodeLog = (nodeId: string): InitialLog => initialLogOf(createPlan([nodeId]), nodeId);

@@ -21,7 +21,7 @@ class Nodes {
   readonly messages: string[] = [];
   readonly shutdown = new AbortController();
   /** How many more requests are delivered before the network fails. Negative means no limit. */
-  left = -1;
+  requestsUntilFailure = -1;
 
   formation(nodeId: string, members: ReadonlyMap<string, string> = peers): Formation {
     const directory = mkdtempSync(join(this.root, `${nodeId}-`));
@@ -60,8 +60,8 @@ class Nodes {
 
   request(nodeId: string, method: string, body: Uint8Array): Promise<Uint8Array> {
     const handler = this.handlers.get(nodeId);
-    if (!handler || this.left === 0) return Promise.reject(new PeerError('unreachable', `${nodeId} is down`));
-    this.left -= 1;
+    if (!handler || this.requestsUntilFailure === 0) return Promise.reject(new PeerError('unreachable', `${nodeId} is down`));
+    this.requestsUntilFailure -= 1;
     return Promise.resolve().then(() => handler(method, body));
   }
 }
@@ -125,14 +125,14 @@ describe('Formation', () => {
       const directory = mkdtempSync(join(nodes.root, 'node-1-'));
       const crash = new AbortController();
       const others = ['node-2', 'node-3'].map((id) => nodes.run(id, nodes.formation(id), AbortSignal.timeout(120_000)));
-      nodes.left = deliveredRequests;
+      nodes.requestsUntilFailure = deliveredRequests;
       const formation = nodes.formationIn(directory, 'node-1');
       const interrupted = formation.run(nodes, crash.signal).catch(() => undefined);
       await new Promise((resolve) => setTimeout(resolve, 30));
       crash.abort();
       nodes.handlers.delete('node-1');
       await interrupted;
-      nodes.left = -1;
+      nodes.requestsUntilFailure = -1;
       const restarted = nodes.run('node-1', nodes.formationIn(directory, 'node-1'), AbortSignal.timeout(120_000));
       const logs = await Promise.all([restarted, ...others]);
       expect(new Set(logs.map(({ identity }) => identity.clusterId)).size).toBe(1);

@@ -7,7 +7,7 @@ import { DurableFile } from './durable-file';
 import type { FormationStatus } from './formation-messages';
 import { decodeJson, encodeJson, formationMethods } from './formation-messages';
 import type { InitialLog, FormationPlan } from './formation-plan';
-import { initialLogOf, newPlan } from './formation-plan';
+import { initialLogOf, createPlan } from './formation-plan';
 
 /** The part of the transport that formation uses. */
 type FormationTransport = Pick<Transport, 'request' | 'setPeers'>;
@@ -141,7 +141,7 @@ export class Formation {
     others: readonly string[],
     useStartIndex: boolean,
   ): Promise<FormationPlan | undefined> {
-    const plan = this.file.read() ?? newPlan([...this.options.peers.keys()], useStartIndex);
+    const plan = this.file.read() ?? createPlan([...this.options.peers.keys()], useStartIndex);
     this.file.write(plan);
     const prepared = await Promise.all(others.map((id) => this.request(transport, id, 'prepare', plan)));
     if (prepared.some((response) => response === undefined)) return undefined;

@@ -37,8 +37,8 @@ describe('writeContinuedLog', () => {
     const entries = Array.from({ length: 2_500 }, (_, n) => command(42 + n, n < 2_000 ? 7 : 8));
     writeContinuedLog(directory, { identity, configuration: singleVoter, after: { index: 41, term: 6 }, entries });
     const stopped = await StoppedLog.open(directory);
-    expect([...stopped.after({ index: 41, term: 6 })]).toMatchObject(entries);
-    expect([...stopped.after({ index: 2_040, term: 7 })]).toMatchObject(entries.slice(1_999));
+    expect([...stopped.entriesAfter({ index: 41, term: 6 })]).toMatchObject(entries);
+    expect([...stopped.entriesAfter({ index: 2_040, term: 7 })]).toMatchObject(entries.slice(1_999));
     stopped.close();
     const log = WriteAheadLog.open(new RealFileSystem(), directory);
     expect(log.hardState).toEqual({ term: 8, vote: null });
@@ -60,8 +60,8 @@ describe('writeContinuedLog', () => {
       entries: [command(42), command(43)],
     });
     const stopped = await StoppedLog.open(directory);
-    expect([...stopped.after({ index: 42, term: 8 })]).toEqual([]);
-    expect([...stopped.after({ index: 50, term: 7 })]).toEqual([]);
+    expect([...stopped.entriesAfter({ index: 42, term: 8 })]).toEqual([]);
+    expect([...stopped.entriesAfter({ index: 50, term: 7 })]).toEqual([]);
     stopped.close();
   });
 

@@ -1,10 +1,10 @@
 import type { Configuration, Position } from '@config-guardian/raft';
 import type { FileSystem } from '../disk/file-system';
 import { RealFileSystem } from '../disk/real-file-system';
-import { stamp, withHeader } from '../driver/command-header';
+import { writeTimestamp, withHeader } from '../driver/command-header';
 import { encodeConfiguration } from '../entry-codec';
 import type { LogEntry, LogIdentity } from '../wal/record';
-import { DEFAULT_LOG_OPTIONS, WriteAheadLog } from '../wal/write-ahead-log';
+import { DEFAULT_WAL_OPTIONS, WriteAheadLog } from '../wal/write-ahead-log';
 
 /** The start of a log that continues an existing state instead of starting at index 1. */
 export interface LogContinuation {
@@ -28,7 +28,7 @@ export function writeContinuedLog(
   fileSystem: FileSystem = new RealFileSystem(),
 ): void {
   fileSystem.makeDirectory(directory);
-  const log = WriteAheadLog.create(fileSystem, directory, identity, DEFAULT_LOG_OPTIONS);
+  const log = WriteAheadLog.create(fileSystem, directory, identity, DEFAULT_WAL_OPTIONS);
   try {
     const data = encodeConfiguration(configuration);
     log.recordConfiguration({ index: after.index, data });
@@ -57,6 +57,6 @@ export function writeContinuedLog(
  */
 export function commandEntry(position: Position, at: number, command: Uint8Array): LogEntry {
   const data = withHeader(0, 0, command);
-  stamp(data, at);
+  writeTimestamp(data, at);
   return { ...position, kind: 'command', data };
 }

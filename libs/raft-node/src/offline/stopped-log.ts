@@ -5,7 +5,7 @@ import { toCommittedEntry } from '../driver/apply-queue';
 import { fromLogEntry } from '../entry-codec';
 import type { CommittedEntry } from '../replicated-log';
 import type { LogEntry, LogIdentity } from '../wal/record';
-import { DEFAULT_LOG_OPTIONS, WriteAheadLog } from '../wal/write-ahead-log';
+import { DEFAULT_WAL_OPTIONS, WriteAheadLog } from '../wal/write-ahead-log';
 
 /** Reads the log of a stopped node, and prevents the node from starting while it is open. */
 export class StoppedLog {
@@ -18,7 +18,7 @@ export class StoppedLog {
   static async open(directory: string, fileSystem: FileSystem = new RealFileSystem()): Promise<StoppedLog> {
     const unlock = await fileSystem.lock(directory);
     try {
-      return new StoppedLog(WriteAheadLog.open(fileSystem, directory, DEFAULT_LOG_OPTIONS), unlock);
+      return new StoppedLog(WriteAheadLog.open(fileSystem, directory, DEFAULT_WAL_OPTIONS), unlock);
     } catch (error) {
       unlock();
       throw error;
@@ -56,7 +56,7 @@ export class StoppedLog {
    * Yields the entries after this position. Yields none if the log has a different entry there, because its history has
    * then diverged.
    */
-  *after({ index, term }: Position): Generator<LogEntry> {
+  *entriesAfter({ index, term }: Position): Generator<LogEntry> {
     if (this.log.termAt(index) === term) yield* this.log.entries(index + 1, this.lastIndex);
   }
 

@@ -34,9 +34,9 @@ export class AcceptedSession {
   ) {
     this.peer = agreement.peer;
     this.from = memberId(agreement.peer.nodeId, agreement.peer.incarnation);
-    this.to = memberId(agreement.own.nodeId, agreement.own.incarnation);
+    this.to = memberId(agreement.local.nodeId, agreement.local.incarnation);
     this.lane = agreement.lane;
-    this.acceptsMessages = agreement.sameCluster && agreement.lane === 'messages';
+    this.acceptsMessages = agreement.isSameCluster && agreement.lane === 'messages';
     this.connection = new AuthenticatedConnection(socket, agreement, limits, counters, {
       onFrame: (type, payload) => this.onFrame(type, payload),
       onTick: () => undefined,
@@ -74,7 +74,7 @@ export class AcceptedSession {
   }
 
   private handleRequest({ id, method, body }: ReturnType<typeof readRequest>): void {
-    if (this.requestsInFlight >= this.limits.requestsInFlight) {
+    if (this.requestsInFlight >= this.limits.maxRequestsInFlight) {
       this.connection.push(failureFrame(id, 'overloaded', 'too many requests in flight'));
       return;
     }
@@ -89,8 +89,8 @@ export class AcceptedSession {
   private async buildResponse(id: number, method: string, body: Buffer): Promise<OutgoingFrame> {
     try {
       const frame = responseFrame(id, await this.handlers.onRequest(method, body, this.peer));
-      if (frame.bound <= this.limits.frameBytes) return frame;
-      return failureFrame(id, 'too-large', `the response of ${frame.bound} bytes is too large`);
+      if (frame.maxBytes <= this.limits.maxFrameBytes) return frame;
+      return failureFrame(id, 'too-large', `the response of ${frame.maxBytes} bytes is too large`);
     } catch (error) {
       return failureFrame(id, codeOf(error), error instanceof Error ? error.message : String(error));
     }

@@ -50,15 +50,15 @@ export class AuthenticatedConnection {
         onDrain: () => this.onDrain(),
         onClose: () => this.onClose(),
       },
-      limits.frameBytes + RECORD_OVERHEAD,
+      limits.maxFrameBytes + RECORD_OVERHEAD,
     );
     this.timer = setInterval(() => this.tick(), limits.pingMs);
   }
 
   /** Returns true if the frame fits within the queue's limits. `push` does not check them. */
   hasRoomFor(frame: OutgoingFrame): boolean {
-    const { queueBytes: maxQueueBytes, queueFrames: maxQueueFrames } = this.limits;
-    return !this.isClosing && this.queue.length < maxQueueFrames && this.queue.bytes + frame.bound <= maxQueueBytes;
+    const { maxQueueBytes, maxQueueFrames } = this.limits;
+    return !this.isClosing && this.queue.length < maxQueueFrames && this.queue.bytes + frame.maxBytes <= maxQueueBytes;
   }
 
   /**
@@ -109,7 +109,7 @@ export class AuthenticatedConnection {
 
   /** Applies backpressure: stops reading requests from a peer that is not reading its responses. */
   private applyBackpressure(): void {
-    const isQueueFull = this.queue.bytes > this.limits.queueBytes;
+    const isQueueFull = this.queue.bytes > this.limits.maxQueueBytes;
     if (isQueueFull === this.isReadingPaused) return;
     this.isReadingPaused = isQueueFull;
     if (isQueueFull) this.socket.pause();

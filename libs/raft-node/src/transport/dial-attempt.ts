@@ -4,7 +4,7 @@ import { parseAddress } from './address';
 import { checkCertificateDates } from './certificate-time';
 import { DialledSession } from './dialled-session';
 import type { FrameSocket } from './frame-socket';
-import type { Party } from './handshake';
+import type { HandshakeParty } from './handshake';
 import { DiallerHandshake } from './handshake';
 import type { ConnectionLane } from './hello';
 import type { TransportTls } from './network';
@@ -19,7 +19,7 @@ import { PeerError } from './transport';
 
 /** The dependencies shared by all outbound connections. */
 export interface DialContext {
-  readonly party: () => Party;
+  readonly party: () => HandshakeParty;
   readonly limits: TransportLimits;
   readonly counters: TransportCounters;
   readonly tls: () => TransportTls | undefined;
@@ -27,11 +27,11 @@ export interface DialContext {
   readonly sockets: OpenSockets;
 }
 
-export interface Target {
+export interface DialTarget {
   readonly address: string;
   readonly lane: ConnectionLane;
   /** The ID of the node expected at this address, or null to accept any. */
-  readonly expected: string | null;
+  readonly expectedNodeId: string | null;
 }
 
 /** One attempt to connect, including the handshake. */
@@ -49,7 +49,7 @@ export class DialAttempt {
   /** Throws a PeerError if the address is malformed. */
   constructor(
     private readonly context: DialContext,
-    private readonly target: Target,
+    private readonly target: DialTarget,
   ) {
     const address = addressOf(target);
     this.session = new Promise((resolve, reject) => {
@@ -74,7 +74,7 @@ export class DialAttempt {
 
   private onConnect(): void {
     const { context, target, socket } = this;
-    const handshake = new DiallerHandshake(context.party(), target.lane, target.expected);
+    const handshake = new DiallerHandshake(context.party(), target.lane, target.expectedNodeId);
     this.frameSocket = runHandshake(socket, handshake, context.counters, target.address, {
       onAgreement: (frameSocket, agreement) => {
         clearTimeout(this.handshakeTimer);
@@ -106,7 +106,7 @@ export class DialAttempt {
 }
 
 /** The address may come from a peer, so it may be malformed. */
-function addressOf({ address }: Target): Address {
+function addressOf({ address }: DialTarget): Address {
   try {
     return parseAddress(address);
   } catch (error) {

@@ -34,9 +34,9 @@ export class DialledSession {
     counters: TransportCounters,
   ) {
     this.peer = agreement.peer;
-    this.from = memberId(agreement.own.nodeId, agreement.own.incarnation);
+    this.from = memberId(agreement.local.nodeId, agreement.local.incarnation);
     this.to = memberId(agreement.peer.nodeId, agreement.peer.incarnation);
-    this.isSameCluster = agreement.sameCluster;
+    this.isSameCluster = agreement.isSameCluster;
     this.connection = new AuthenticatedConnection(socket, agreement, limits, counters, {
       onFrame: (type, payload) => this.onFrame(type, payload),
       onTick: () => this.tick(),
@@ -51,17 +51,17 @@ export class DialledSession {
   send(message: Message): boolean {
     if (!this.isSameCluster || message.from !== this.from || message.to !== this.to) return false;
     const frame = messageFrame(message);
-    if (frame.bound > this.limits.frameBytes || !this.connection.hasRoomFor(frame)) return false;
+    if (frame.maxBytes > this.limits.maxFrameBytes || !this.connection.hasRoomFor(frame)) return false;
     this.connection.push(frame);
     return true;
   }
 
   request(method: string, body: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     const frameForSizeCheck = requestFrame(0, method, body);
-    if (frameForSizeCheck.bound > this.limits.frameBytes) {
+    if (frameForSizeCheck.maxBytes > this.limits.maxFrameBytes) {
       return rejectRequest('too-large', `the request of ${body.byteLength} bytes is too large`);
     }
-    if (this.pending.size >= this.limits.requestsInFlight || !this.connection.hasRoomFor(frameForSizeCheck)) {
+    if (this.pending.size >= this.limits.maxRequestsInFlight || !this.connection.hasRoomFor(frameForSizeCheck)) {
       return rejectRequest('unreachable', 'too many requests in flight');
     }
     this.idleTicks = 0;

@@ -1,7 +1,7 @@
 import { ConnectionRejection } from './connection-rejection';
 
 /** Each frame starts with its payload length (u32, little-endian) and its type (u8). */
-export const FRAME_HEADER = 5;
+export const FRAME_HEADER_BYTES = 5;
 
 /**
  * The frame types. The first three are sent directly, and all others inside a record. `answer` is a successful
@@ -26,10 +26,10 @@ export function writeFrameHeader(out: Buffer, offset: number, type: number, leng
   out[offset + 4] = type;
 }
 
-export function frame(type: number, payload: Uint8Array): Buffer {
-  const out = Buffer.allocUnsafe(FRAME_HEADER + payload.byteLength);
+export function encodeFrame(type: number, payload: Uint8Array): Buffer {
+  const out = Buffer.allocUnsafe(FRAME_HEADER_BYTES + payload.byteLength);
   writeFrameHeader(out, 0, type, payload.byteLength);
-  out.set(payload, FRAME_HEADER);
+  out.set(payload, FRAME_HEADER_BYTES);
   return out;
 }
 
@@ -37,7 +37,7 @@ export function frame(type: number, payload: Uint8Array): Buffer {
 export class FrameReader {
   private chunks: Buffer[] = [];
   private bufferedBytes = 0;
-  private neededBytes = FRAME_HEADER;
+  private neededBytes = FRAME_HEADER_BYTES;
   private isStopped = false;
 
   /** A payload longer than `limit` is rejected as soon as its header arrives. */
@@ -58,8 +58,8 @@ export class FrameReader {
 
   private readFrames(data: Buffer, onFrame: OnFrame): number {
     let offset = 0;
-    this.neededBytes = FRAME_HEADER;
-    while (!this.isStopped && data.length - offset >= FRAME_HEADER) {
+    this.neededBytes = FRAME_HEADER_BYTES;
+    while (!this.isStopped && data.length - offset >= FRAME_HEADER_BYTES) {
       const length = data.readUInt32LE(offset);
       if (length > this.limit) {
         throw new ConnectionRejection(
@@ -67,9 +67,9 @@ export class FrameReader {
           `a frame of ${length} bytes exceeds the limit of ${this.limit}`,
         );
       }
-      const start = offset + FRAME_HEADER;
+      const start = offset + FRAME_HEADER_BYTES;
       if (start + length > data.length) {
-        this.neededBytes = FRAME_HEADER + length;
+        this.neededBytes = FRAME_HEADER_BYTES + length;
         break;
       }
       offset = start + length;
@@ -88,7 +88,7 @@ export class FrameReader {
 export function readFrames(record: Buffer, onFrame: OnFrame): void {
   let offset = 0;
   while (offset < record.length) {
-    const start = offset + FRAME_HEADER;
+    const start = offset + FRAME_HEADER_BYTES;
     const end = start <= record.length ? start + record.readUInt32LE(offset) : Infinity;
     if (end > record.length) throw new ConnectionRejection('malformed', 'a frame is longer than its record');
     onFrame(record[start - 1]!, record.subarray(start, end));

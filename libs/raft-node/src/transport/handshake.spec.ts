@@ -1,10 +1,10 @@
 import { anIdentity } from '../../test/a-transport';
 import { ClusterKey } from './cluster-key';
-import { FRAME, FRAME_HEADER } from './frame';
-import type { Agreement, Handshake, Party } from './handshake';
+import { FRAME, FRAME_HEADER_BYTES } from './frame';
+import type { Agreement, Handshake, HandshakeParty } from './handshake';
 import { AcceptorHandshake, DiallerHandshake } from './handshake';
 import type { ProtocolRange } from './hello';
-import { RecordVerifier, RECORD_HEADER, RecordSigner } from './record-tag';
+import { RecordVerifier, RECORD_HEADER_BYTES, RecordSigner } from './record-tag';
 
 interface PartyOptions {
   readonly secrets?: readonly string[];
@@ -12,11 +12,11 @@ interface PartyOptions {
   readonly versions?: ProtocolRange;
 }
 
-function party(nodeId: string, { secrets = ['s'], clusterId = 'c', versions = [1, 1] }: PartyOptions = {}): Party {
+function party(nodeId: string, { secrets = ['s'], clusterId = 'c', versions = [1, 1] }: PartyOptions = {}): HandshakeParty {
   return { identity: anIdentity(nodeId, clusterId), keys: secrets.map((secret) => new ClusterKey(secret)), versions };
 }
 
-const deliver = (to: Handshake, bytes: Buffer) => to.receive(bytes[FRAME_HEADER - 1]!, bytes.subarray(FRAME_HEADER));
+const deliver = (to: Handshake, bytes: Buffer) => to.receive(bytes[FRAME_HEADER_BYTES - 1]!, bytes.subarray(FRAME_HEADER_BYTES));
 
 /** Runs a handshake and returns its four frames and its result. Throws if either side rejects it. */
 function runHandshake(dialler: DiallerHandshake, acceptor: AcceptorHandshake) {
@@ -31,9 +31,9 @@ function runHandshake(dialler: DiallerHandshake, acceptor: AcceptorHandshake) {
   return { frames, dialled: dialled.agreement!, accepted: accepted.agreement! };
 }
 
-const dialler = (self: Party = party('node-1'), expected: string | null = 'node-2') =>
+const dialler = (self: HandshakeParty = party('node-1'), expected: string | null = 'node-2') =>
   new DiallerHandshake(self, 'messages', expected);
-const acceptor = (self: Party = party('node-2')) => new AcceptorHandshake(self);
+const acceptor = (self: HandshakeParty = party('node-2')) => new AcceptorHandshake(self);
 const keys = ({ sendKey, receiveKey }: Agreement) => [sendKey, receiveKey].map((key) => key.export().toString('hex'));
 
 describe('handshake', () => {
@@ -47,7 +47,7 @@ describe('handshake', () => {
       lane: 'messages',
       version: 1,
     });
-    expect(first.accepted.sameCluster).toBe(true);
+    expect(first.accepted.isSameCluster).toBe(true);
   });
 
   it.each([
@@ -70,14 +70,14 @@ describe('handshake', () => {
 
   it('reports the same cluster only if both sides belong to it', () => {
     const { dialled } = runHandshake(dialler(party('node-1', { clusterId: null })), acceptor());
-    expect(dialled.sameCluster).toBe(false);
+    expect(dialled.isSameCluster).toBe(false);
   });
 
   it('allows secrets to be rotated one node at a time', () => {
     const [before, between, after] = [['old'], ['old', 'new'], ['new', 'old']].map((secrets) => [
       party('node-1', { secrets }),
       party('node-2', { secrets }),
-    ]) as [Party[], Party[], Party[]];
+    ]) as [HandshakeParty[], HandshakeParty[], HandshakeParty[]];
     const pairs = [
       [before, between],
       [between, before],
@@ -85,7 +85,7 @@ describe('handshake', () => {
       [after, between],
     ];
     for (const [one, other] of pairs)
-      expect(runHandshake(dialler(one![0]), acceptor(other![1])).dialled.sameCluster).toBe(true);
+      expect(runHandshake(dialler(one![0]), acceptor(other![1])).dialled.isSameCluster).toBe(true);
     expect(() => runHandshake(dialler(after[0]), acceptor(before[1]))).toThrow(
       "does not know this node's cluster secret",
     );
@@ -147,9 +147,9 @@ describe('handshake', () => {
 describe('record authentication', () => {
   const { dialled, accepted } = runHandshake(dialler(), acceptor());
   const signed = (signer: RecordSigner, text: string): Buffer => {
-    const record = Buffer.concat([Buffer.alloc(RECORD_HEADER), Buffer.from(text)]);
+    const record = Buffer.concat([Buffer.alloc(RECORD_HEADER_BYTES), Buffer.from(text)]);
     signer.sign(record);
-    return record.subarray(FRAME_HEADER);
+    return record.subarray(FRAME_HEADER_BYTES);
   };
 
   it('verifies records in order, and each only once', () => {

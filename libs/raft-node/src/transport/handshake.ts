@@ -4,14 +4,14 @@ import { memberId } from '@config-guardian/raft';
 import type { MemberId } from '@config-guardian/raft';
 import type { ClusterKey } from './cluster-key';
 import { findMatchingKey, transcriptOf } from './cluster-key';
-import { FRAME, frame } from './frame';
+import { FRAME, encodeFrame } from './frame';
 import type { ConnectionLane, Hello, ProtocolRange } from './hello';
 import { agreeOnVersion, decodeHello, encodeHello, inSameCluster } from './hello';
 import { ConnectionRejection } from './connection-rejection';
 import type { PeerIdentity } from './transport';
 
 /** One side's inputs to a handshake. */
-export interface Party {
+export interface HandshakeParty {
   readonly identity: PeerIdentity;
   /** Outbound connections use the first key. Inbound connections may use any of them. */
   readonly keys: readonly ClusterKey[];
@@ -22,12 +22,12 @@ export interface Party {
 
 /** The result of a successful handshake. */
 export interface Agreement {
-  readonly own: PeerIdentity;
+  readonly local: PeerIdentity;
   readonly peer: PeerIdentity;
   readonly lane: ConnectionLane;
   readonly version: number;
   /** False if either side has no cluster yet. The connection then carries requests but no Raft messages. */
-  readonly sameCluster: boolean;
+  readonly isSameCluster: boolean;
   readonly sendKey: KeyObject;
   readonly receiveKey: KeyObject;
 }
@@ -37,7 +37,7 @@ export interface Agreement {
  * complete. With `rejection`, the connection is closed after `send` has been sent. If `receive` throws instead,
  * nothing is sent.
  */
-export interface Step {
+export interface HandshakeStep {
   readonly send?: Buffer;
   readonly agreement?: Agreement;
   readonly rejection?: ConnectionRejection;
@@ -46,7 +46,7 @@ export interface Step {
 export interface Handshake {
   /** Returns this side's first frame, or null if it waits for the peer. */
   begin(): Buffer | null;
-  receive(type: number, payload: Buffer): Step;
+  receive(type: number, payload: Buffer): HandshakeStep;
 }
 
 interface ReceivedHello {
@@ -65,7 +65,7 @@ export class DiallerHandshake implements Handshake {
 
   /** `expectedNodeId` is the ID of the node that must be at the other end, or null if it is not known yet. */
   constructor(
-    private readonly party: Party,
+    private readonly party: HandshakeParty,
     private readonly lane: ConnectionLane,
     private readonly expectedNodeId: string | null,
   ) {
@@ -73,17 +73,17 @@ export class DiallerHandshake implements Handshake {
   }
 
   begin(): Buffer {
-    return frame(FRAME.hello, this.hello);
+    return encodeFrame(FRAME.hello, this.hello);
   }
 
-  receive(type: number, payload: Buffer): Step {
+  receive(type: number, payload: Buffer): HandshakeStep {
     const key = this.party.keys[0]!;
     if (this.received === null) {
       expectFrame(type, FRAME.hello);
       this.received = { hello: decodeHello(payload), transcript: transcriptOf(this.hello, payload) };
       // Check the version first, so that a peer without a common version gets no proof.
       agreeOnVersion(this.party.versions, this.received.hello.versions);
-      return { send: frame(FRAME.proof, key.proof('dialler', this.received.transcript)) };
+      return { send: encodeFrame(FRAME.proof, key.proof('dialler', this.received.transcript)) };
     }
     expectFrame(type, FRAME.proof);
     const { hello, transcript } = this.received;
@@ -106,7 +106,7 @@ export class DiallerHandshake implements Handshake {
 export class AcceptorHandshake implements Handshake {
   private received: ReceivedHello | null = null;
 
-  constructor(private readonly party: Party) {}
+  constructor(private readonly party: HandshakeParty) {}
 
   begin(): null {
     return null;
@@ -115,13 +115,13 @@ export class AcceptorHandshake implements Handshake {
   /**
    * Replies even when it is about to reject the dialler, so that the dialler can work out the reason and log it too.
    */
-  receive(type: number, payload: Buffer): Step {
+  receive(type: number, payload: Buffer): HandshakeStep {
     if (this.received === null) {
       expectFrame(type, FRAME.hello);
       const hello = decodeHello(payload);
       const ownHello = newHello(this.party, hello.lane);
       this.received = { hello, transcript: transcriptOf(payload, ownHello) };
-      return sendOrReject(frame(FRAME.hello, ownHello), () => {
+      return sendOrReject(encodeFrame(FRAME.hello, ownHello), () => {
         agreeOnVersion(this.party.versions, hello.versions);
         return {};
       });
@@ -129,7 +129,7 @@ export class AcceptorHandshake implements Handshake {
     expectFrame(type, FRAME.proof);
     const { hello, transcript } = this.received;
     const key = findMatchingKey(this.party.keys, 'dialler', transcript, payload);
-    return sendOrReject(frame(FRAME.proof, key.proof('acceptor', transcript)), () => ({
+    return sendOrReject(encodeFrame(FRAME.proof, key.proof('acceptor', transcript)), () => ({
       agreement: {
         ...negotiate(this.party, hello),
         lane: hello.lane,
@@ -140,7 +140,7 @@ export class AcceptorHandshake implements Handshake {
   }
 }
 
-function sendOrReject(send: Buffer, step: () => Step): Step {
+function sendOrReject(send: Buffer, step: () => HandshakeStep): HandshakeStep {
   try {
     return { send, ...step() };
   } catch (error) {
@@ -149,12 +149,12 @@ function sendOrReject(send: Buffer, step: () => Step): Step {
   }
 }
 
-function newHello({ versions, identity }: Party, lane: ConnectionLane): Buffer {
+function newHello({ versions, identity }: HandshakeParty, lane: ConnectionLane): Buffer {
   return encodeHello({ versions, lane, nonce: randomBytes(32), identity });
 }
 
 function negotiate(
-  { identity, versions, removedPeers }: Party,
+  { identity, versions, removedPeers }: HandshakeParty,
   hello: Hello,
 ): Omit<Agreement, 'lane' | 'sendKey' | 'receiveKey'> {
   if (hello.lane !== 'once' && hello.identity.nodeId === identity.nodeId) {
@@ -165,10 +165,10 @@ function negotiate(
     throw new ConnectionRejection('removed', `${nodeId} was removed from the cluster`);
   }
   return {
-    own: identity,
+    local: identity,
     peer: hello.identity,
     version: agreeOnVersion(versions, hello.versions),
-    sameCluster: inSameCluster(identity.clusterId, hello.identity),
+    isSameCluster: inSameCluster(identity.clusterId, hello.identity),
   };
 }
 

@@ -3,7 +3,7 @@ import type { PeerIdentity } from './transport';
 
 /** The inclusive range of protocol versions that a build supports. */
 export type ProtocolRange = readonly [lowest: number, highest: number];
-export const PROTOCOL: ProtocolRange = [1, 1];
+export const SUPPORTED_VERSIONS: ProtocolRange = [1, 1];
 
 /**
  * A connection's purpose. `messages` carries Raft messages and ordinary requests, `bulk` carries snapshots, and `once`

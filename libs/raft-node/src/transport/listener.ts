@@ -5,7 +5,7 @@ import type { Server as TlsServer } from 'node:tls';
 import type { Address } from './address';
 import { formatAddress } from './address';
 import type { FrameSocket } from './frame-socket';
-import type { Agreement, Party } from './handshake';
+import type { Agreement, HandshakeParty } from './handshake';
 import { AcceptorHandshake } from './handshake';
 import type { TransportTls } from './network';
 import { SOCKET_OPTIONS, tlsServerOptions } from './network';
@@ -17,20 +17,20 @@ import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
 
 export interface ListenerContext {
-  readonly party: () => Party;
+  readonly party: () => HandshakeParty;
   readonly limits: TransportLimits;
   readonly counters: TransportCounters;
   readonly tls: TransportTls | undefined;
   readonly sockets: OpenSockets;
-  readonly onAgreed: (socket: FrameSocket, agreement: Agreement) => void;
+  readonly onHandshakeComplete: (socket: FrameSocket, agreement: Agreement) => void;
   readonly onForeignPeer: (peer: PeerIdentity) => void;
 }
 
 /** An inbound connection that has not completed its handshake. */
 interface PendingConnection {
   readonly socket: Socket;
-  readonly deadline: NodeJS.Timeout;
-  frames?: FrameSocket;
+  readonly handshakeTimer: NodeJS.Timeout;
+  frameSocket?: FrameSocket;
 }
 
 /** Accepts connections and runs the handshake on them. */
@@ -74,7 +74,7 @@ export class Listener {
   }
 
   async close(): Promise<void> {
-    for (const { socket, deadline: handshakeTimer } of this.pending.values()) {
+    for (const { socket, handshakeTimer } of this.pending.values()) {
       clearTimeout(handshakeTimer);
       socket.destroy();
     }
@@ -83,12 +83,12 @@ export class Listener {
 
   private accept(socket: Socket): void {
     const remoteName = remoteNameOf(socket);
-    const { handshakeMs, unauthenticated: maxPendingHandshakes } = this.context.limits;
+    const { handshakeMs, maxPendingHandshakes } = this.context.limits;
     if (this.pending.size >= maxPendingHandshakes) this.evictOldest();
     const handshakeTimer = setTimeout(() => {
       this.reject(remoteName, new ConnectionRejection('slow', `no handshake within ${handshakeMs} ms`));
     }, handshakeMs);
-    this.pending.set(remoteName, { socket, deadline: handshakeTimer });
+    this.pending.set(remoteName, { socket, handshakeTimer });
     this.context.sockets.add(socket);
     socket.on('error', () => undefined);
     socket.on('close', () => this.removePending(remoteName));
@@ -100,8 +100,8 @@ export class Listener {
     const remoteName = remoteNameOf(socket);
     const connection = this.pending.get(remoteName);
     if (connection === undefined) return void socket.destroy();
-    const { counters, party, onAgreed: onHandshakeComplete, onForeignPeer } = this.context;
-    connection.frames = runHandshake(socket, new AcceptorHandshake(party()), counters, remoteName, {
+    const { counters, party, onHandshakeComplete, onForeignPeer } = this.context;
+    connection.frameSocket = runHandshake(socket, new AcceptorHandshake(party()), counters, remoteName, {
       onAgreement: (frameSocket, agreement) => {
         this.removePending(remoteName);
         onHandshakeComplete(frameSocket, agreement);
@@ -129,13 +129,13 @@ export class Listener {
   private reject(remoteName: string, rejection: ConnectionRejection): void {
     const connection = this.pending.get(remoteName);
     this.removePending(remoteName);
-    if (connection?.frames !== undefined) connection.frames.reject(rejection);
+    if (connection?.frameSocket !== undefined) connection.frameSocket.reject(rejection);
     else this.context.counters.recordRejection(rejection, remoteName);
     connection?.socket.destroy();
   }
 
   private removePending(remoteName: string): void {
-    clearTimeout(this.pending.get(remoteName)?.deadline);
+    clearTimeout(this.pending.get(remoteName)?.handshakeTimer);
     this.pending.delete(remoteName);
   }
 }

@@ -23,7 +23,7 @@ const someConfiguration = fc.record({
 const data = fc.uint8Array({ maxLength: 400 }).map((bytes) => Buffer.from(bytes));
 
 function encode(message: Message): Buffer {
-  const { bound: maxBytes, write } = messageFrame(message);
+  const { maxBytes, write } = messageFrame(message);
   // A guard byte at each end detects writes outside the bounds.
   const out = Buffer.alloc(maxBytes + 2, 0xee);
   const end = write(out, 1);

@@ -3,12 +3,12 @@ import type { AppendMessage, Configuration, Entry, MemberId, Message, SnapshotMe
 import { FRAME } from './frame';
 import type { OutgoingFrame } from './outgoing-frame';
 import { ConnectionRejection } from './connection-rejection';
-import { MAX_VARINT_BYTES, textBound, WireReader, writeVarint, writeText } from './wire-bytes';
+import { MAX_VARINT_BYTES, maxTextBytes, WireReader, writeVarint, writeText } from './wire-bytes';
 
 interface MessageLayout {
   readonly type: Message['type'];
   /** The numeric fields that follow the code and the term, in order. */
-  readonly counts: readonly string[];
+  readonly numericFields: readonly string[];
   /** A boolean field whose value is implied by the message code instead of being encoded. */
   readonly flag?: Readonly<Record<string, boolean>>;
 }
@@ -19,23 +19,23 @@ interface MessageLayout {
  * handshake has established them.
  */
 const LAYOUTS: readonly MessageLayout[] = [
-  { type: 'append', counts: ['prevIndex', 'prevTerm', 'commit'] },
-  { type: 'append-response', counts: ['index'], flag: { reject: false } },
-  { type: 'append-response', counts: ['index', 'rejectHint', 'logTerm'], flag: { reject: true } },
-  { type: 'heartbeat', counts: ['commit', 'context'] },
-  { type: 'heartbeat-response', counts: ['context'] },
-  { type: 'vote', counts: ['lastIndex', 'lastTerm'], flag: { transfer: false } },
-  { type: 'vote', counts: ['lastIndex', 'lastTerm'], flag: { transfer: true } },
-  { type: 'pre-vote', counts: ['lastIndex', 'lastTerm'], flag: { transfer: false } },
-  { type: 'pre-vote', counts: ['lastIndex', 'lastTerm'], flag: { transfer: true } },
-  { type: 'vote-response', counts: [], flag: { reject: false } },
-  { type: 'vote-response', counts: [], flag: { reject: true } },
-  { type: 'pre-vote-response', counts: [], flag: { reject: false } },
-  { type: 'pre-vote-response', counts: [], flag: { reject: true } },
-  { type: 'snapshot', counts: [] },
-  { type: 'timeout-now', counts: [] },
-  { type: 'read-index', counts: ['context'] },
-  { type: 'read-index-response', counts: ['context', 'index'] },
+  { type: 'append', numericFields: ['prevIndex', 'prevTerm', 'commit'] },
+  { type: 'append-response', numericFields: ['index'], flag: { reject: false } },
+  { type: 'append-response', numericFields: ['index', 'rejectHint', 'logTerm'], flag: { reject: true } },
+  { type: 'heartbeat', numericFields: ['commit', 'context'] },
+  { type: 'heartbeat-response', numericFields: ['context'] },
+  { type: 'vote', numericFields: ['lastIndex', 'lastTerm'], flag: { transfer: false } },
+  { type: 'vote', numericFields: ['lastIndex', 'lastTerm'], flag: { transfer: true } },
+  { type: 'pre-vote', numericFields: ['lastIndex', 'lastTerm'], flag: { transfer: false } },
+  { type: 'pre-vote', numericFields: ['lastIndex', 'lastTerm'], flag: { transfer: true } },
+  { type: 'vote-response', numericFields: [], flag: { reject: false } },
+  { type: 'vote-response', numericFields: [], flag: { reject: true } },
+  { type: 'pre-vote-response', numericFields: [], flag: { reject: false } },
+  { type: 'pre-vote-response', numericFields: [], flag: { reject: true } },
+  { type: 'snapshot', numericFields: [] },
+  { type: 'timeout-now', numericFields: [] },
+  { type: 'read-index', numericFields: ['context'] },
+  { type: 'read-index-response', numericFields: ['context', 'index'] },
 ];
 
 /** The first code of each type. A message whose flag is true uses the next code. */
@@ -46,7 +46,7 @@ const MEMBER_LISTS = ['voters', 'outgoing', 'learners', 'learnersNext'] as const
 export function messageFrame(message: Message): OutgoingFrame {
   return {
     type: FRAME.message,
-    bound: maxMessageBytes(message),
+    maxBytes: maxMessageBytes(message),
     write: (out, offset) => writeMessage(out, offset, message),
   };
 }
@@ -66,7 +66,7 @@ function maxEntryBytes(entry: Entry): number {
 
 function maxConfigurationBytes(configuration: Configuration): number {
   const members = MEMBER_LISTS.flatMap((name) => configuration[name]);
-  return members.reduce((sum, member) => sum + textBound(member), 1 + MEMBER_LISTS.length * MAX_VARINT_BYTES);
+  return members.reduce((sum, member) => sum + maxTextBytes(member), 1 + MEMBER_LISTS.length * MAX_VARINT_BYTES);
 }
 
 function writeMessage(out: Buffer, start: number, message: Message): number {
@@ -75,7 +75,7 @@ function writeMessage(out: Buffer, start: number, message: Message): number {
   out[start] = code;
   let offset = writeVarint(out, start + 1, message.term);
   const numbers = message as unknown as Readonly<Record<string, number>>;
-  for (const name of LAYOUTS[code]!.counts) offset = writeVarint(out, offset, numbers[name]!);
+  for (const name of LAYOUTS[code]!.numericFields) offset = writeVarint(out, offset, numbers[name]!);
   if (message.type === 'append') return writeEntries(out, offset, message);
   if (message.type === 'snapshot') return writeSnapshot(out, offset, message);
   return offset;
@@ -122,7 +122,7 @@ export function decodeMessage(payload: Buffer, from: MemberId, to: MemberId): Me
   const layout = LAYOUTS[code];
   if (layout === undefined) throw new ConnectionRejection('malformed', `unknown message code ${code}`);
   const message: Record<string, unknown> = { type: layout.type, from, to, term: reader.varint(), ...layout.flag };
-  for (const name of layout.counts) message[name] = reader.varint();
+  for (const name of layout.numericFields) message[name] = reader.varint();
   if (layout.type === 'append') message.entries = readEntries(reader, message.prevIndex as number);
   if (layout.type === 'snapshot') message.snapshot = readSnapshot(reader);
   reader.end();

@@ -2,7 +2,7 @@
 export interface OutgoingFrame {
   readonly type: number;
   /** An upper bound on the bytes that `write` needs. */
-  readonly bound: number;
+  readonly maxBytes: number;
   /** Writes the payload at `offset` and returns the offset after it. */
   write(out: Buffer, offset: number): number;
   /** True once the frame has been written, after which the peer may have seen it. */

@@ -52,7 +52,7 @@ export class PeerLink {
   }
 
   /** Skips the rest of the backoff, because the peer has just connected to this node. */
-  wake(): void {
+  skipBackoff(): void {
     if (this.retryTimer === null) return;
     clearTimeout(this.retryTimer);
     this.retryTimer = null;
@@ -88,7 +88,7 @@ export class PeerLink {
   private dial(): DialAttempt | null {
     const { address, lane, nodeId } = this;
     try {
-      return new DialAttempt(this.context, { address, lane, expected: nodeId });
+      return new DialAttempt(this.context, { address, lane, expectedNodeId: nodeId });
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
       this.onDisconnected(error.message);

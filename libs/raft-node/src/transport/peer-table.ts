@@ -50,10 +50,10 @@ export class PeerTable {
     return links[options.lane ?? 'messages'].request(method, body, options);
   }
 
-  wake(nodeId: string): void {
+  skipBackoff(nodeId: string): void {
     const links = this.links.get(nodeId);
-    links?.messages.wake();
-    links?.bulk.wake();
+    links?.messages.skipBackoff();
+    links?.bulk.skipBackoff();
   }
 
   reconnect(): void {

@@ -1,12 +1,12 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { FRAME, FRAME_HEADER, writeFrameHeader } from './frame';
+import { FRAME, FRAME_HEADER_BYTES, writeFrameHeader } from './frame';
 import { ConnectionRejection } from './connection-rejection';
 
 const ALGORITHM = 'aes-256-gcm';
 const TAG_BYTES = 16;
 /** The offset of a record's first frame. */
-export const RECORD_HEADER = FRAME_HEADER + TAG_BYTES;
+export const RECORD_HEADER_BYTES = FRAME_HEADER_BYTES + TAG_BYTES;
 
 /**
  * Generates the nonce for each record from the record's sequence number.
@@ -37,10 +37,10 @@ export class RecordSigner {
 
   /** Writes the header and the tag into the space reserved before the record's frames. */
   sign(record: Buffer): void {
-    writeFrameHeader(record, 0, FRAME.record, record.length - FRAME_HEADER);
-    const cipher = createCipheriv(ALGORITHM, this.key, this.nonces.next()).setAAD(record.subarray(RECORD_HEADER));
+    writeFrameHeader(record, 0, FRAME.record, record.length - FRAME_HEADER_BYTES);
+    const cipher = createCipheriv(ALGORITHM, this.key, this.nonces.next()).setAAD(record.subarray(RECORD_HEADER_BYTES));
     cipher.final();
-    record.set(cipher.getAuthTag(), FRAME_HEADER);
+    record.set(cipher.getAuthTag(), FRAME_HEADER_BYTES);
   }
 }
 

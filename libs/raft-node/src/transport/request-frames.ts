@@ -1,12 +1,12 @@
 import { FRAME } from './frame';
 import type { OutgoingFrame } from './outgoing-frame';
-import { MAX_VARINT_BYTES, textBound, WireReader, writeVarint, writeText } from './wire-bytes';
+import { MAX_VARINT_BYTES, maxTextBytes, WireReader, writeVarint, writeText } from './wire-bytes';
 
 /** A request consists of its ID, the method and the body. The sender numbers requests from 1 on each connection. */
 export function requestFrame(id: number, method: string, body: Uint8Array): OutgoingFrame {
   return {
     type: FRAME.request,
-    bound: MAX_VARINT_BYTES + textBound(method) + body.byteLength,
+    maxBytes: MAX_VARINT_BYTES + maxTextBytes(method) + body.byteLength,
     write: (out, offset) => writeBytes(out, writeText(out, writeVarint(out, offset, id), method), body),
   };
 }
@@ -14,7 +14,7 @@ export function requestFrame(id: number, method: string, body: Uint8Array): Outg
 export function responseFrame(id: number, body: Uint8Array): OutgoingFrame {
   return {
     type: FRAME.answer,
-    bound: MAX_VARINT_BYTES + body.byteLength,
+    maxBytes: MAX_VARINT_BYTES + body.byteLength,
     write: (out, offset) => writeBytes(out, writeVarint(out, offset, id), body),
   };
 }
@@ -22,13 +22,13 @@ export function responseFrame(id: number, body: Uint8Array): OutgoingFrame {
 export function failureFrame(id: number, code: string, message: string): OutgoingFrame {
   return {
     type: FRAME.failure,
-    bound: MAX_VARINT_BYTES + textBound(code) + textBound(message),
+    maxBytes: MAX_VARINT_BYTES + maxTextBytes(code) + maxTextBytes(message),
     write: (out, offset) => writeText(out, writeText(out, writeVarint(out, offset, id), code), message),
   };
 }
 
 export function controlFrame(type: typeof FRAME.ping | typeof FRAME.pong): OutgoingFrame {
-  return { type, bound: 0, write: (_out, offset) => offset };
+  return { type, maxBytes: 0, write: (_out, offset) => offset };
 }
 
 export function readRequest(payload: Buffer): { id: number; method: string; body: Buffer } {

@@ -1,6 +1,6 @@
-import { FRAME_HEADER, writeFrameHeader } from './frame';
+import { FRAME_HEADER_BYTES, writeFrameHeader } from './frame';
 import type { OutgoingFrame } from './outgoing-frame';
-import { RECORD_HEADER } from './record-tag';
+import { RECORD_HEADER_BYTES } from './record-tag';
 
 /** A record contains as many frames as fit in this size, and always at least one. */
 const MAX_RECORD_BYTES = 256 << 10;
@@ -21,18 +21,18 @@ export class SendQueue {
 
   push(frame: OutgoingFrame): void {
     this.frames.push(frame);
-    this.queuedBytes += frame.bound;
+    this.queuedBytes += frame.maxBytes;
   }
 
   /** Returns the next record, with space reserved for its header and tag, or null if the queue is empty. */
   nextRecord(): { readonly record: Buffer; readonly frames: number } | null {
     const batch = this.nextFrames();
     if (batch.length === 0) return null;
-    const maxRecordBytes = batch.reduce((sum, frame) => sum + FRAME_HEADER + frame.bound, RECORD_HEADER);
+    const maxRecordBytes = batch.reduce((sum, frame) => sum + FRAME_HEADER_BYTES + frame.maxBytes, RECORD_HEADER_BYTES);
     const record = Buffer.allocUnsafe(maxRecordBytes);
-    let offset = RECORD_HEADER;
+    let offset = RECORD_HEADER_BYTES;
     for (const frame of batch) {
-      const start = offset + FRAME_HEADER;
+      const start = offset + FRAME_HEADER_BYTES;
       const end = frame.write(record, start);
       writeFrameHeader(record, offset, frame.type, end - start);
       frame.sent = true;
@@ -46,11 +46,11 @@ export class SendQueue {
     for (let size = 0; this.nextPosition < this.frames.length; this.nextPosition++) {
       const frame = this.frames[this.nextPosition]!;
       if (frame.cancelled !== true) {
-        if (batch.length > 0 && size + frame.bound > MAX_RECORD_BYTES) break;
-        size += frame.bound;
+        if (batch.length > 0 && size + frame.maxBytes > MAX_RECORD_BYTES) break;
+        size += frame.maxBytes;
         batch.push(frame);
       }
-      this.queuedBytes -= frame.bound;
+      this.queuedBytes -= frame.maxBytes;
     }
     this.dropSent();
     return batch;

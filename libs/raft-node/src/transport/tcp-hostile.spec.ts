@@ -5,7 +5,7 @@ import { Tap } from '../../test/a-tap';
 import { anIdentity, aTransport, closeAll, closeAfterTest } from '../../test/a-transport';
 import type { TransportUnderTest } from '../../test/a-transport';
 import { parseAddress } from './address';
-import { FRAME, frame } from './frame';
+import { FRAME, encodeFrame } from './frame';
 import type { TransportLimits } from './transport-limits';
 
 const fastBackoff = { backOffMinMs: 5, backOffMaxMs: 20 };
@@ -111,7 +111,7 @@ describe('TcpTransport with untrusted clients', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const bytes = randomBytes(seed, 1 + ((seed * 37) % 6000));
       // Every other input starts with a valid frame header.
-      anUntrustedClient(two).end(seed % 2 === 0 ? bytes : frame(1 + ((seed >> 1) % 4), bytes.subarray(0, 4000)));
+      anUntrustedClient(two).end(seed % 2 === 0 ? bytes : encodeFrame(1 + ((seed >> 1) % 4), bytes.subarray(0, 4000)));
     }
     const count = () => Object.values(two.refused).reduce((sum, n) => sum + n, 0);
     await eventually(() => count() >= 190);
@@ -124,7 +124,7 @@ describe('TcpTransport with untrusted clients', () => {
   it('rejects an oversized frame from its header, before any payload arrives', async () => {
     const two = await aTransport('node-2');
     const client = anUntrustedClient(two);
-    client.write(frame(FRAME.hello, Buffer.alloc(4097)).subarray(0, 5));
+    client.write(encodeFrame(FRAME.hello, Buffer.alloc(4097)).subarray(0, 5));
     await eventually(() => client.isClosed);
     expect(two.refused).toEqual({ 'frame-too-large': 1 });
   });
@@ -132,7 +132,7 @@ describe('TcpTransport with untrusted clients', () => {
   it('enforces the handshake deadline on a client that trickles bytes', async () => {
     const two = await aTransport('node-2', { limits: { handshakeMs: 100 } });
     const [silent, slow] = [anUntrustedClient(two), anUntrustedClient(two)];
-    slow.write(frame(FRAME.hello, Buffer.alloc(4000)).subarray(0, 5));
+    slow.write(encodeFrame(FRAME.hello, Buffer.alloc(4000)).subarray(0, 5));
     const drip = setInterval(() => slow.write(Buffer.from([20])), 5);
     await eventually(() => silent.isClosed && slow.isClosed);
     clearInterval(drip);
@@ -140,7 +140,7 @@ describe('TcpTransport with untrusted clients', () => {
   });
 
   it('accepts peers while unauthenticated clients fill every slot', async () => {
-    const two = await aTransport('node-2', { limits: { unauthenticated: 4 } });
+    const two = await aTransport('node-2', { limits: { maxPendingHandshakes: 4 } });
     const clients = Array.from({ length: 12 }, () => anUntrustedClient(two));
     await eventually(() => two.refused.crowded === 8);
     const one = await aTransport('node-1');
@@ -176,9 +176,9 @@ describe('TcpTransport with untrusted clients', () => {
   it.each([
     ['a changed byte', (chunk: Buffer) => Buffer.from(chunk).fill(chunk.at(-1)! ^ 1, chunk.length - 1)],
     ['a duplicated record', (chunk: Buffer) => Buffer.concat([chunk, chunk])],
-    ['a forged record', (chunk: Buffer) => Buffer.concat([frame(FRAME.record, Buffer.alloc(40)), chunk])],
-    ['a frame outside a record', (chunk: Buffer) => Buffer.concat([frame(FRAME.message, Buffer.alloc(9)), chunk])],
-    ['a second hello', (chunk: Buffer) => Buffer.concat([frame(FRAME.hello, Buffer.alloc(9)), chunk])],
+    ['a forged record', (chunk: Buffer) => Buffer.concat([encodeFrame(FRAME.record, Buffer.alloc(40)), chunk])],
+    ['a frame outside a record', (chunk: Buffer) => Buffer.concat([encodeFrame(FRAME.message, Buffer.alloc(9)), chunk])],
+    ['a second hello', (chunk: Buffer) => Buffer.concat([encodeFrame(FRAME.hello, Buffer.alloc(9)), chunk])],
   ])('closes an authenticated connection that carries %s, and reconnects', async (_, change) => {
     const { one, two, tap } = await aTappedPair();
     tap.connections[0]!.change = change;

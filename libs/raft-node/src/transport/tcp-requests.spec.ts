@@ -109,7 +109,7 @@ describe('TcpTransport requests', () => {
   });
 
   it('limits the requests in flight, both sent and received', async () => {
-    const { one, two } = await twoTransports({ requestsInFlight: 3 });
+    const { one, two } = await twoTransports({ maxRequestsInFlight: 3 });
     two.onRequest = () => new Promise(() => undefined);
     const send = (timeoutMs = 1_000): Promise<string> => {
       const response = one.transport.request('node-2', 'slow', Buffer.alloc(0), { timeoutMs });
@@ -125,7 +125,7 @@ describe('TcpTransport requests', () => {
   });
 
   it('rejects an oversized request or response and stays connected', async () => {
-    const { one, two } = await twoTransports({ frameBytes: 10_000 });
+    const { one, two } = await twoTransports({ maxFrameBytes: 10_000 });
     const options = { timeoutMs: 10_000 };
     const large = one.transport.request('node-2', 'x', Buffer.alloc(10_001), options);
     await expect(large).rejects.toMatchObject({ code: 'too-large' });

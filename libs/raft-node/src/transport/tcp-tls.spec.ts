@@ -1,9 +1,9 @@
 import type { AppendMessage } from '@config-guardian/raft';
 import { eventually } from '../../../../test/support/eventually';
-import { anAuthority } from '../../test/a-certificate';
+import { aCertificateAuthority } from '../../test/a-certificate';
 import { aTransport, closeAll } from '../../test/a-transport';
 
-const clusterCa = anAuthority('the cluster');
+const clusterCa = aCertificateAuthority('the cluster');
 const limits = { backOffMinMs: 5, backOffMaxMs: 20 };
 
 describe('TcpTransport with TLS', () => {
@@ -25,7 +25,7 @@ describe('TcpTransport with TLS', () => {
   });
 
   it.each([
-    ['from another CA', anAuthority('another CA').issue('127.0.0.1')],
+    ['from another CA', aCertificateAuthority('another CA').issue('127.0.0.1')],
     ['missing', undefined],
   ])('rejects a client whose certificate is %s', async (_, tls) => {
     const one = await aTransport('node-1', { tls: tls && { ...tls, ca: clusterCa.ca }, limits });
@@ -39,7 +39,7 @@ describe('TcpTransport with TLS', () => {
 
   it('rejects a server whose certificate is for another host or from another CA', async () => {
     const one = await aTransport('node-1', { tls: clusterCa.issue('127.0.0.1'), limits });
-    for (const tls of [clusterCa.issue('node-2.test'), { ...anAuthority('x').issue('127.0.0.1'), ca: clusterCa.ca }]) {
+    for (const tls of [clusterCa.issue('node-2.test'), { ...aCertificateAuthority('x').issue('127.0.0.1'), ca: clusterCa.ca }]) {
       const two = await aTransport('node-2', { tls, limits });
       const pending = one.transport.requestAt(two.address, 'join', Buffer.alloc(0), { timeoutMs: 10_000 });
       await expect(pending).rejects.toMatchObject({ code: 'refused' });
@@ -48,7 +48,7 @@ describe('TcpTransport with TLS', () => {
   });
 
   it('reloads its certificate and CA at runtime for new connections', async () => {
-    const newCa = anAuthority('the new CA');
+    const newCa = aCertificateAuthority('the new CA');
     const [one, two] = [
       await aTransport('node-1', { tls: clusterCa.issue('127.0.0.1'), limits }),
       await aTransport('node-2', { tls: clusterCa.issue('127.0.0.1'), limits }),

@@ -202,7 +202,7 @@ describe('TcpTransport', () => {
   });
 
   it('drops and reports messages when the queue is full, and delivers the rest in order', async () => {
-    const limits: Partial<TransportLimits> = { queueBytes: 64 << 10, queueFrames: 100, ...fastBackoff };
+    const limits: Partial<TransportLimits> = { maxQueueBytes: 64 << 10, maxQueueFrames: 100, ...fastBackoff };
     const one = await aTransport('node-1', { limits });
     const two = await aTransport('node-2', { limits });
     const tap = closeAfterTest(await new Tap(two.address).open());

@@ -9,7 +9,7 @@ import { DialAttempt } from './dial-attempt';
 import type { FrameSocket } from './frame-socket';
 import type { Agreement } from './handshake';
 import type { ProtocolRange } from './hello';
-import { PROTOCOL } from './hello';
+import { SUPPORTED_VERSIONS } from './hello';
 import { Listener } from './listener';
 import type { TransportTls } from './network';
 import { OpenSockets } from './open-sockets';
@@ -56,7 +56,7 @@ export class TcpTransport implements Transport {
   private closePromise: Promise<void> | null = null;
 
   constructor(private readonly options: TcpTransportOptions) {
-    const { secrets, tls, lookup, versions = PROTOCOL, log = () => undefined, random = Math.random } = options;
+    const { secrets, tls, lookup, versions = SUPPORTED_VERSIONS, log = () => undefined, random = Math.random } = options;
     if (secrets.length === 0) throw new RangeError('The transport needs at least one cluster secret.');
     const keys = secrets.map((secret) => new ClusterKey(secret));
     const limits = { ...DEFAULT_TRANSPORT_LIMITS, ...options.limits };
@@ -68,7 +68,7 @@ export class TcpTransport implements Transport {
     this.listener = new Listener({
       ...sharedContext,
       tls,
-      onAgreed: (socket, agreement) => this.accept(socket, agreement),
+      onHandshakeComplete: (socket, agreement) => this.accept(socket, agreement),
       onForeignPeer: (peer) => this.handlers?.onForeignPeer?.(peer),
     });
     this.peers = new PeerTable(this.dialContext, random);
@@ -130,7 +130,7 @@ export class TcpTransport implements Transport {
   ): Promise<{ readonly from: PeerIdentity; readonly body: Uint8Array }> {
     if (this.closePromise !== null) throw new PeerError('unreachable', 'this node is shutting down');
     const startedAt = performance.now();
-    const attempt = new DialAttempt(this.dialContext, { address, lane: 'once', expected: null });
+    const attempt = new DialAttempt(this.dialContext, { address, lane: 'once', expectedNodeId: null });
     this.oneOffAttempts.add(attempt);
     try {
       const session = await withTimeout(timeoutMs, attempt.session);
@@ -168,8 +168,8 @@ export class TcpTransport implements Transport {
     );
     this.inboundSessions.add(session);
     handlers.onPeer(agreement.peer);
-    this.peers.wake(agreement.peer.nodeId);
+    this.peers.skipBackoff(agreement.peer.nodeId);
     // This node's identity changed during the handshake, so the peer has the old one.
-    if (agreement.own !== this.identity) session.retire();
+    if (agreement.local !== this.identity) session.retire();
   }
 }

@@ -1,14 +1,14 @@
 /** Limits that apply to peers and to this node. Times are in milliseconds. */
 export interface TransportLimits {
   /** The maximum size of a message, request or response. */
-  readonly frameBytes: number;
+  readonly maxFrameBytes: number;
   /** The maximum data queued on one connection. Further messages are dropped. */
-  readonly queueBytes: number;
-  readonly queueFrames: number;
+  readonly maxQueueBytes: number;
+  readonly maxQueueFrames: number;
   /** The maximum number of unanswered requests on one connection. */
-  readonly requestsInFlight: number;
+  readonly maxRequestsInFlight: number;
   /** The maximum number of inbound connections that have not completed their handshake. */
-  readonly unauthenticated: number;
+  readonly maxPendingHandshakes: number;
   /** The timeout from the first packet to the end of the handshake. */
   readonly handshakeMs: number;
   readonly pingMs: number;
@@ -21,11 +21,11 @@ export interface TransportLimits {
 }
 
 export const DEFAULT_TRANSPORT_LIMITS: TransportLimits = {
-  frameBytes: 8 << 20,
-  queueBytes: 16 << 20,
-  queueFrames: 4096,
-  requestsInFlight: 4096,
-  unauthenticated: 64,
+  maxFrameBytes: 8 << 20,
+  maxQueueBytes: 16 << 20,
+  maxQueueFrames: 4096,
+  maxRequestsInFlight: 4096,
+  maxPendingHandshakes: 64,
   handshakeMs: 5000,
   pingMs: 1000,
   silenceMs: 5000,

@@ -14,7 +14,7 @@ export function writeVarint(out: Uint8Array, offset: number, value: number): num
 }
 
 /** An upper bound on the bytes that `writeText` needs. UTF-8 uses up to three bytes per UTF-16 code unit. */
-export function textBound(text: string): number {
+export function maxTextBytes(text: string): number {
   return MAX_VARINT_BYTES + text.length * 3;
 }
 

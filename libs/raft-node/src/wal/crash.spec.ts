@@ -2,7 +2,7 @@ import { cases } from '../../../../test/support/cases';
 import { crashRun } from '../../test/crash-run';
 import { seededRandom } from '../disk/seeded-random';
 import { SimulatedDisk } from '../disk/simulated-disk';
-import { anEntry, DIRECTORY, entriesFrom, IDENTITY, plain, SMALL } from '../../test/a-log';
+import { anEntry, DIRECTORY, entriesFrom, IDENTITY, toComparable, SMALL_WAL_OPTIONS } from '../../test/a-log';
 import { LogDamaged } from './log-damage';
 import type { LogEntry } from './record';
 import { segmentPath, segmentSequences } from './segment';
@@ -35,7 +35,7 @@ describe('WriteAheadLog under random crashes', () => {
     for (let seed = 0; seed < 300; seed += 1) {
       const random = seededRandom(seed);
       const disk = new SimulatedDisk({ seed });
-      const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
+      const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS);
       const entries = Array.from({ length: 60 }, (_, i) =>
         anEntry(i + 1, 1, `${i} `.repeat(Math.floor(random() * 60))),
       );
@@ -47,10 +47,10 @@ describe('WriteAheadLog under random crashes', () => {
       disk.losePower();
       const sequences = segmentSequences(disk, DIRECTORY);
       const path = segmentPath(DIRECTORY, sequences[Math.floor(random() * sequences.length)]!);
-      disk.flipBit(path, Math.floor(random() * SMALL.segmentBytes * 8));
+      disk.flipBit(path, Math.floor(random() * SMALL_WAL_OPTIONS.segmentBytes * 8));
       try {
-        const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
-        expect(plain(reopened.entries(1, reopened.lastIndex))).toEqual(plain(entries.slice(0, reopened.lastIndex)));
+        const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS);
+        expect(toComparable(reopened.entries(1, reopened.lastIndex))).toEqual(toComparable(entries.slice(0, reopened.lastIndex)));
         outcomeCounts[reopened.lastIndex === entries.length ? 'unused' : 'cutAtEnd'] += 1;
       } catch (error) {
         expect(error).toBeInstanceOf(LogDamaged);
@@ -64,7 +64,7 @@ describe('WriteAheadLog under random crashes', () => {
   it('opens after a crash during compaction, when an overwrite had truncated the log below older segments', () => {
     for (let operations = 0; operations < 4; operations += 1) {
       const disk = new SimulatedDisk({ seed: operations });
-      const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
+      const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS);
       const write = (entries: LogEntry[]): void => {
         for (const entry of entries) {
           log.append([entry]);
@@ -74,21 +74,21 @@ describe('WriteAheadLog under random crashes', () => {
       write(entriesFrom(1, 60));
       write(entriesFrom(10, 115, 2));
       disk.dieAfter(operations);
-      expect(() => log.cutPrefix(60)).toThrow('ESHUTDOWN');
+      expect(() => log.compact(60)).toThrow('ESHUTDOWN');
       disk.losePower();
-      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
+      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS);
       expect(reopened.firstIndex).toBeLessThanOrEqual(61);
-      expect(plain(reopened.entries(61, 200))).toEqual(plain(entriesFrom(61, 64, 2)));
+      expect(toComparable(reopened.entries(61, 200))).toEqual(toComparable(entriesFrom(61, 64, 2)));
       expect(reopened.termAt(reopened.firstIndex - 1)).toBe(reopened.firstIndex === 1 ? 0 : 2);
-      reopened.cutPrefix(60);
-      expect(plain(reopened.entries(61, 200))).toEqual(plain(entriesFrom(61, 64, 2)));
+      reopened.compact(60);
+      expect(toComparable(reopened.entries(61, 200))).toEqual(toComparable(entriesFrom(61, 64, 2)));
     }
   });
 
   it('opens after a crash during compaction, when a snapshot had emptied the log below older segments', () => {
     for (let operations = 0; operations < 4; operations += 1) {
       const disk = new SimulatedDisk({ seed: operations });
-      const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, { ...SMALL, segmentBytes: 1024 });
+      const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, { ...SMALL_WAL_OPTIONS, segmentBytes: 1024 });
       for (let from = 1; from <= 28; from += 7) {
         log.append(entriesFrom(from, 7));
         log.sync();
@@ -99,29 +99,29 @@ describe('WriteAheadLog under random crashes', () => {
         log.sync();
       }
       disk.dieAfter(operations);
-      expect(() => log.cutPrefix(40)).toThrow('ESHUTDOWN');
+      expect(() => log.compact(40)).toThrow('ESHUTDOWN');
       disk.losePower();
-      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
+      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS);
       expect(reopened.firstIndex).toBeLessThanOrEqual(41);
-      expect(plain(reopened.entries(41, 100))).toEqual(plain(entriesFrom(41, 19, 2)));
+      expect(toComparable(reopened.entries(41, 100))).toEqual(toComparable(entriesFrom(41, 19, 2)));
     }
   });
 
   it("makes a new segment's directory entry durable on open if the process was killed first", () => {
     for (let seed = 0; seed < 60; seed += 1) {
       const disk = new SimulatedDisk({ seed });
-      const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
+      const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS);
       log.append([anEntry(1, 1, 'x'.repeat(3900))]);
       log.sync();
       log.append([anEntry(2)]);
       disk.dieAfter(seed % 6);
       expect(() => log.sync()).toThrow('ESHUTDOWN');
       disk.kill();
-      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
+      const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS);
       reopened.append([anEntry(2)]);
       reopened.sync();
       disk.losePower();
-      expect(WriteAheadLog.open(disk, DIRECTORY, SMALL).lastIndex).toBe(2);
+      expect(WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS).lastIndex).toBe(2);
     }
   });
 
@@ -131,15 +131,15 @@ describe('WriteAheadLog under random crashes', () => {
         const disk = new SimulatedDisk({ seed });
         disk.dieAfter(operations);
         try {
-          WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
+          WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS);
         } catch {
           // The simulated crash.
         }
         disk.losePower();
         const exists = WriteAheadLog.exists(disk, DIRECTORY);
         const log = exists
-          ? WriteAheadLog.open(disk, DIRECTORY, SMALL)
-          : WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
+          ? WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS)
+          : WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS);
         log.append(entriesFrom(1, 2));
         log.sync();
         expect(disk.list(DIRECTORY)).toHaveLength(1);

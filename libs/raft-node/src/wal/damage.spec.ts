@@ -1,19 +1,19 @@
-import { aSimulatedLog, anEntry, DIRECTORY, entriesFrom, IDENTITY, plain, SMALL } from '../../test/a-log';
-import type { SimulatedWorld } from '../../test/a-log';
+import { aSimulatedLog, anEntry, DIRECTORY, entriesFrom, IDENTITY, toComparable, SMALL_WAL_OPTIONS } from '../../test/a-log';
+import type { SimulatedLog } from '../../test/a-log';
 import { SimulatedDisk } from '../disk/simulated-disk';
-import { FRAME_HEADER, readFrame } from './frame';
+import { FRAME_HEADER_BYTES, readFrame } from './frame';
 import { LogDamaged, LogPoisoned } from './log-damage';
 import { segmentPath } from './segment';
 import { WriteAheadLog } from './write-ahead-log';
 
 const FIRST_SEGMENT = segmentPath(DIRECTORY, 1);
 
-function bytesOf({ disk }: SimulatedWorld, path = FIRST_SEGMENT): Buffer {
+function bytesOf({ disk }: SimulatedLog, path = FIRST_SEGMENT): Buffer {
   const file = disk.open(path);
   return file.readAt(0, file.size);
 }
 
-function overwrite({ disk }: SimulatedWorld, offset: number, bytes: Uint8Array, path = FIRST_SEGMENT): void {
+function overwrite({ disk }: SimulatedLog, offset: number, bytes: Uint8Array, path = FIRST_SEGMENT): void {
   const file = disk.open(path);
   file.writeAt(offset, bytes);
   file.sync();
@@ -27,7 +27,7 @@ function frameOffsets(bytes: Buffer): number[] {
 }
 
 /** Three batches of one 600-byte entry each, so that every frame spans at least two sectors. */
-function aLogOfThree(): SimulatedWorld & { offsets: number[]; end: number } {
+function aLogOfThree(): SimulatedLog & { offsets: number[]; end: number } {
   const world = aSimulatedLog();
   for (const index of [1, 2, 3]) {
     world.log.append([anEntry(index, 1, 'x'.repeat(600))]);
@@ -54,7 +54,7 @@ describe('a corrupt log', () => {
     torn.append([anEntry(3, 2, 'short')]);
     torn.sync();
     world.disk.losePower();
-    expect(plain(world.reopen().entries(3, 3))).toEqual(plain([anEntry(3, 2, 'short')]));
+    expect(toComparable(world.reopen().entries(3, 3))).toEqual(toComparable([anEntry(3, 2, 'short')]));
   });
 
   it("is truncated if the sector with the last batch's header was never written", () => {
@@ -75,10 +75,10 @@ describe('a corrupt log', () => {
     ['the payload checksum', 21],
     ['the kind', 24],
     ['the header checksum', 30],
-    ['a record header', FRAME_HEADER + 4],
-    ['an index', FRAME_HEADER + 8],
-    ['a term', FRAME_HEADER + 16],
-    ['the data', FRAME_HEADER + 300],
+    ['a record header', FRAME_HEADER_BYTES + 4],
+    ['an index', FRAME_HEADER_BYTES + 8],
+    ['a term', FRAME_HEADER_BYTES + 16],
+    ['the data', FRAME_HEADER_BYTES + 300],
   ])('refuses to open if one bit of %s is wrong in any frame', (_name, offset) => {
     for (const frame of [0, 1, 2, 3]) {
       const world = aLogOfThree();
@@ -147,7 +147,7 @@ describe('a corrupt log', () => {
   });
 
   describe('with several segments', () => {
-    function aLongLog(): SimulatedWorld {
+    function aLongLog(): SimulatedLog {
       const world = aSimulatedLog();
       for (const entry of entriesFrom(1, 200)) {
         world.log.append([entry]);
@@ -160,7 +160,7 @@ describe('a corrupt log', () => {
       for (const framesToErase of [1, 40]) {
         const world = aLongLog();
         const offsets = frameOffsets(bytesOf(world));
-        overwrite(world, offsets.at(-framesToErase)!, Buffer.alloc(SMALL.segmentBytes - offsets.at(-framesToErase)!));
+        overwrite(world, offsets.at(-framesToErase)!, Buffer.alloc(SMALL_WAL_OPTIONS.segmentBytes - offsets.at(-framesToErase)!));
         expect(() => world.reopen()).toThrow(LogDamaged);
       }
       const world = aLongLog();
@@ -184,7 +184,7 @@ describe('a corrupt log', () => {
 
     it('does not return an entry that was corrupted after opening', () => {
       const world = aLongLog();
-      world.disk.flipBit(FIRST_SEGMENT, (frameOffsets(bytesOf(world))[5]! + FRAME_HEADER + 30) * 8);
+      world.disk.flipBit(FIRST_SEGMENT, (frameOffsets(bytesOf(world))[5]! + FRAME_HEADER_BYTES + 30) * 8);
       expect(() => [...world.log.entries(1, 200)]).toThrow(LogDamaged);
     });
   });
@@ -205,14 +205,14 @@ describe('a failing disk', () => {
     const { syncs, writes } = world.disk;
     expect(() => world.log.sync()).toThrow(LogPoisoned);
     expect(() => world.log.append([anEntry(4)])).toThrow(LogPoisoned);
-    expect(() => world.log.cutPrefix(1)).toThrow(LogPoisoned);
+    expect(() => world.log.compact(1)).toThrow(LogPoisoned);
     expect(world.disk).toMatchObject({ syncs, writes });
     expect(world.log.lastIndex).toBe(3);
   });
 
   it('poisons the log when there is no space for another segment, and loses nothing acknowledged', () => {
-    const disk = new SimulatedDisk({ seed: 1, capacity: 3 * SMALL.segmentBytes });
-    const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
+    const disk = new SimulatedDisk({ seed: 1, capacity: 3 * SMALL_WAL_OPTIONS.segmentBytes });
+    const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS);
     const fill = (): void => {
       for (const entry of entriesFrom(1, 1000)) {
         log.append([entry]);
@@ -223,8 +223,8 @@ describe('a failing disk', () => {
     const { lastIndex } = log;
     expect(lastIndex).toBeGreaterThan(50);
     disk.losePower();
-    const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL);
-    expect(plain(reopened.entries(1, lastIndex))).toEqual(plain(entriesFrom(1, lastIndex)));
+    const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS);
+    expect(toComparable(reopened.entries(1, lastIndex))).toEqual(toComparable(entriesFrom(1, lastIndex)));
   });
 
   it('syncs on open whatever a failed sync left only in the page cache', () => {

@@ -23,14 +23,14 @@ export interface Frame {
   readonly payload: Buffer;
 }
 
-export const FRAME_HEADER = 32;
+export const FRAME_HEADER_BYTES = 32;
 export const MAX_PAYLOAD_BYTES = 64 << 20;
 /** 0xFF and 0xFE never occur in UTF-8, so JSON in a payload cannot be mistaken for a frame. */
 const MAGIC = 0xfe4743ff;
 const SECTOR_BYTES = 512;
 
 export function frameSize(payloadBytes: number): number {
-  return FRAME_HEADER + Math.ceil(payloadBytes / 8) * 8;
+  return FRAME_HEADER_BYTES + Math.ceil(payloadBytes / 8) * 8;
 }
 
 export function encodeFrame(kind: FrameKind, batch: number, previous: number, parts: readonly Uint8Array[]): Buffer {
@@ -38,7 +38,7 @@ export function encodeFrame(kind: FrameKind, batch: number, previous: number, pa
   if (length > MAX_PAYLOAD_BYTES)
     throw new RangeError(`A batch of ${length} bytes exceeds the maximum frame size (${MAX_PAYLOAD_BYTES}).`);
   const out = Buffer.allocUnsafe(frameSize(length));
-  let position = FRAME_HEADER;
+  let position = FRAME_HEADER_BYTES;
   for (const part of parts) {
     out.set(part, position);
     position += part.byteLength;
@@ -49,7 +49,7 @@ export function encodeFrame(kind: FrameKind, batch: number, previous: number, pa
   out.writeUInt32LE(batch % 2 ** 32, 8);
   out.writeUInt32LE(Math.floor(batch / 2 ** 32), 12);
   out.writeUInt32LE(previous, 16);
-  out.writeUInt32LE(crc32c(out, FRAME_HEADER), 20);
+  out.writeUInt32LE(crc32c(out, FRAME_HEADER_BYTES), 20);
   out.writeUInt32LE(kind === 'batch' ? 0 : 1, 24);
   out.writeUInt32LE(crc32c(out, 0, 28), 28);
   return out;
@@ -67,7 +67,7 @@ export function readFrame(bytes: Buffer, offset: number): Frame | 'no-header' | 
   const end = frameEndFromHeader(bytes, offset);
   if (end === undefined) return 'no-header';
   const length = bytes.readUInt32LE(offset + 4);
-  const from = offset + FRAME_HEADER;
+  const from = offset + FRAME_HEADER_BYTES;
   if (end > bytes.length || bytes.readUInt32LE(offset + 20) !== crc32c(bytes, from, end)) return 'bad-payload';
   return {
     kind: bytes.readUInt32LE(offset + 24) === 0 ? 'batch' : 'segment',
@@ -82,7 +82,7 @@ export function readFrame(bytes: Buffer, offset: number): Frame | 'no-header' | 
 
 /** Returns the offset at which the frame at `offset` ends, or undefined if its header is invalid. */
 function frameEndFromHeader(bytes: Buffer, offset: number): number | undefined {
-  if (offset + FRAME_HEADER > bytes.length || bytes.readUInt32LE(offset) !== MAGIC) return undefined;
+  if (offset + FRAME_HEADER_BYTES > bytes.length || bytes.readUInt32LE(offset) !== MAGIC) return undefined;
   const length = bytes.readUInt32LE(offset + 4);
   if (length > MAX_PAYLOAD_BYTES || bytes.readUInt32LE(offset + 28) !== crc32c(bytes, offset, offset + 28))
     return undefined;
@@ -102,14 +102,14 @@ export type Tail =
 export function classifyTail(bytes: Buffer, offset: number): Tail {
   const end = endOfData(bytes, offset);
   if (end === offset) return { kind: 'clean' };
-  for (let at = offset; at + FRAME_HEADER <= end; at += 8) {
+  for (let at = offset; at + FRAME_HEADER_BYTES <= end; at += 8) {
     if (typeof readFrame(bytes, at) === 'object')
       return { kind: 'damaged', reason: `the frame is invalid but a valid one follows at byte ${at}` };
   }
   const frameEnd = frameEndFromHeader(bytes, offset);
   if (frameEnd !== undefined && end > frameEnd)
     return { kind: 'damaged', reason: 'the frame is invalid but more data was written after it' };
-  const limit = Math.min(frameEnd ?? offset + FRAME_HEADER, bytes.length);
+  const limit = Math.min(frameEnd ?? offset + FRAME_HEADER_BYTES, bytes.length);
   if (hasEmptySector(bytes, offset, limit)) return { kind: 'torn', end };
   const isTruncated = frameEnd !== undefined && frameEnd > bytes.length;
   const badChecksum = 'the frame is complete but its checksum does not match';

@@ -1,4 +1,4 @@
-import { anEntry, DIRECTORY, IDENTITY, SMALL } from '../../test/a-log';
+import { anEntry, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS } from '../../test/a-log';
 import { SimulatedDisk } from '../disk/simulated-disk';
 import { encodeFrame, readFrame } from './frame';
 import type { LogRecord } from './record';
@@ -56,11 +56,11 @@ describe('the frozen WAL format', () => {
 
   it('starts a segment file with the expected bytes', () => {
     const disk = new SimulatedDisk({ seed: 1 });
-    const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
+    const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS);
     log.append([anEntry(1, 1, 'first')], { term: 1, vote: 'node-1' });
     log.sync();
     expect(disk.list(DIRECTORY)).toEqual(['0000000000000001.wal']);
-    const bytes = disk.open(`${DIRECTORY}/0000000000000001.wal`).readAt(0, SMALL.segmentBytes);
+    const bytes = disk.open(`${DIRECTORY}/0000000000000001.wal`).readAt(0, SMALL_WAL_OPTIONS.segmentBytes);
     const end = bytes.findLastIndex((byte) => byte !== 0) + 1;
     expect(bytes.subarray(0, end).toString('base64')).toBe(
       '/0NH/mUAAAAAAAAAAAAAAAAAAABcZehKAQAAABoHvspBAAAABgAAAAEAAAAAAAAAAQAAAAAAAAABAAAAAAAAAAAAAAAAAAAACQAAAGNsdXN0ZXItMQYAAABub2RlLTEGAAAAbGlmZS0xFAAAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAP9DR/4/AAAAAQAAAAAAAAAaB77KefLI6wAAAADluHLyGgAAAAIAAAABAAAAAAAAAAEAAAAAAAAABgAAAG5vZGUtMRUAAAABAQAAAQAAAAAAAAABAAAAAAAAAGZpcnN0',

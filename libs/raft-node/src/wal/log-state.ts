@@ -52,7 +52,7 @@ export class LogState {
   }
 
   /** Encodes the state for the start of a segment, so that earlier segments can be deleted. */
-  header(start: SegmentStart): Uint8Array[] {
+  encodeSegmentHeader(start: SegmentStart): Uint8Array[] {
     const records: LogRecord[] = [
       { type: 'segment', ...start },
       { type: 'hard-state', ...this.hardState },

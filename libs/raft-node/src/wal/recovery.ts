@@ -13,11 +13,11 @@ export interface RecoveredLog {
   readonly state: LogState;
   readonly segments: Segment[];
   /** The offset of the next frame in the last segment. */
-  readonly end: number;
+  readonly endOffset: number;
   /** The header checksum of the last frame, which the next frame must refer to. */
-  readonly chain: number;
+  readonly lastChecksum: number;
   /** The number of the last batch. */
-  readonly batch: number;
+  readonly lastBatch: number;
   /** The number of bytes truncated from the end because their batch was incomplete and never acknowledged. */
   readonly tornBytes: number;
 }
@@ -40,7 +40,7 @@ export function recover(fileSystem: FileSystem, directory: string): RecoveredLog
     segments.push(segment);
     lastSegment = { bytes, tornBytes };
   }
-  const { identity, state, last: frame } = reader;
+  const { identity, state, lastFrame: frame } = reader;
   const active = segments.at(-1);
   if (identity === undefined || state === undefined || frame === undefined || active === undefined)
     throw new Error(`There is no log in ${directory}.`);
@@ -50,9 +50,9 @@ export function recover(fileSystem: FileSystem, directory: string): RecoveredLog
     identity,
     state,
     segments,
-    end: frame.end,
-    chain: frame.checksum,
-    batch: frame.batch,
+    endOffset: frame.end,
+    lastChecksum: frame.checksum,
+    lastBatch: frame.batch,
     tornBytes: lastSegment.tornBytes,
   };
 }
@@ -73,7 +73,7 @@ function rewriteTail(segment: Segment, bytes: Buffer, lastFrame: Frame): void {
 class SegmentReader {
   identity: LogIdentity | undefined;
   state: LogState | undefined;
-  last: Frame | undefined;
+  lastFrame: Frame | undefined;
 
   read(
     segmentFile: Omit<Segment, 'firstIndex'>,
@@ -98,18 +98,18 @@ class SegmentReader {
   private nextFrame(path: string, bytes: Buffer, offset: number): Frame | undefined {
     const frame = readFrame(bytes, offset);
     if (typeof frame === 'string') return undefined;
-    if (this.last !== undefined) {
-      const expectedBatch = this.last.batch + (frame.kind === 'batch' ? 1 : 0);
-      if (frame.previous !== this.last.checksum || frame.batch !== expectedBatch) {
+    if (this.lastFrame !== undefined) {
+      const expectedBatch = this.lastFrame.batch + (frame.kind === 'batch' ? 1 : 0);
+      if (frame.previous !== this.lastFrame.checksum || frame.batch !== expectedBatch) {
         throw new LogDamaged(
           path,
           offset,
-          `the frame (batch ${frame.batch}) does not continue batch ${this.last.batch}: frames are missing, out ` +
+          `the frame (batch ${frame.batch}) does not continue batch ${this.lastFrame.batch}: frames are missing, out ` +
             'of order or from another log',
         );
       }
     }
-    this.last = frame;
+    this.lastFrame = frame;
     return frame;
   }
 

@@ -1,4 +1,4 @@
-import { anEntry, DISKS, entriesFrom, IDENTITY, plain, SMALL } from '../../test/a-log';
+import { anEntry, DISKS, entriesFrom, IDENTITY, toComparable, SMALL_WAL_OPTIONS } from '../../test/a-log';
 import type { FileSystem } from '../disk/file-system';
 import { WriteAheadLog } from './write-ahead-log';
 
@@ -8,18 +8,18 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
 
   beforeEach(() => {
     disk = aDisk();
-    log = WriteAheadLog.create(disk.fileSystem, disk.directory, IDENTITY, SMALL);
+    log = WriteAheadLog.create(disk.fileSystem, disk.directory, IDENTITY, SMALL_WAL_OPTIONS);
   });
   afterEach(() => disk.remove());
 
   function reopen(): WriteAheadLog {
     log.close();
-    log = WriteAheadLog.open(disk.fileSystem, disk.directory, SMALL);
+    log = WriteAheadLog.open(disk.fileSystem, disk.directory, SMALL_WAL_OPTIONS);
     return log;
   }
 
-  function storedEntries(): ReturnType<typeof plain> {
-    return plain(log.entries(log.firstIndex, log.lastIndex));
+  function storedEntries(): ReturnType<typeof toComparable> {
+    return toComparable(log.entries(log.firstIndex, log.lastIndex));
   }
 
   it('starts empty and records its owner', () => {
@@ -38,9 +38,9 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     ];
     log.append(entries);
     log.sync();
-    expect(storedEntries()).toEqual(plain(entries));
+    expect(storedEntries()).toEqual(toComparable(entries));
     reopen();
-    expect(storedEntries()).toEqual(plain(entries));
+    expect(storedEntries()).toEqual(toComparable(entries));
   });
 
   it('writes everything appended since the last sync as one frame, with one sync', () => {
@@ -53,19 +53,19 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
   });
 
   it('splits a batch across frames, and creates a larger segment for an oversized entry', () => {
-    const entries = [...entriesFrom(1, 100), anEntry(101, 1, 'x'.repeat(3 * SMALL.segmentBytes)), anEntry(102)];
+    const entries = [...entriesFrom(1, 100), anEntry(101, 1, 'x'.repeat(3 * SMALL_WAL_OPTIONS.segmentBytes)), anEntry(102)];
     const batch = log.append(entries);
     expect(log.sync()).toBe(batch);
     expect(batch).toBeGreaterThan(3);
     reopen();
-    expect(storedEntries()).toEqual(plain(entries));
+    expect(storedEntries()).toEqual(toComparable(entries));
   });
 
   it('keeps the term and vote across any number of segments', () => {
     log.append([], { term: 7, vote: 'node-3' });
     log.append(entriesFrom(1, 300, 7));
     log.sync();
-    log.cutPrefix(250);
+    log.compact(250);
     expect(log.firstIndex).toBeGreaterThan(100);
     reopen();
     expect(log.hardState).toEqual({ term: 7, vote: 'node-3' });
@@ -87,7 +87,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     sync();
     log.append(entriesFrom(7, 1, 4));
     log.sync();
-    const expected = plain([...entriesFrom(1, 5, 1), ...entriesFrom(6, 1, 2), ...entriesFrom(7, 1, 4)]);
+    const expected = toComparable([...entriesFrom(1, 5, 1), ...entriesFrom(6, 1, 2), ...entriesFrom(7, 1, 4)]);
     expect(storedEntries()).toEqual(expected);
     reopen();
     expect(storedEntries()).toEqual(expected);
@@ -111,21 +111,21 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     }
     log.sync();
     const files = disk.fileSystem.list(disk.directory).length;
-    log.cutPrefix(200);
+    log.compact(200);
     expect(log.firstIndex).toBeGreaterThan(1);
     expect(log.firstIndex).toBeLessThanOrEqual(201);
     expect(log.termAt(log.firstIndex - 1)).toBe(1);
     expect(disk.fileSystem.list(disk.directory).length).toBeLessThan(files);
     for (const from of [log.firstIndex, 201, 350, 500]) {
-      expect(plain(log.entries(from, 500))).toEqual(plain(entries.slice(from - 1)));
-      expect(plain(log.read(from, 100))).toEqual(plain(entries.slice(from - 1, from - 1 + log.read(from, 100).length)));
+      expect(toComparable(log.entries(from, 500))).toEqual(toComparable(entries.slice(from - 1)));
+      expect(toComparable(log.read(from, 100))).toEqual(toComparable(entries.slice(from - 1, from - 1 + log.read(from, 100).length)));
     }
     expect(() => log.read(log.firstIndex - 1, 1)).toThrow('no longer in the log');
     const { firstIndex } = log;
     reopen();
     expect(log.firstIndex).toBe(firstIndex);
-    log.cutPrefix(10_000);
-    expect(storedEntries().at(-1)).toEqual(plain([anEntry(500)])[0]);
+    log.compact(10_000);
+    expect(storedEntries().at(-1)).toEqual(toComparable([anEntry(500)])[0]);
   });
 
   it('reads at most the requested bytes, but at least one entry', () => {
@@ -148,7 +148,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     expect(String(Buffer.from(log.configuration!.data))).toBe('one');
     log.append(entriesFrom(3, 300, 2));
     log.sync();
-    log.cutPrefix(290);
+    log.compact(290);
     expect(String(Buffer.from(reopen().configuration!.data))).toBe('one');
   });
 
@@ -157,7 +157,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     log.beginInstall({ index: 900, term: 4, configuration: Buffer.from('three') });
     log.append(entriesFrom(301, 300));
     log.sync();
-    log.cutPrefix(590);
+    log.compact(590);
     reopen();
     expect(log.installing).toMatchObject({ index: 900, term: 4 });
     log.endInstall(900, 4);
@@ -170,7 +170,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     log.append(entriesFrom(901, 5, 4));
     log.sync();
     reopen();
-    expect(storedEntries()).toEqual(plain(entriesFrom(901, 5, 4)));
+    expect(storedEntries()).toEqual(toComparable(entriesFrom(901, 5, 4)));
   });
 
   it('keeps the entries after an installed snapshot whose last entry it contains', () => {
@@ -178,7 +178,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     log.beginInstall({ index: 6, term: 3, configuration: Buffer.from('three') });
     log.endInstall(6, 3);
     reopen();
-    expect(storedEntries()).toEqual(plain(entriesFrom(7, 4, 3)));
+    expect(storedEntries()).toEqual(toComparable(entriesFrom(7, 4, 3)));
     expect(log.termAt(6)).toBe(3);
   });
 
@@ -193,12 +193,12 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
       log.sync();
     }
     reopen();
-    expect(storedEntries()).toEqual(plain(entriesFrom(21, 120, 2)));
+    expect(storedEntries()).toEqual(toComparable(entriesFrom(21, 120, 2)));
     for (const index of [45, 60, 75, 100]) {
-      log.cutPrefix(index);
+      log.compact(index);
       reopen();
       expect(log.firstIndex).toBeLessThanOrEqual(index + 1);
-      expect(plain(log.entries(index + 1, 140))).toEqual(plain(entriesFrom(index + 1, 140 - index, 2)));
+      expect(toComparable(log.entries(index + 1, 140))).toEqual(toComparable(entriesFrom(index + 1, 140 - index, 2)));
     }
   });
 });

@@ -1,5 +1,5 @@
 import type { FileSystem } from '../disk/file-system';
-import { checksumOf, encodeFrame, FRAME_HEADER, frameSize, readFrame } from './frame';
+import { checksumOf, encodeFrame, FRAME_HEADER_BYTES, frameSize, readFrame } from './frame';
 import { LogPoisoned, LogDamaged } from './log-damage';
 import { LogState } from './log-state';
 import { PendingBatches, splitBySize } from './pending-batches';
@@ -11,14 +11,14 @@ import type { Segment } from './segment';
 import { createSegment, removeDrafts, segmentSequences } from './segment';
 import type { Extent } from './log-positions';
 
-export interface LogOptions {
+export interface WalOptions {
   /** The size of a segment file. A larger batch gets a file that is large enough for it. */
   readonly segmentBytes: number;
   /** A batch that grows beyond this size is written and synced as several frames. */
   readonly frameBytes: number;
 }
 
-export const DEFAULT_LOG_OPTIONS: LogOptions = { segmentBytes: 16 << 20, frameBytes: 4 << 20 };
+export const DEFAULT_WAL_OPTIONS: WalOptions = { segmentBytes: 16 << 20, frameBytes: 4 << 20 };
 
 /**
  * The write-ahead log. It is synchronous and uses no clock or timer. `append` only buffers; `sync` writes everything
@@ -39,15 +39,15 @@ export class WriteAheadLog {
   private constructor(
     private readonly fileSystem: FileSystem,
     private readonly directory: string,
-    private readonly options: LogOptions,
+    private readonly options: WalOptions,
     recovered: RecoveredLog,
   ) {
     ({
       state: this.state,
       segments: this.segments,
-      end: this.endOffset,
-      chain: this.lastChecksum,
-      batch: this.lastBatch,
+      endOffset: this.endOffset,
+      lastChecksum: this.lastChecksum,
+      lastBatch: this.lastBatch,
     } = recovered);
     ({ identity: this.identity, tornBytes: this.tornBytes } = recovered);
     this.pending = new PendingBatches(options.frameBytes);
@@ -62,7 +62,7 @@ export class WriteAheadLog {
     fileSystem: FileSystem,
     directory: string,
     identity: LogIdentity,
-    options = DEFAULT_LOG_OPTIONS,
+    options = DEFAULT_WAL_OPTIONS,
     startIndex = 0,
   ): WriteAheadLog {
     if (WriteAheadLog.exists(fileSystem, directory)) throw new Error(`A log already exists in ${directory}.`);
@@ -70,21 +70,21 @@ export class WriteAheadLog {
     removeDrafts(fileSystem, directory);
     const start = { identity, sequence: 1, firstIndex: startIndex + 1, previousTerm: 0 };
     const state = new LogState(start);
-    const common = { bytes: options.segmentBytes, batch: 0, previous: 0, header: state.header(start) };
+    const common = { bytes: options.segmentBytes, batch: 0, previous: 0, header: state.encodeSegmentHeader(start) };
     const { segment, end, checksum } = createSegment(fileSystem, directory, { ...start, ...common });
     return new WriteAheadLog(fileSystem, directory, options, {
       identity,
       state,
       segments: [segment],
-      end,
-      chain: checksum,
-      batch: 0,
+      endOffset: end,
+      lastChecksum: checksum,
+      lastBatch: 0,
       tornBytes: 0,
     });
   }
 
   /** Opens and recovers the log. Throws LogDamaged for any corruption other than an incomplete last batch. */
-  static open(fileSystem: FileSystem, directory: string, options = DEFAULT_LOG_OPTIONS): WriteAheadLog {
+  static open(fileSystem: FileSystem, directory: string, options = DEFAULT_WAL_OPTIONS): WriteAheadLog {
     return new WriteAheadLog(fileSystem, directory, options, recover(fileSystem, directory));
   }
 
@@ -203,7 +203,7 @@ export class WriteAheadLog {
    * Removes the segments that have no entries after `index`. That entry must be committed, so that nothing up to it is
    * overwritten later. The last entry is always kept, because the next one must not have an earlier timestamp.
    */
-  cutPrefix(index: number): void {
+  compact(index: number): void {
     const limit = Math.min(index, this.lastIndex - 1);
     this.poisonOnError(() => {
       while (this.segments[1] !== undefined && this.segments[1].firstIndex - 1 <= limit) {
@@ -236,7 +236,7 @@ export class WriteAheadLog {
     active.file.writeAt(this.endOffset, frame);
     active.file.sync();
     const location = { segment: active, start: this.endOffset, end: this.endOffset + frame.length };
-    const payload = frame.subarray(FRAME_HEADER, FRAME_HEADER + frame.readUInt32LE(4));
+    const payload = frame.subarray(FRAME_HEADER_BYTES, FRAME_HEADER_BYTES + frame.readUInt32LE(4));
     for (const record of decodeRecords(payload)) this.state.apply(record, location);
     this.lastBatch += 1;
     this.endOffset = location.end;
@@ -252,7 +252,7 @@ export class WriteAheadLog {
       firstIndex: lastIndex + 1,
       previousTerm,
     };
-    const header = this.state.header(start);
+    const header = this.state.encodeSegmentHeader(start);
     const headerBytes = frameSize(header.reduce((sum, part) => sum + part.byteLength, 0));
     const bytes = Math.max(this.options.segmentBytes, headerBytes + frameBytes);
     const created = createSegment(this.fileSystem, this.directory, {

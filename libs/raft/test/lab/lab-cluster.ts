@@ -2,7 +2,7 @@ import { configuration, MemoryStorage, RawNode } from '@config-guardian/raft';
 import type { Entry, Message } from '@config-guardian/raft';
 
 /** A small seeded generator (mulberry32). The same seed reproduces the same run. */
-export function seeded(seed: number): () => number {
+export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -51,7 +51,7 @@ export class LabCluster {
   bytes = 0;
 
   constructor(size: number, seed = 1) {
-    this.random = seeded(seed);
+    this.random = seededRandom(seed);
     const ids = Array.from({ length: size }, (_, n) => `${n + 1}`);
     for (const id of ids) {
       const storage = new MemoryStorage(configuration(ids));
@@ -127,19 +127,19 @@ export class LabCluster {
   }
 
   /** Proposes a command on one server, like `Start` in the labs. Returns its index if the server accepted it. */
-  start(id: string, command: string): number | undefined {
+  propose(id: string, command: string): number | undefined {
     const proposal = this.server(id).node.propose([Buffer.from(command)]);
     return proposal.ok ? proposal.index : undefined;
   }
 
-  appliedAt(index: number): number {
+  countServersThatApplied(index: number): number {
     return [...this.servers.values()].filter((server) => server.applied.has(index)).length;
   }
 
   /** Commits one command on at least `expected` servers, retrying with a new leader if needed. The labs call it `one`. */
-  one(command: string, expected: number): number {
+  commitCommand(command: string, expected: number): number {
     for (let attempt = 0; attempt < 40; attempt++) {
-      const index = this.start(this.leader(), command);
+      const index = this.propose(this.leader(), command);
       if (index === undefined) continue;
       for (let n = 0; n < 40; n++) {
         this.run(1);
@@ -167,7 +167,7 @@ export class LabCluster {
     proposal.agreed = this.ids.filter(hasApplied).length >= expected;
     const leader = this.leaders()[0];
     if (proposal.agreed || this.now < proposal.retryAt || leader === undefined) return proposal.agreed;
-    proposal.index = this.start(leader, command);
+    proposal.index = this.propose(leader, command);
     proposal.retryAt = this.now + 40;
     return false;
   }

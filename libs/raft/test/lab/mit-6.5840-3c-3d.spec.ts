@@ -1,53 +1,53 @@
-import { commands, LabCluster, others, seeded } from './lab-cluster';
+import { commands, LabCluster, others, seededRandom } from './lab-cluster';
 import type { BackgroundProposal } from './lab-cluster';
 
 describe('MIT 6.5840 3C: persistence', () => {
   test('TestPersist13C: all restart, the leader restarts, a follower restarts', () => {
     const cluster = new LabCluster(3);
-    cluster.one('a', 3);
+    cluster.commitCommand('a', 3);
     cluster.restart(...cluster.ids);
-    cluster.one('b', 3);
+    cluster.commitCommand('b', 3);
     cluster.restart(cluster.leader());
-    cluster.one('c', 3);
+    cluster.commitCommand('c', 3);
     cluster.restart(others(cluster, cluster.leader())[0]!);
-    cluster.one('d', 3);
+    cluster.commitCommand('d', 3);
   });
 
   test('TestPersist23C: commits while different pairs of servers take turns being down', () => {
     const cluster = new LabCluster(5);
     for (let round = 0; round < 5; round++) {
-      cluster.one(`a${round}`, 5);
+      cluster.commitCommand(`a${round}`, 5);
       const down = cluster.ids.slice(round % 3, (round % 3) + 2);
       cluster.crash(...down);
-      cluster.one(`b${round}`, 3);
+      cluster.commitCommand(`b${round}`, 3);
       cluster.restart(...down);
     }
-    cluster.one('c', 5);
+    cluster.commitCommand('c', 5);
   });
 
   test('TestPersist33C: a leader and a follower crash, and one of them rejoins the third server', () => {
     const cluster = new LabCluster(3);
-    cluster.one('a', 3);
+    cluster.commitCommand('a', 3);
     const leader = cluster.leader();
     const [second, third] = others(cluster, leader);
     cluster.disconnect(third!);
-    cluster.one('b', 2);
+    cluster.commitCommand('b', 2);
     cluster.crash(leader, second!);
     cluster.connect(third!);
     cluster.restart(leader);
-    cluster.one('c', 2);
+    cluster.commitCommand('c', 2);
     cluster.restart(second!);
-    cluster.one('d', 3);
+    cluster.commitCommand('d', 3);
   });
 
   test.each([false, true])(
     'TestFigure83C and TestFigure8Unreliable3C: leaders crash with partly replicated logs (unreliable: %s)',
     (unreliable) => {
       const cluster = new LabCluster(5, 11);
-      const random = seeded(7);
+      const random = seededRandom(7);
       cluster.unreliable = unreliable;
       for (let round = 0; round < 150; round++) {
-        for (const id of cluster.leaders()) cluster.start(id, `r${round}`);
+        for (const id of cluster.leaders()) cluster.propose(id, `r${round}`);
         cluster.run(Math.floor(random() * (random() < 0.1 ? 20 : 3)));
         const leading = cluster.leaders()[0];
         if (leading !== undefined && random() < 0.6) cluster.crash(leading);
@@ -56,7 +56,7 @@ describe('MIT 6.5840 3C: persistence', () => {
       }
       cluster.restart(...cluster.ids.filter((id) => !cluster.server(id).up));
       cluster.unreliable = false;
-      cluster.one('end', 5);
+      cluster.commitCommand('end', 5);
     },
   );
 
@@ -66,12 +66,12 @@ describe('MIT 6.5840 3C: persistence', () => {
     const proposals: BackgroundProposal[] = [];
     for (let round = 1; round < 50; round++) {
       for (let n = 0; n < 4; n++) proposals.push(cluster.proposeInBackground(`${100 * round + n}`, 1));
-      cluster.one(`${round}`, 1);
+      cluster.commitCommand(`${round}`, 1);
     }
     cluster.unreliable = false;
     for (let n = 0; n < 200 && !proposals.every(({ agreed }) => agreed); n++) cluster.run(1);
     expect(proposals.filter(({ agreed }) => !agreed)).toEqual([]);
-    cluster.one('end', 5);
+    cluster.commitCommand('end', 5);
     const appliedOn = (id: string) => [...cluster.server(id).applied.values()];
     for (const id of cluster.ids) expect(appliedOn(id)).toEqual(appliedOn(cluster.ids[0]!));
     const expected = [...proposals.map(({ command }) => command), ...Array.from({ length: 49 }, (_, n) => `${n + 1}`)];
@@ -82,7 +82,7 @@ describe('MIT 6.5840 3C: persistence', () => {
     'TestReliableChurn3C and TestUnreliableChurn3C: servers come and go (unreliable: %s)',
     (unreliable) => {
       const cluster = new LabCluster(5, 4);
-      const random = seeded(9);
+      const random = seededRandom(9);
       cluster.unreliable = unreliable;
       const randomServer = () => cluster.ids[Math.floor(random() * 5)]!;
       for (let round = 0; round < 60; round++) {
@@ -91,13 +91,13 @@ describe('MIT 6.5840 3C: persistence', () => {
         const id = randomServer();
         if (cluster.server(id).up && random() < 0.2) cluster.crash(id);
         else if (!cluster.server(id).up) cluster.restart(id);
-        for (const leading of cluster.leaders()) cluster.start(leading, `r${round}`);
+        for (const leading of cluster.leaders()) cluster.propose(leading, `r${round}`);
         cluster.run(7);
       }
       cluster.unreliable = false;
       cluster.connect(...cluster.ids);
       cluster.restart(...cluster.ids.filter((id) => !cluster.server(id).up));
-      cluster.one('end', 5);
+      cluster.commitCommand('end', 5);
     },
   );
 });
@@ -109,7 +109,7 @@ describe('MIT 6.5840 3D: log compaction', () => {
   test('TestSnapshotBasic3D: compacts the log while commands keep being committed', () => {
     const cluster = new LabCluster(3);
     cluster.snapshotEvery = 10;
-    for (const command of commands(31, 'a')) cluster.one(command, 3);
+    for (const command of commands(31, 'a')) cluster.commitCommand(command, 3);
     for (const id of cluster.ids) expect(cluster.server(id).storage.firstIndex()).toBeGreaterThan(20);
   });
 
@@ -122,16 +122,16 @@ describe('MIT 6.5840 3D: log compaction', () => {
     const cluster = new LabCluster(3, 6);
     cluster.snapshotEvery = 10;
     cluster.unreliable = unreliable;
-    cluster.one('a', 3);
+    cluster.commitCommand('a', 3);
     for (let round = 0; round < 6; round++) {
       const leader = cluster.leader();
       const lagging = round % 3 === 1 ? leader : others(cluster, leader)[0]!;
       if (crash) cluster.crash(lagging);
       else cluster.disconnect(lagging);
-      for (const command of commands(15, `r${round}.`)) cluster.one(command, 2);
+      for (const command of commands(15, `r${round}.`)) cluster.commitCommand(command, 2);
       if (crash) cluster.restart(lagging);
       else cluster.connect(lagging);
-      cluster.one(`s${round}`, 3);
+      cluster.commitCommand(`s${round}`, 3);
     }
     expect(installed(cluster)).toBeGreaterThan(60);
   });
@@ -141,12 +141,12 @@ describe('MIT 6.5840 3D: log compaction', () => {
     cluster.snapshotEvery = 10;
     for (let round = 0; round < 5; round++) {
       const index = commands(12, `r${round}.`)
-        .map((command) => cluster.one(command, 3))
+        .map((command) => cluster.commitCommand(command, 3))
         .at(-1)!;
       cluster.crash(...cluster.ids);
       cluster.restart(...cluster.ids);
       cluster.restart(...cluster.ids);
-      expect(cluster.one(`s${round}`, 3)).toBeGreaterThan(index);
+      expect(cluster.commitCommand(`s${round}`, 3)).toBeGreaterThan(index);
     }
   });
 });

@@ -26,10 +26,10 @@ export function runCommand(world: ScenarioWorld, line: string): void {
 }
 
 function quietly(world: ScenarioWorld, line: string): void {
-  const print = world.say;
-  world.say = () => {};
+  const print = world.print;
+  world.print = () => {};
   runCommand(world, line);
-  world.say = print;
+  world.print = print;
 }
 
 const toBytes = (data: string) => Buffer.from(data);
@@ -48,9 +48,9 @@ function printOutcome(
   world: ScenarioWorld,
   result: { ok: true; index?: number; id?: number } | { ok: false; reason: string },
 ) {
-  if (!result.ok) world.say(`refused: ${result.reason}`);
-  else if (result.index !== undefined) world.say(`appended at ${result.index}`);
-  else world.say(result.id === undefined ? 'begun' : `read ${result.id} waits`);
+  if (!result.ok) world.print(`refused: ${result.reason}`);
+  else if (result.index !== undefined) world.print(`appended at ${result.index}`);
+  else world.print(result.id === undefined ? 'begun' : `read ${result.id} waits`);
 }
 
 function changes(words: readonly string[]): MemberChange[] {
@@ -99,7 +99,7 @@ const commands: Record<string, Command> = {
   'report-snapshot': ({ world, words: [id, to, printOutcome, index] }) =>
     world.member(id).node.reportSnapshot(to!, printOutcome as 'sent', index === undefined ? undefined : Number(index)),
   /** `snapshot 1` snapshots what member 1 has applied, without compacting its log. */
-  snapshot: ({ world, words }) => world.say(`snapshot at ${world.member(words[0]).takeSnapshot()}`),
+  snapshot: ({ world, words }) => world.print(`snapshot at ${world.member(words[0]).takeSnapshot()}`),
   compact: ({ world, words }) => world.member(words[0]).storage.compact(Number(words[1])),
   ready: (call) => {
     for (const id of selectedMembers(call))
@@ -120,7 +120,7 @@ const commands: Record<string, Command> = {
   async: ({ world, words }) => void words.forEach((id) => (world.member(id).async = true)),
   sync: ({ world, words }) => {
     const written = world.member(words[0]).sync();
-    world.say(
+    world.print(
       written === undefined
         ? 'nothing to sync'
         : `${words[0]} has written ${entriesText(written.entries) || 'its term'}`,
@@ -146,17 +146,17 @@ const commands: Record<string, Command> = {
   state: (call) => {
     for (const id of selectedMembers(call)) {
       const { node, running } = call.world.member(id);
-      call.world.say(running ? stateText(node.status()) : `${id}: down`);
+      call.world.print(running ? stateText(node.status()) : `${id}: down`);
     }
   },
-  progress: ({ world, words }) => progressText(world.member(words[0]).node.status()).forEach((line) => world.say(line)),
+  progress: ({ world, words }) => progressText(world.member(words[0]).node.status()).forEach((line) => world.print(line)),
   log: (call) => {
     for (const id of selectedMembers(call)) {
       const { storage } = call.world.member(id);
-      call.world.say(`${id}: ${entriesText(storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity))}`);
+      call.world.print(`${id}: ${entriesText(storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity))}`);
     }
   },
-  applied: (call) => selectedMembers(call).forEach((id) => call.world.say(call.world.member(id).appliedText())),
+  applied: (call) => selectedMembers(call).forEach((id) => call.world.print(call.world.member(id).appliedText())),
 };
 
 function links(world: ScenarioWorld, words: readonly string[]): string[] {

@@ -20,7 +20,7 @@ export function transcribe(script: string): string {
 
 function run(world: ScenarioWorld, step: Step): string[] {
   const output: string[] = [];
-  world.say = (line) => output.push(line);
+  world.print = (line) => output.push(line);
   for (const command of step.commands) runCommand(world, command);
   return output.length > 0 ? output : ['ok'];
 }

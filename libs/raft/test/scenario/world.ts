@@ -11,7 +11,7 @@ export class ScenarioWorld {
   /** Links that drop, and links that delay, every message. A link is written as "1->2". */
   private readonly cut = new Set<string>();
   private readonly slow = new Set<string>();
-  say: (line: string) => void = () => {};
+  print: (line: string) => void = () => {};
 
   form(voters: readonly string[], learners: readonly string[], options: MemberOptions): void {
     const initialConfiguration = configuration(voters, learners);
@@ -45,7 +45,7 @@ export class ScenarioWorld {
 
   ready(member: ScenarioMember): void {
     const ready = member.takeReady();
-    for (const line of readyLines(member, ready)) this.say(`${member.id} ${line}`);
+    for (const line of readyLines(member, ready)) this.print(`${member.id} ${line}`);
     for (const message of ready.messages) this.send(message);
   }
 
@@ -62,7 +62,7 @@ export class ScenarioWorld {
   /** Drops the messages in flight on one link. */
   drop(link: string): void {
     for (const message of this.inFlight.filter((message) => linkOf(message) === link))
-      this.say(`lost ${link} ${messageText(message)}`);
+      this.print(`lost ${link} ${messageText(message)}`);
     this.inFlight = this.inFlight.filter((message) => linkOf(message) !== link);
   }
 
@@ -86,14 +86,14 @@ export class ScenarioWorld {
   deliverMessage(message: Message, arrivesAt = message.to): void {
     const member = this.members.get(arrivesAt);
     if (member === undefined || !member.running) return;
-    this.say(`${arrivesAt} <- ${message.from} ${messageText(message)}`);
+    this.print(`${arrivesAt} <- ${message.from} ${messageText(message)}`);
     member.node.step(message);
   }
 
   private send(message: Message): void {
     const lost = this.cut.has(linkOf(message)) || !this.members.get(message.to)?.running;
     const suffix = lost ? '  (lost)' : this.slow.has(linkOf(message)) ? '  (delayed)' : '';
-    this.say(`${message.from} -> ${message.to} ${messageText(message)}${suffix}`);
+    this.print(`${message.from} -> ${message.to} ${messageText(message)}${suffix}`);
     if (!lost) this.inFlight.push(message);
   }
 }

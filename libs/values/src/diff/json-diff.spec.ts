@@ -178,7 +178,7 @@ function copyOf(value: JsonValue): JsonValue {
 
 function areEqual(one: JsonValue, other: JsonValue): boolean {
   const ids = new StructuralIds();
-  return ids.of(one) === ids.of(other);
+  return ids.idOf(one) === ids.idOf(other);
 }
 
 /** Applies RFC 6902 add, remove and replace using own properties only, because libraries reject or drop `__proto__`. */

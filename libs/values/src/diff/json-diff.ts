@@ -44,7 +44,7 @@ class DocumentComparison {
   }
 
   #difference(before: JsonValue, after: JsonValue, path: DiffPath | null): Difference | undefined {
-    if (this.#ids.of(before) === this.#ids.of(after)) return undefined;
+    if (this.#ids.idOf(before) === this.#ids.idOf(after)) return undefined;
     if (isJsonObject(before) && isJsonObject(after))
       return this.#plan.nested(path, before, after, this.#diffFields(before, after, path));
     if (isJsonArray(before) && isJsonArray(after))
@@ -78,8 +78,8 @@ class DocumentComparison {
     parent: DiffPath | null,
   ): readonly Difference[] {
     const { steps, work } = alignItems(
-      before.map((item) => this.#ids.of(item)),
-      after.map((item) => this.#ids.of(item)),
+      before.map((item) => this.#ids.idOf(item)),
+      after.map((item) => this.#ids.idOf(item)),
       alignmentBudget - this.#work,
     );
     this.#work += work;

@@ -14,7 +14,7 @@ export class StructuralIds {
   readonly #byShape = new Map<string, Interned>();
   readonly #byContainer = new Map<object, Interned>();
 
-  of(value: JsonValue): number {
+  idOf(value: JsonValue): number {
     return this.#lookUp(value).id;
   }
 

@@ -34,8 +34,8 @@ export function parseJson(text: string, limits: ParseLimits): JsonValue {
   const {
     isTooDeep,
     isSuspicious,
-    members: fields,
-    kept: rawNumbers,
+    fieldCount: fields,
+    rawNumbers,
   } = prescan(text, limits.maxDepth + (limits.outerLevels ?? 0));
   if (isTooDeep) throwOnProblems(text, limits);
   let value: JsonValue;
@@ -116,11 +116,11 @@ function throwMalformed(text: string, cause: unknown): never {
 interface Prescan {
   readonly isTooDeep: boolean;
   /** The numbers that JavaScript would print differently. */
-  readonly kept: readonly NumberRange[];
+  readonly rawNumbers: readonly NumberRange[];
   /** Whether the text may contain a lone surrogate. */
   readonly isSuspicious: boolean;
   /** The number of object fields, assuming that the text is well-formed. */
-  readonly members: number;
+  readonly fieldCount: number;
 }
 
 /**
@@ -139,16 +139,16 @@ function prescan(text: string, maxDepth: number): Prescan {
     } else if (char === 0x3a) {
       fields++;
     } else if (char === 0x7b || char === 0x5b) {
-      if (++depth > maxDepth) return { isTooDeep: true, isSuspicious, members: fields, kept: rawNumbers };
+      if (++depth > maxDepth) return { isTooDeep: true, isSuspicious, fieldCount: fields, rawNumbers };
     } else if (char === 0x7d || char === 0x5d) {
       depth--;
     } else if (char === 0x2d || (char >= 0x30 && char <= 0x39)) {
       const end = endOfNumber(text, offset);
-      if (needsRawNumber(text, offset, end)) rawNumbers.push({ at: offset, end });
+      if (needsRawNumber(text, offset, end)) rawNumbers.push({ start: offset, end });
       offset = end - 1;
     }
   }
-  return { isTooDeep: false, isSuspicious, members: fields, kept: rawNumbers };
+  return { isTooDeep: false, isSuspicious, fieldCount: fields, rawNumbers };
 }
 
 const isArray: (value: JsonValue) => value is readonly JsonValue[] = Array.isArray;

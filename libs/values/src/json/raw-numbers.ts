@@ -1,7 +1,7 @@
 /** The range of a number in a JSON text. */
 export interface NumberRange {
   /** The offset of the number's first character. */
-  readonly at: number;
+  readonly start: number;
   readonly end: number;
 }
 
@@ -13,7 +13,7 @@ export function findRawNumbers(text: string): NumberRange[] {
     if (char === 0x22) offset = endOfString(text, offset);
     else if (char === 0x2d || (char >= 0x30 && char <= 0x39)) {
       const end = endOfNumber(text, offset);
-      if (needsRawNumber(text, offset, end)) ranges.push({ at: offset, end });
+      if (needsRawNumber(text, offset, end)) ranges.push({ start: offset, end });
       offset = end - 1;
     }
   }
@@ -96,7 +96,7 @@ export function replaceNumbers(
 ): string {
   let result = '';
   let from = 0;
-  for (const { at: start, end } of ranges) {
+  for (const { start, end } of ranges) {
     result += text.slice(from, start) + replace(text.slice(start, end));
     from = end;
   }

@@ -81,7 +81,7 @@ export function overridesIn(base: MaybeJson, derived: MaybeJson): readonly Overr
 
 /** Ignores field order. Numbers are compared as written. */
 const isSame = (ids: StructuralIds, a: MaybeJson, b: MaybeJson): boolean =>
-  a === undefined || b === undefined ? a === b : ids.of(a) === ids.of(b);
+  a === undefined || b === undefined ? a === b : ids.idOf(a) === ids.idOf(b);
 
 const namesOf = (...objects: readonly JsonObject[]): Iterable<string> =>
   new Set(objects.flatMap((object) => Object.keys(object)));

@@ -37,15 +37,15 @@ export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson):
   if (!isObjectList(base) || !isObjectList(theirs) || !isObjectList(mine)) return undefined;
   const ids = new StructuralIds();
   const isSame = (a: JsonValue | undefined, b: JsonValue | undefined): boolean =>
-    a === undefined || b === undefined ? a === b : ids.of(a) === ids.of(b);
+    a === undefined || b === undefined ? a === b : ids.idOf(a) === ids.idOf(b);
   const [theirEdits, myEdits] = [theirs, mine].map((side) => trackEdits(ids, base, side)) as [ListEdits, ListEdits];
-  const added = new Set([...theirEdits.added.values()].flat().map((entry) => ids.of(entry)));
-  if ([...myEdits.added.values()].flat().some((entry) => added.has(ids.of(entry)))) return undefined;
+  const added = new Set([...theirEdits.added.values()].flat().map((entry) => ids.idOf(entry)));
+  if ([...myEdits.added.values()].flat().some((entry) => added.has(ids.idOf(entry)))) return undefined;
   const items: JsonObject[] = [];
   const conflicts: ConflictingEntry[] = [];
   for (let index = 0; index <= base.length; index++) {
     items.push(...(theirEdits.added.get(index) ?? []), ...(myEdits.added.get(index) ?? []));
-    const [baseEntry, theirEntry, myEntry] = [base[index], theirEdits.kept[index], myEdits.kept[index]];
+    const [baseEntry, theirEntry, myEntry] = [base[index], theirEdits.baseEntries[index], myEdits.baseEntries[index]];
     if (baseEntry === undefined) break;
     const isUnchangedByThem = isSame(theirEntry, baseEntry);
     const entry = isUnchangedByThem ? myEntry : theirEntry;
@@ -60,14 +60,14 @@ export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson):
 
 interface ListEdits {
   /** The new version of each base entry, or undefined if it was removed. */
-  readonly kept: readonly (JsonObject | undefined)[];
+  readonly baseEntries: readonly (JsonObject | undefined)[];
   /** New entries, keyed by the index of the base entry they precede. */
   readonly added: ReadonlyMap<number, Entries>;
   readonly isInPlace: boolean;
 }
 
 function trackEdits(ids: StructuralIds, before: Entries, after: Entries): ListEdits {
-  const [beforeIds, afterIds] = [before, after].map((entries) => entries.map((entry) => ids.of(entry))) as [
+  const [beforeIds, afterIds] = [before, after].map((entries) => entries.map((entry) => ids.idOf(entry))) as [
     number[],
     number[],
   ];
@@ -79,5 +79,5 @@ function trackEdits(ids: StructuralIds, before: Entries, after: Entries): ListEd
     if (step !== 'add') baseEntries.push(entry);
     else if (entry) added.set(baseEntries.length, [...(added.get(baseEntries.length) ?? []), entry]);
   }
-  return { kept: baseEntries, added, isInPlace: added.size === 0 && !baseEntries.includes(undefined) };
+  return { baseEntries, added, isInPlace: added.size === 0 && !baseEntries.includes(undefined) };
 }

@@ -1,7 +1,7 @@
 export interface IndentedText {
   readonly indented: string;
   /** The number of spaces added to each line, by 1-based line number. */
-  readonly added: ReadonlyMap<number, number>;
+  readonly addedSpacesByLine: ReadonlyMap<number, number>;
 }
 
 /**
@@ -41,7 +41,7 @@ class FlowIndenter {
     while (this.#offset < this.text.length) this.#readEntry();
     return {
       indented: this.#outputChunks.join('') + this.text.slice(this.#copiedUpTo),
-      added: this.#addedSpacesByLine,
+      addedSpacesByLine: this.#addedSpacesByLine,
     };
   }
 

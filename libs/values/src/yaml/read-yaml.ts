@@ -41,7 +41,7 @@ export function readYaml(text: string, earlierAnchors: EarlierAnchors = new Map(
   } catch (error) {
     if (!(error instanceof YAMLException) || error.reason !== 'deficient indentation') throw toYamlError(error, text);
   }
-  const { indented, added } = indentFlows(text);
+  const { indented, addedSpacesByLine: added } = indentFlows(text);
   try {
     return new YamlReader(indented, earlierAnchors).read();
   } catch (error) {

@@ -55,7 +55,7 @@ export class Backend {
 
   /** Drops the connection. Statements already sent have reached the server, but their responses are lost. */
   cut(outcome: DisconnectOutcome, error: Error): void {
-    const { scene: context, chance: random } = this.server.parts;
+    const { context, random } = this.server.options;
     this.disconnect(error);
     if (outcome === 'rolled back') this.end();
     else if (outcome === 'lingers') context.time.later(random.between(20, 400), () => this.end());
@@ -75,7 +75,7 @@ export class Backend {
   }
 
   private next(): void {
-    const { scene: context, chance: random } = this.server.parts;
+    const { context, random } = this.server.options;
     if (this.isBusy || this.isClosed) return;
     const query = this.queue.shift();
     if (query === undefined) {
@@ -88,7 +88,7 @@ export class Backend {
   }
 
   private receive(query: PendingQuery): void {
-    const { time } = this.server.parts.scene;
+    const { time } = this.server.options.context;
     if (this.isClosed) return;
     const { hangsUntil } = this.server;
     if (hangsUntil > time.now) time.later(hangsUntil - time.now, () => this.receive(query));
@@ -119,7 +119,7 @@ export class Backend {
 
   /** Delays the work of a disconnected client, possibly until the next process has started. */
   private deferIfDisconnected(query: PendingQuery): boolean {
-    const { scene: context, chance: random } = this.server.parts;
+    const { context, random } = this.server.options;
     if (this.isConnected || this.isLate) return false;
     this.isLate = true;
     context.time.later(random.between(1, 200), () => this.perform(query));
@@ -149,7 +149,7 @@ export class Backend {
     this.transaction = undefined;
     if (transaction === undefined || transaction.hasFailed) return 'ROLLBACK';
     this.throwInjectedError();
-    if (!this.isConnected) this.server.parts.scene.counts['late-commits'] += 1;
+    if (!this.isConnected) this.server.options.context.counts['late-commits'] += 1;
     this.server.commit(transaction, this.application);
     return 'COMMIT';
   }
@@ -157,7 +157,7 @@ export class Backend {
   private throwInjectedError(): void {
     const code = this.server.injectedErrors.shift();
     if (code === undefined) return;
-    this.server.parts.scene.counts['refused-statements'] += 1;
+    this.server.options.context.counts['refused-statements'] += 1;
     throw new ServerError(code, `simulated refusal ${code}`);
   }
 }

@@ -4,7 +4,7 @@ import type { SimulatedServer } from './server';
 
 /** The process that owns the connection. */
 export interface ProcessState {
-  readonly isOver: boolean;
+  readonly hasExited: boolean;
 }
 
 type ErrorListener = (error: Error) => void;
@@ -27,10 +27,10 @@ class SimulatedClient implements Listener {
   }
 
   connect(): Promise<void> {
-    const { scene: context, chance: random } = this.server.parts;
+    const { context, random } = this.server.options;
     return new Promise((resolve, reject) => {
       context.time.later(random.below(4), () => {
-        if (this.nodeProcess.isOver) return;
+        if (this.nodeProcess.hasExited) return;
         if (this.server.isDown) return reject(unreachable(random.happens(0.5)));
         this.backend = this.server.accept(this.application, this);
         if (this.isEnded) this.backend.cut('rolled back', terminated());
@@ -64,7 +64,7 @@ class SimulatedClient implements Listener {
     const { pending } = this;
     this.pending = new Set();
     for (const query of pending) query.reject(error);
-    if (!this.isEnded && !this.nodeProcess.isOver) for (const listener of this.errorListeners) listener(error);
+    if (!this.isEnded && !this.nodeProcess.hasExited) for (const listener of this.errorListeners) listener(error);
   }
 }
 
@@ -77,7 +77,7 @@ function unreachable(isStarting: boolean): Error {
 }
 
 /** Picks what the server does with a connection that drops in the middle of its work. */
-export function pickDisconnectOutcome({ parts: { chance: random } }: SimulatedServer): DisconnectOutcome {
+export function pickDisconnectOutcome({ options: { random } }: SimulatedServer): DisconnectOutcome {
   return random.pick(['rolled back', 'lingers', 'finished'])!;
 }
 

@@ -1,5 +1,5 @@
 import type { Random } from '../../random';
-import type { Scene } from '../scene';
+import type { SimulationContext } from '../scene';
 import type { CrashKind, Side, Step } from '../steps';
 import { Backend } from './backend';
 import type { Listener } from './backend';
@@ -8,8 +8,8 @@ import type { Schema, StoredChange, Transaction } from './tables';
 import { Tables } from './tables';
 
 export interface ServerOptions {
-  readonly scene: Scene;
-  readonly chance: Random;
+  readonly context: SimulationContext;
+  readonly random: Random;
   readonly schema: Schema;
   /** Called when a crash point is reached. */
   readonly die: (crash: CrashKind, step: Step) => void;
@@ -37,11 +37,11 @@ export class SimulatedServer {
   private lockWaiters: { readonly backend: Backend; readonly run: () => void }[] = [];
 
   constructor(
-    readonly parts: ServerOptions,
-    tables = Tables.empty(parts.schema),
+    readonly options: ServerOptions,
+    tables = Tables.empty(options.schema),
   ) {
     this.visible = tables;
-    this.statements = new Statements(parts.schema);
+    this.statements = new Statements(options.schema);
   }
 
   /** The applied index that readers currently see. Undefined until a node has initialized the database. */
@@ -77,18 +77,18 @@ export class SimulatedServer {
       this.unsyncedCommits = [];
       this.lastDurableIndex = this.appliedIndex ?? 0;
     }
-    this.parts.onCommit(application);
+    this.options.onCommit(application);
   }
 
   /** Crashes the server. It restarts with the durable commits and some of the others. */
   crash(downMs: number): void {
     this.losePower();
     this.isDown = true;
-    this.parts.scene.time.later(downMs, () => (this.isDown = false));
+    this.options.context.time.later(downMs, () => (this.isDown = false));
   }
 
   losePower(): void {
-    const { chance: random, scene: context } = this.parts;
+    const { random, context } = this.options;
     const connected = [...this.backends];
     this.backends.clear();
     this.lockHolder = undefined;
@@ -129,14 +129,14 @@ export class SimulatedServer {
 
   /** There is a crash point before and after each step. */
   reachCrashPoint(step: Step | undefined, side: Side): void {
-    const crash = step && this.parts.scene.plan.take(step, side);
+    const crash = step && this.options.context.plan.take(step, side);
     if (step === undefined || crash === undefined) return;
-    this.parts.scene.crashes[step][side] += 1;
-    this.parts.die(crash, step);
+    this.options.context.crashes[step][side] += 1;
+    this.options.die(crash, step);
   }
 
   private stats() {
-    const { scene: context } = this.parts;
+    const { context } = this.options;
     return { counts: context.counts, mark: (value: number) => context.mark(value) };
   }
 }

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { linkTarget } from '../../files/link-target';
+import { resolveLinkTarget } from '../../files/link-target';
 import { makeFolder } from '../../files/make-folder';
-import { reasonOf } from '../../files/system-error';
+import { systemErrorReason } from '../../files/system-error';
 
 /** A temporary file older than this is abandoned: no write takes that long. */
 const abandonedAfterMs = 60_000;
@@ -16,7 +16,7 @@ export const randomName = (): string => randomBytes(6).toString('hex');
  */
 export async function replaceDurably(path: string, text: string, mode: number): Promise<void> {
   // Keep a symlink and replace its target.
-  const target = linkTarget(path);
+  const target = resolveLinkTarget(path);
   makeFolder(dirname(target));
   const tempPath = join(dirname(target), `${tempPrefix(target)}${randomName()}.new`);
   try {
@@ -71,8 +71,8 @@ export async function syncFolder(path: string): Promise<void> {
 }
 
 /** Removes temporary files left by killed processes. Skips recent ones, which another process may still be writing. */
-export async function removeLeftovers(path: string): Promise<void> {
-  const target = linkTarget(path);
+export async function removeAbandonedTempFiles(path: string): Promise<void> {
+  const target = resolveLinkTarget(path);
   const names = await readdir(dirname(target)).catch(() => []);
   const prefix = tempPrefix(target);
   for (const name of names.filter(
@@ -94,5 +94,5 @@ export function toWriteError(path: string, error: NodeJS.ErrnoException): Error 
       `Cannot replace ${path} atomically because it is a mount point. Mount its directory instead, or use ` +
         '--write-dir with a shared directory.',
     );
-  return new Error(`Cannot write ${path}: ${reasonOf(error)}.`);
+  return new Error(`Cannot write ${path}: ${systemErrorReason(error)}.`);
 }

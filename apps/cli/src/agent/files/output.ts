@@ -3,7 +3,7 @@ import { jsonText, parseStored } from '@config-guardian/values';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import { FormatError } from '../../files/file-format';
-import { reasonOf } from '../../files/system-error';
+import { systemErrorReason } from '../../files/system-error';
 import { withoutUnsafeVariables } from '../../programs/unsafe-variables';
 import type { FileSettings } from '../settings/agent-settings';
 import { outputFormats } from './output-formats';
@@ -66,7 +66,7 @@ export async function correctMode(log: AgentLog, path: string, mode: number): Pr
   if (previousMode === mode) return;
   await chmod(path, mode).then(
     () => logModeChange(log, path, previousMode, mode),
-    (error: Error) => log.warnIfNew(path, [`Cannot apply --mode to ${path}: ${reasonOf(error)}.`]),
+    (error: Error) => log.warnIfNew(path, [`Cannot apply --mode to ${path}: ${systemErrorReason(error)}.`]),
   );
 }
 
@@ -82,6 +82,6 @@ export async function unlessMissing<T>(path: string, operation: Promise<T>): Pro
     return await operation;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw new Error(`Cannot read ${path}: ${reasonOf(error as Error)}.`, { cause: error });
+    throw new Error(`Cannot read ${path}: ${systemErrorReason(error as Error)}.`, { cause: error });
   }
 }

@@ -3,7 +3,7 @@ import { readFile, stat } from 'node:fs/promises';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import type { FileSettings } from '../settings/agent-settings';
-import { removeLeftovers, replaceDurably } from './durable-file';
+import { removeAbandonedTempFiles, replaceDurably } from './durable-file';
 import type { Output, WriteOutcome } from './output';
 import { correctMode, logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
 import { ReloadMarker } from './reload-marker';
@@ -65,7 +65,7 @@ export class WrittenFile implements Output {
       await correctMode(this.log, path, this.mode);
       return 'same';
     }
-    if (!this.#hasRemovedTempFiles) await removeLeftovers(path);
+    if (!this.#hasRemovedTempFiles) await removeAbandonedTempFiles(path);
     this.#hasRemovedTempFiles = true;
     if (this.needsReload) await this.reloadMarker.set();
     const previousStats = await unlessMissing(path, stat(path));

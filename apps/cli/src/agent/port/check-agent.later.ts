@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { stop } from '../../command-line/command-error';
+import { abortCommand } from '../../command-line/command-error';
 import { parseListenAddress } from './listen-address';
 
 const timeoutMs = 5_000;
@@ -12,8 +12,8 @@ export async function checkAgent(listen: string): Promise<string> {
   const { status, body } = await fetchHealth(listen);
   if (status === 200) return body;
   if (status === 503 && body.includes('"unavailable"'))
-    return stop('failed', `The agent at ${listen} has configs that the cluster cannot serve: ${body}`);
-  return stop(
+    return abortCommand('failed', `The agent at ${listen} has configs that the cluster cannot serve: ${body}`);
+  return abortCommand(
     'failed',
     status === 503
       ? `The agent at ${listen} has not loaded its configs yet.`
@@ -31,6 +31,6 @@ async function fetchHealth(listen: string): Promise<{ readonly status: number | 
   } catch (error) {
     const { name, message } = error as Error;
     const reason = name === 'AbortError' ? `no response within ${timeoutMs / 1_000} s` : message;
-    return stop('failed', `Cannot reach an agent at ${listen}: ${reason}.`);
+    return abortCommand('failed', `Cannot reach an agent at ${listen}: ${reason}.`);
   }
 }

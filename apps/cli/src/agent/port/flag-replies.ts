@@ -13,7 +13,7 @@ import type { Reply } from './reply';
 import { etagOf } from './reply';
 import type { ServedConfig } from './served-configs';
 import { allConfigs, requireConfig } from './served-configs';
-import type { PortProblem } from './request-error';
+import type { ProblemCode } from './request-error';
 import { RequestError } from './request-error';
 
 /**
@@ -83,7 +83,7 @@ function serializeFlag(key: string, value: JsonValue, { version }: ServedConfig,
 }
 
 /** Maps problem codes to the closest codes in https://openfeature.dev/specification/types#error-code. */
-const errorCodes: Partial<Readonly<Record<PortProblem, string>>> = {
+const errorCodes: Partial<Readonly<Record<ProblemCode, string>>> = {
   'config-not-found': 'FLAG_NOT_FOUND',
   'malformed-json': 'PARSE_ERROR',
   'malformed-request': 'PARSE_ERROR',
@@ -98,6 +98,6 @@ export const flagErrorReply = (flag: string | undefined, { status, code, message
   body: JSON.stringify({ key: flag, errorCode: errorCodes[code] ?? 'GENERAL', errorDetails: message, metadata: {} }),
 });
 
-function fail(status: number, code: PortProblem, message: string): never {
+function fail(status: number, code: ProblemCode, message: string): never {
   throw new RequestError(status, code, message);
 }

@@ -1,5 +1,5 @@
 import { BlockList, isIPv4, isIPv6 } from 'node:net';
-import { stop } from '../../command-line/command-error';
+import { abortCommand } from '../../command-line/command-error';
 
 /** A Unix socket, or a host and port. */
 export type ListenAddress = { readonly path: string } | { readonly host: string; readonly port: number };
@@ -27,9 +27,9 @@ export function parseListenAddress(text: string, allowRemote: boolean, source = 
   const port = Number(/^(?:[^:[\]]+|\[[^[\]]+\]):(\d{1,5})$/.exec(text)?.[1]);
   const host = parseHost(text) === 'localhost' ? '127.0.0.1' : parseHost(text);
   const isAddress = text.startsWith('[') ? isIPv6(host) : isIPv4(host);
-  if (!isAddress || !(port <= 65_535)) stop('failed', `${source} must look like ${exampleAddresses}, not "${text}".`);
+  if (!isAddress || !(port <= 65_535)) abortCommand('failed', `${source} must look like ${exampleAddresses}, not "${text}".`);
   if (!allowRemote && !isLoopback(host))
-    stop(
+    abortCommand(
       'failed',
       `${source}: anyone who can reach ${text} could read all configs without authentication. Use --allow-remote to accept that.`,
     );
@@ -44,8 +44,8 @@ export const formatAddress = (address: ListenAddress): string =>
 
 function parseSocketPath(path: string, source: string): ListenAddress {
   if (path === '')
-    stop('failed', `${source} needs a socket path after unix:. Valid addresses look like ${exampleAddresses}.`);
+    abortCommand('failed', `${source} needs a socket path after unix:. Valid addresses look like ${exampleAddresses}.`);
   if (Buffer.byteLength(path) > maxSocketPathBytes)
-    stop('failed', `${source}: a socket path can be at most ${maxSocketPathBytes} bytes long: ${path}`);
+    abortCommand('failed', `${source}: a socket path can be at most ${maxSocketPathBytes} bytes long: ${path}`);
   return { path };
 }

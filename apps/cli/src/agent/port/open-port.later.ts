@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { type IncomingMessage, type Server, type ServerResponse, createServer, STATUS_CODES } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
-import { stop } from '../../command-line/command-error';
-import { reasonOf } from '../../files/system-error';
+import { abortCommand } from '../../command-line/command-error';
+import { systemErrorReason } from '../../files/system-error';
 import type { AgentValues } from '../agent-values';
 import { rejectWebPages } from './browser-guard';
 import { type ListenAddress, formatAddress, isLoopback, parseListenAddress } from './listen-address';
@@ -90,8 +90,8 @@ async function listenOn(server: Server, address: ListenAddress): Promise<ListenA
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const hint = code === 'EADDRINUSE' ? ' Is another agent running?' : '';
-    const reason = reasonOf(error as NodeJS.ErrnoException);
-    stop('failed', `Cannot listen on ${formatAddress(address)}: ${reason}.${hint}`);
+    const reason = systemErrorReason(error as NodeJS.ErrnoException);
+    abortCommand('failed', `Cannot listen on ${formatAddress(address)}: ${reason}.${hint}`);
   }
   return { host: address.host, port: (server.address() as AddressInfo).port };
 }
@@ -105,7 +105,7 @@ async function respond(
   const [path = ''] = (request.url ?? '').split('?');
   try {
     rejectWebPages(request.headers, onLoopback);
-    const { method, answer: handle } = findRoute(path);
+    const { method, handle } = findRoute(path);
     if ((request.method === 'HEAD' ? 'GET' : request.method) !== method) rejectMethod(method);
     if (method === 'POST') await requireJson(request);
     await sendReply(request, response, handle(values));

@@ -1,7 +1,7 @@
 import type { Reply } from './reply';
 
 /** The problem codes of the agent's HTTP server. They have the same meaning as those of a Config Guardian node. */
-export type PortProblem =
+export type ProblemCode =
   | 'config-not-found'
   | 'forbidden'
   | 'headers-too-large'
@@ -19,7 +19,7 @@ export type PortProblem =
 export class RequestError extends Error {
   constructor(
     readonly status: number,
-    readonly code: PortProblem,
+    readonly code: ProblemCode,
     message: string,
     readonly headers: Readonly<Record<string, string>> = {},
   ) {

@@ -6,7 +6,7 @@ import { problemReply, RequestError } from './request-error';
 
 interface Route {
   readonly method: 'GET' | 'POST';
-  readonly answer: (values: AgentValues) => Reply;
+  readonly handle: (values: AgentValues) => Reply;
 }
 
 const flagsPath = '/ofrep/v1/evaluate/flags';
@@ -15,11 +15,11 @@ const flagsPath = '/ofrep/v1/evaluate/flags';
 export function findRoute(path: string): Route {
   const key = stripPrefix('/configs/', path);
   const flag = stripPrefix(`${flagsPath}/`, path);
-  if (path === '/health') return { method: 'GET', answer: healthReply };
-  if (path === '/configs') return { method: 'GET', answer: configsReply };
-  if (key !== undefined) return { method: 'GET', answer: (values) => configReply(values, decodeSegment(key)) };
-  if (path === flagsPath) return { method: 'POST', answer: flagsReply };
-  if (flag !== undefined) return { method: 'POST', answer: (values) => flagReply(values, decodeSegment(flag)) };
+  if (path === '/health') return { method: 'GET', handle: healthReply };
+  if (path === '/configs') return { method: 'GET', handle: configsReply };
+  if (key !== undefined) return { method: 'GET', handle: (values) => configReply(values, decodeSegment(key)) };
+  if (path === flagsPath) return { method: 'POST', handle: flagsReply };
+  if (flag !== undefined) return { method: 'POST', handle: (values) => flagReply(values, decodeSegment(flag)) };
   throw new RequestError(
     404,
     'route-not-found',

@@ -3,8 +3,8 @@ import { lstatSync, unlinkSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { connect } from 'node:net';
 import { once } from 'node:events';
-import { stop } from '../../command-line/command-error';
-import { reasonOf } from '../../files/system-error';
+import { abortCommand } from '../../command-line/command-error';
+import { systemErrorReason } from '../../files/system-error';
 
 /**
  * Listens on a Unix socket that only this user can open. Replaces a stale socket left by a killed agent, but not one
@@ -18,7 +18,7 @@ export async function listenOnSocket(server: Server, path: string): Promise<void
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
-    stop('failed', `Cannot listen on ${path}: ${reasonOf(error as NodeJS.ErrnoException)}.`);
+    abortCommand('failed', `Cannot listen on ${path}: ${systemErrorReason(error as NodeJS.ErrnoException)}.`);
   }
   failAlreadyListening(path);
 }
@@ -43,13 +43,13 @@ async function listenPrivately(server: Server, path: string): Promise<boolean> {
 
 async function removeStaleSocket(path: string): Promise<void> {
   const stats = statOf(path);
-  if (stats && !stats.isSocket()) stop('failed', `${path} already exists and is not a socket. Choose another path.`);
+  if (stats && !stats.isSocket()) abortCommand('failed', `${path} already exists and is not a socket. Choose another path.`);
   if (await isListening(path)) failAlreadyListening(path);
   // Another agent may have replaced the socket in the meantime, so remove the file only if it is unchanged.
   if (stats && isSameFile(stats, statOf(path))) unlinkSync(path);
 }
 
-const failAlreadyListening = (path: string): never => stop('failed', `Another agent is already listening on ${path}.`);
+const failAlreadyListening = (path: string): never => abortCommand('failed', `Another agent is already listening on ${path}.`);
 
 const statOf = (path: string): Stats | undefined => lstatSync(path, { throwIfNoEntry: false });
 

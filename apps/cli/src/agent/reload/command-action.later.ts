@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { toShellExitCode } from '../../command-line/signals';
 import { ProcessTree } from '../../programs/process-tree';
-import type { Action } from './reloads';
+import type { ReloadAction } from './reloads';
 
 /** The number of characters from the end of the command's output that are logged. */
 const maxOutputLength = 2_000;
@@ -22,7 +22,7 @@ interface CommandOptions {
  * Runs the shell command of `--reload`. If the agent has to terminate the command, it also stops all processes that
  * the command started. If the command exits by itself, they are left running.
  */
-export class CommandAction implements Action {
+export class CommandAction implements ReloadAction {
   constructor(
     private readonly command: string,
     private readonly timeoutMs: number,
@@ -41,11 +41,11 @@ export class CommandAction implements Action {
     let output = '';
     for (const stream of streams)
       stream?.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-maxOutputLength)));
-    let termination: { readonly why: string; readonly stopped: Promise<unknown> } | undefined;
+    let termination: { readonly reason: string; readonly stopped: Promise<unknown> } | undefined;
     const stopAfter = (ms: number, reason: string): NodeJS.Timeout =>
       setTimeout(() => {
         const isRunning = tree.child.exitCode === null && tree.child.signalCode === null;
-        if (isRunning) termination ??= { why: reason, stopped: tree.stop({ timeoutMs: killTimeoutMs }) };
+        if (isRunning) termination ??= { reason, stopped: tree.stop({ timeoutMs: killTimeoutMs }) };
       }, ms);
     const timers = [stopAfter(this.timeoutMs, 'it timed out')];
     const onShutdown = (): void => void timers.push(stopAfter(shutdownGraceMs, 'the agent is stopping'));
@@ -54,7 +54,7 @@ export class CommandAction implements Action {
       const code = await waitForExit(tree.child);
       await termination?.stopped;
       const outputSuffix = output.trim() === '' ? '' : ` Output: ${output.trim()}`;
-      if (termination) throw new Error(`${this.command}: terminated because ${termination.why}.${outputSuffix}`);
+      if (termination) throw new Error(`${this.command}: terminated because ${termination.reason}.${outputSuffix}`);
       if (code !== 0) throw new Error(`${this.command}: failed with exit code ${code}.${outputSuffix}`);
       return `${this.command}: exit code 0.${outputSuffix}`;
     } finally {

@@ -8,7 +8,7 @@ export interface FoundProcess {
 }
 
 interface ProcessDetails extends FoundProcess {
-  readonly parent: number;
+  readonly parentPid: number;
   /** The name that `ps` shows, and the base names of the first two words of the command line. */
   readonly names: readonly [comm: string, program: string, script: string];
 }
@@ -32,7 +32,7 @@ export async function findProcesses(name: string, folder = '/proc'): Promise<rea
     (entry) => entry !== undefined && entry.pid !== process.pid && matchesName(entry, name),
   ) as readonly ProcessDetails[];
   const pids = new Set(matches.map(({ pid }) => pid));
-  return matches.filter(({ parent: parentPid }) => !pids.has(parentPid)).map(({ pid, ageMs }) => ({ pid, ageMs }));
+  return matches.filter(({ parentPid }) => !pids.has(parentPid)).map(({ pid, ageMs }) => ({ pid, ageMs }));
 }
 
 const interpreters = /^(?:python|ruby|perl|php|node|bash|dash|sh)[\d.]*$/;
@@ -70,7 +70,7 @@ async function readEntry(folder: string, pid: number, uptimeMs: number): Promise
     const [program = '', script = ''] = commandLine!.split('\0');
     return {
       pid,
-      parent: parentPid,
+      parentPid,
       ageMs: uptimeMs - startedAt,
       names: [stat!.slice(begin, end), basename(program), basename(script)],
     };

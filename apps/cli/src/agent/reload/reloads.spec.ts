@@ -8,8 +8,8 @@ import { itUnless, withoutProc } from '../../../../../test/support/skip-reasons'
 import { AgentLog } from '../agent-log';
 import { CommandAction } from './command-action.later';
 import { findProcesses } from './processes';
-import type { Action } from './reloads';
-import { Reloads } from './reloads';
+import type { ReloadAction } from './reloads';
+import { ReloadScheduler } from './reloads';
 import { SignalAction } from './signal-action';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-reload-'));
@@ -22,7 +22,7 @@ const { signal } = shutdown;
 
 describe('ReloadScheduler', () => {
   /** An action that the test completes manually. */
-  class ManualAction implements Action {
+  class ManualAction implements ReloadAction {
     readonly runs: ((reason?: string) => void)[] = [];
 
     run(): Promise<string> {
@@ -38,7 +38,7 @@ describe('ReloadScheduler', () => {
     const log = new AgentLog('text', (line) => void logged.push(line.replace(/^\S+ /, '').trimEnd()));
     const done: number[] = [];
     const onDone = async (sequence: number): Promise<void> => void done.push(sequence);
-    const reloads = new Reloads([first, second], { log, spreadMs: 0, random: () => 0, onDone });
+    const reloads = new ReloadScheduler([first, second], { log, spreadMs: 0, random: () => 0, onDone });
     void reloads.run(signal);
     reloads.schedule();
     reloads.schedule();

@@ -3,7 +3,7 @@ import { Wakeup } from '../wakeup';
 import { Backoff, sleep, formatSeconds } from '../backoff';
 
 /** A reaction to a change: sending a signal, running a command or restarting the service. */
-export interface Action {
+export interface ReloadAction {
   /**
    * `changedAt` is the `performance.now()` time at which the last change was written; processes started after it need
    * no reload. Resolves with a log message, or rejects with the reason for the failure.
@@ -26,11 +26,11 @@ const [minBackoffMs, maxBackoffMs] = [1_000, 300_000];
  * Runs the actions one at a time after a batch of changes, and retries them until they succeed. Changes that arrive
  * during a run are handled by the next one.
  */
-export class Reloads {
+export class ReloadScheduler {
   readonly #wakeup = new Wakeup();
   readonly #backoff: Backoff;
   /** The sequence number of the last change for which each action has succeeded. */
-  readonly #completedSequenceByAction = new Map<Action, number>();
+  readonly #completedSequenceByAction = new Map<ReloadAction, number>();
   #latestSequence = 0;
   #completedSequence = 0;
   #changedAt = 0;
@@ -38,14 +38,14 @@ export class Reloads {
   #lastDelayedSequence = 0;
 
   constructor(
-    private readonly actions: readonly Action[],
+    private readonly actions: readonly ReloadAction[],
     private readonly options: ReloadOptions,
   ) {
     this.#backoff = new Backoff(minBackoffMs, maxBackoffMs, options.random);
   }
 
   /** The sequence number of the latest change. */
-  get newest(): number {
+  get latestSequence(): number {
     return this.#latestSequence;
   }
 

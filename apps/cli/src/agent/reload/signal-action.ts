@@ -1,7 +1,7 @@
 import { handlesSignal } from '../../programs/process-table';
 import type { SignalSettings } from '../settings/agent-settings';
 import { findProcesses } from './processes';
-import type { Action } from './reloads';
+import type { ReloadAction } from './reloads';
 
 /** The precision of process start times. */
 const startTimePrecisionMs = 20;
@@ -12,10 +12,10 @@ const startTimePrecisionMs = 20;
  */
 const reloadSignals: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'];
 
-export class NoSuchProcess extends Error {}
+export class NoSuchProcessError extends Error {}
 
 /** Sends a signal to all processes with a given name. */
-export class SignalAction implements Action {
+export class SignalAction implements ReloadAction {
   constructor(private readonly settings: SignalSettings) {}
 
   async run(changedAt: number): Promise<string> {
@@ -23,7 +23,7 @@ export class SignalAction implements Action {
     // Measured before the search, so that a slow search cannot make a process look younger than the change.
     const changeAgeMs = performance.now() - changedAt;
     const processes = await findProcesses(name);
-    if (processes.length === 0) throw new NoSuchProcess(`Cannot send ${signal}: no process is named ${name}.`);
+    if (processes.length === 0) throw new NoSuchProcessError(`Cannot send ${signal}: no process is named ${name}.`);
     // A process that started after the change has read the new files, and a signal so early could kill it.
     const outdatedProcesses = processes.filter(({ ageMs }) => ageMs >= changeAgeMs - startTimePrecisionMs);
     const withoutHandler: number[] = [];

@@ -4,9 +4,9 @@ import { resolve } from 'node:path';
 import { isJsonObject, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { parseDurationMs } from '../../command-line/define-command';
-import { stop } from '../../command-line/command-error';
+import { abortCommand } from '../../command-line/command-error';
 import { isKey } from '../../configs/config-path';
-import { reasonOf } from '../../files/system-error';
+import { systemErrorReason } from '../../files/system-error';
 import type { OutputFormat } from '../files/output-formats';
 import { outputFormatOf, outputFormats } from '../files/output-formats';
 import type { PortSettings } from '../port/open-port.later';
@@ -31,7 +31,7 @@ export async function parseSettings(
   const folderFiles = files.filter(isInFolder);
   const settings: AgentSettings = {
     projects: parseProjects(input),
-    app: parseString(input.app) ?? stop('failed', 'Specify the name of the service with --app NAME'),
+    app: parseString(input.app) ?? abortCommand('failed', 'Specify the name of the service with --app NAME'),
     instance: parseString(input.instance),
     cacheDir: parsePath(input.cacheDir),
     tls: { ...readPem('ca', input.ca), ...readPem('cert', input.cert), ...readPem('key', input.certKey) },
@@ -62,28 +62,28 @@ export async function parseSettings(
 function validateCombination(settings: AgentSettings): void {
   const { projects, files, folder, signals, commands, port, once, service, restart } = settings;
   const writesFiles = files.length > 0 || folder !== undefined;
-  if (once && service) stop('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
-  if (once && !writesFiles) stop('failed', '--once requires --write KEY=PATH or --write-dir FOLDER.');
+  if (once && service) abortCommand('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
+  if (once && !writesFiles) abortCommand('failed', '--once requires --write KEY=PATH or --write-dir FOLDER.');
   const watchedKeys = projects.flatMap(({ keys }) => keys ?? []);
   const unwatchedFile = [...files, ...(folder?.files ?? [])].find(({ key }) => !watchedKeys.includes(key));
   if (unwatchedFile && projects.every(({ keys }) => keys))
-    stop(
+    abortCommand(
       'failed',
       `Cannot write ${unwatchedFile.key} to ${unwatchedFile.path}: --keys only includes ${watchedKeys.join(', ')}.`,
     );
   // Allow --restart with --once, so that one config file can serve both an init run and the main run.
-  if (restart && !service && !once) stop('failed', '--restart requires a command after --.');
+  if (restart && !service && !once) abortCommand('failed', '--restart requires a command after --.');
   if (signals.length + commands.length > 0 && !writesFiles)
-    stop('failed', '--signal and --reload run when a file changes, so they require --write KEY=PATH.');
+    abortCommand('failed', '--signal and --reload run when a file changes, so they require --write KEY=PATH.');
   if (!writesFiles && !service && !port)
-    stop('failed', 'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.');
+    abortCommand('failed', 'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.');
 }
 
 function parseProjects(input: RawOptions): readonly ProjectSettings[] {
   const { projects, url, apiKeyFile, keys } = input;
   if (!projects) return [parseProject(url, apiKeyFile, keys)];
   const topLevelOption = apiKeyFile ?? keys;
-  if (topLevelOption) stop('failed', `${topLevelOption.source} must be set for each project when projects is used.`);
+  if (topLevelOption) abortCommand('failed', `${topLevelOption.source} must be set for each project when projects is used.`);
   return (projects.value as readonly JsonValue[]).map((_, n) => {
     const field = (name: string): RawOption | undefined => input[`projects/${n}/${name}`];
     return parseProject(field('url') ?? url, field('apiKeyFile'), field('keys'), `${projects.source}: entry ${n + 1}`);
@@ -92,17 +92,17 @@ function parseProjects(input: RawOptions): readonly ProjectSettings[] {
 
 function parseProject(url?: RawOption, apiKeyFile?: RawOption, keys?: RawOption, source?: string): ProjectSettings {
   const prefix = source === undefined ? '' : `${source}: `;
-  if (!url) return stop('failed', `${prefix}Specify the server with --url https://cg-1.example.com`);
+  if (!url) return abortCommand('failed', `${prefix}Specify the server with --url https://cg-1.example.com`);
   const urls = parseList(url);
   const invalidUrl = urls.find((text) => !URL.canParse(text) || !/^https?:$/.test(new URL(text).protocol));
   if (invalidUrl !== undefined || urls.length === 0)
     rejectOption({ ...url, value: invalidUrl ?? '' }, 'a URL such as https://cg-1.example.com:8080');
   const file = parsePath(apiKeyFile);
   if (!apiKeyFile || file === undefined)
-    return stop('failed', `${prefix}Specify the file with the project's API key with --api-key-file FILE`);
+    return abortCommand('failed', `${prefix}Specify the file with the project's API key with --api-key-file FILE`);
   // Do not echo the value, which is a secret.
   if (/^(?:cfg_|cgt_)/.test(file))
-    stop('failed', `${apiKeyFile.source} must be the path of a file, not the API key itself.`);
+    abortCommand('failed', `${apiKeyFile.source} must be the path of a file, not the API key itself.`);
   const invalidKey = parseList(keys).find((text) => !isKey(text));
   if (keys && invalidKey !== undefined) rejectOption({ ...keys, value: invalidKey }, 'a list of config keys');
   return { urls, apiKeyFile: resolve(file), keys: keys && parseList(keys) };
@@ -124,7 +124,7 @@ function parseFiles(input: RawOption | undefined): readonly FileSettings[] {
   });
   const paths = files.map(({ path }) => resolve(path));
   const duplicate = files.find(({ path }, n) => paths.indexOf(resolve(path)) < n);
-  if (duplicate) stop('failed', `${input.source} lists ${duplicate.path} twice. Each file can hold only one config.`);
+  if (duplicate) abortCommand('failed', `${input.source} lists ${duplicate.path} twice. Each file can hold only one config.`);
   return files;
 }
 
@@ -143,7 +143,7 @@ function readPem(name: 'ca' | 'cert' | 'key', input: RawOption | undefined): Age
   try {
     return { [name]: readFileSync(path, 'utf8') };
   } catch (error) {
-    return stop('failed', `${input?.source}: cannot read ${path}: ${reasonOf(error as Error)}.`);
+    return abortCommand('failed', `${input?.source}: cannot read ${path}: ${systemErrorReason(error as Error)}.`);
   }
 }
 

@@ -1,6 +1,6 @@
 import { jsonText, shorten } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { stop } from '../../command-line/command-error';
+import { abortCommand } from '../../command-line/command-error';
 
 /** The unvalidated value of an option, and its source. */
 export interface RawOption {
@@ -14,5 +14,5 @@ export type RawOptions = Readonly<Record<string, RawOption>>;
 /** Fails with a message that names the source, the expected form and the actual value. */
 export function rejectOption({ source, value }: RawOption, expected: string): never {
   const actual = jsonText(value);
-  return stop('failed', `${source} must be ${expected}, not ${shorten(actual, 101)}.`);
+  return abortCommand('failed', `${source} must be ${expected}, not ${shorten(actual, 101)}.`);
 }

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { isJsonObject } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
-import { stop } from '../../command-line/command-error';
+import { abortCommand } from '../../command-line/command-error';
 import { FormatError } from '../../files/file-format';
-import { reasonOf } from '../../files/system-error';
+import { systemErrorReason } from '../../files/system-error';
 import { yamlFile } from '../../files/yaml-file';
 import type { OptionName } from './agent-options';
 import { agentOptions } from './agent-options';
@@ -22,7 +22,7 @@ export function readOptionsFile(path: string): RawOptions {
     for (const [name, field] of Object.entries(fields)) {
       const tokens = [...parentPath, name];
       if (!names.includes(name))
-        stop(
+        abortCommand(
           'failed',
           `${path}:${yamlFile.lineOf(text, tokens)}: unknown option ${name}. Valid options: ${names.join(', ')}.`,
         );
@@ -47,14 +47,14 @@ function readSettings(path: string): { readonly text: string; readonly value: Js
   try {
     text = readFileSync(path, 'utf8').replace(/^\ufeff/, '');
   } catch (error) {
-    return stop('failed', `Cannot read ${path}: ${reasonOf(error as Error)}.`);
+    return abortCommand('failed', `Cannot read ${path}: ${systemErrorReason(error as Error)}.`);
   }
   try {
     const value = yamlFile.read(text);
     if (isJsonObject(value)) return { text, value };
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    stop('failed', `${path}${error.line === undefined ? '' : `:${error.line}`}: ${error.message}`);
+    abortCommand('failed', `${path}${error.line === undefined ? '' : `:${error.line}`}: ${error.message}`);
   }
-  return stop('failed', `${path} must contain a mapping of options, such as "app: checkout".`);
+  return abortCommand('failed', `${path} must contain a mapping of options, such as "app: checkout".`);
 }

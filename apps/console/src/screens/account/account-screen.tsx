@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { login } from '../../api/login';
-import { sessions, me, queryClient } from '../../api/queries';
+import { sessionsQuery, currentUserQuery, queryClient } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { FormDialog } from '../../ui/form-dialog';
 import { QueryView } from '../../ui/query-view';
@@ -25,8 +25,8 @@ const compareCurrentFirst = (a: Session, b: Session): number =>
   Number(b.isCurrent) - Number(a.isCurrent) || b.createdAt.localeCompare(a.createdAt);
 
 export function AccountScreen() {
-  const { data: currentUser } = useQuery(me());
-  const list = useInfiniteQuery(sessions());
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const list = useInfiniteQuery(sessionsQuery());
   const [revocation, setRevocation] = useState<Revocation>();
   const isSsoUser = useIsSsoUser();
   // Administrators keep their password, in case the identity provider is unavailable.
@@ -39,7 +39,7 @@ export function AccountScreen() {
         `Active sessions for ${currentUser.email}. Revoke any that you do not recognize${isSsoUser ? '' : ', and change your password'}.`
       }
     >
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) => (
           <Table columns={['Signed in', 'Expires']} hasActions>
             {items.toSorted(compareCurrentFirst).map(({ id, isCurrent, createdAt, expiresAt }) => (

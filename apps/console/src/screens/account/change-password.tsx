@@ -17,13 +17,13 @@ export function ChangePassword({ userId }: { userId: string }) {
         api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body: { currentPassword, password } }),
       ),
     {
-      changes: [['logins']],
-      done: () => 'Password changed. All your sessions have been revoked.',
+      invalidates: [['logins']],
+      successMessage: () => 'Password changed. All your sessions have been revoked.',
       onDone: () => {
         setCurrentPassword('');
         setPassword('');
       },
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   const submit = (event: FormEvent): void => {

@@ -4,7 +4,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { project, projects, tokens } from '../../api/queries';
+import { projectQuery, projectsQuery, apiTokensQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { FormDialog } from '../../ui/form-dialog';
 import { QueryView } from '../../ui/query-view';
@@ -17,16 +17,16 @@ import { UserText } from '../../ui/user-text';
 
 /** The API tokens that let automation act as this user. */
 export function Tokens({ userId }: { userId: string }) {
-  const list = useInfiniteQuery(tokens(userId));
+  const list = useInfiniteQuery(apiTokensQuery(userId));
   const [isCreating, createDialog] = useDisclosure();
   const revoke = useChange(
     (tokenId: string, header) =>
       dataOf(api.DELETE('/v1/users/{userId}/tokens/{tokenId}', { params: { path: { userId, tokenId }, header } })),
-    { changes: [['tokens']], done: () => 'Token revoked.' },
+    { invalidates: [['tokens']], successMessage: () => 'Token revoked.' },
   );
   return (
     <>
-      <QueryView answer={list} height={80}>
+      <QueryView query={list} height={80}>
         {(items) =>
           items.length === 0 ? (
             <p>You have no API tokens.</p>
@@ -48,7 +48,7 @@ export function Tokens({ userId }: { userId: string }) {
                     <ConfirmButton
                       label="Revoke"
                       target={name}
-                      question={
+                      message={
                         <>
                           <p>
                             This token can {describeRole(role)} in{' '}
@@ -87,7 +87,7 @@ const describeRole = (role: string | null): string =>
   'do everything you can';
 
 function ProjectName({ id }: { id: string }) {
-  const { data } = useQuery(project(id));
+  const { data } = useQuery(projectQuery(id));
   return data ? <UserText>{data.name}</UserText> : 'one project';
 }
 
@@ -104,7 +104,7 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
   const [role, setRole] = useState('viewer');
   const [days, setDays] = useState('90');
   const [projectId, setProjectId] = useState('');
-  const { data: myProjects = [] } = useInfiniteQuery(projects());
+  const { data: myProjects = [] } = useInfiniteQuery(projectsQuery());
   const create = useChange(
     (_input: undefined, header) => {
       const body = {
@@ -115,7 +115,7 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
       };
       return dataOf(api.POST('/v1/users/{userId}/tokens', { params: { path: { userId }, header }, body }));
     },
-    { changes: [['tokens']], isQuiet: true },
+    { invalidates: [['tokens']], showsErrorsInline: true },
   );
   return (
     <FormDialog

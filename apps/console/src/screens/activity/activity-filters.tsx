@@ -3,10 +3,10 @@ import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { Activity } from '../../api/activity';
-import { allMembers } from '../../api/queries';
+import { allMembersQuery } from '../../api/queries';
 import { useDisplayNames } from '../../ui/people';
-import type { Family } from '../../shell/family';
-import { environmentOf } from '../../ui/environment';
+import type { ProjectFamily } from '../../shell/family';
+import { environmentNameOf } from '../../ui/environment';
 import type { ActivitySearch } from './activity-search';
 import { readActivitySearch } from './activity-search';
 
@@ -18,7 +18,7 @@ const timeRangeOptions = [
 
 interface ActivityFiltersProps {
   /** The base project and its environments. Undefined for the feed of all projects. */
-  readonly family: Family | undefined;
+  readonly family: ProjectFamily | undefined;
   readonly search: ActivitySearch;
   readonly entries: readonly Activity[];
 }
@@ -31,7 +31,7 @@ export function ActivityFilters({ family, search, entries }: ActivityFiltersProp
   const updateFilters = (next: { readonly [Name in keyof ActivitySearch]: string | null }): void =>
     void navigate({ to: '.', search: readActivitySearch({ ...search, ...nullsToUndefined(next) }), replace: true });
   const baseProjectId = family?.parent?.id ?? family?.current.id;
-  const { data: members = [] } = useQuery({ ...allMembers(baseProjectId ?? ''), enabled: baseProjectId !== undefined });
+  const { data: members = [] } = useQuery({ ...allMembersQuery(baseProjectId ?? ''), enabled: baseProjectId !== undefined });
   const authors = entries.flatMap(({ actorId, actorName }): [string, string][] =>
     actorId !== null && actorName !== null ? [[actorId, actorName]] : [],
   );
@@ -76,9 +76,9 @@ export function ActivityFilters({ family, search, entries }: ActivityFiltersProp
           <Select
             aria-label="Environment"
             placeholder="All environments"
-            data={family.all
+            data={family.accessible
               .filter(({ parentId }) => parentId !== null)
-              .map((project) => ({ value: project.id, label: environmentOf(project) }))}
+              .map((project) => ({ value: project.id, label: environmentNameOf(project) }))}
             clearable
             value={where ?? null}
             onChange={(next) => updateFilters({ where: next })}

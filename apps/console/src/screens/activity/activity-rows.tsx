@@ -33,14 +33,14 @@ function UndoActivity({ change: { index, changesetId, places, undo }, title, onC
   return (
     <Modal opened onClose={onClose} size="lg" title={`Undo ${title}`}>
       <PublishItems
-        name={['undo', index]}
-        propose={() => dataOf(api.POST('/v1/activity/{index}/undo', { params: { path: { index } } }))}
+        queryKey={['undo', index]}
+        fetchProposal={() => dataOf(api.POST('/v1/activity/{index}/undo', { params: { path: { index } } }))}
         title={undoTitle(title)}
-        verb="Undo"
-        done={(subject) => `Undid the change to ${subject}.`}
+        submitLabel="Undo"
+        successMessage={(subject) => `Undid the change to ${subject}.`}
         emptyMessage="Nothing to undo: every value has been changed since."
-        remark={!undo?.isExact && <p>Later changes are kept.</p>}
-        selectAll
+        intro={!undo?.isExact && <p>Later changes are kept.</p>}
+        isInitiallySelected
         onClose={onClose}
       />
     </Modal>

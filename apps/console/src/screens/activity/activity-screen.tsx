@@ -1,7 +1,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
-import { activity } from '../../api/activity';
-import { useFamily } from '../../shell/family';
+import { activityQuery } from '../../api/activity';
+import { useProjectFamily } from '../../shell/family';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { LoadMore } from '../../ui/load-more';
@@ -18,11 +18,11 @@ const pollIntervalMs = 15_000;
 export function ActivityScreen() {
   const { projectId } = useParams({ strict: false });
   const search: ActivitySearch = useSearch({ strict: false });
-  const family = useFamily(projectId);
+  const family = useProjectFamily(projectId);
   const baseProjectId = family?.parent?.id ?? projectId;
   const filter = { projectId: search.where ?? baseProjectId, actorId: search.who, last: search.last };
   const list = useInfiniteQuery({
-    ...activity(filter),
+    ...activityQuery(filter),
     // Always refetch when the user returns to the feed.
     staleTime: 0,
     enabled: projectId === undefined || family !== undefined,
@@ -40,7 +40,7 @@ export function ActivityScreen() {
       }
     >
       <ActivityFilters family={family} search={search} entries={list.data ?? []} />
-      <QueryView answer={list} height={240}>
+      <QueryView query={list} height={240}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="activity" title={isFiltered ? 'No matching activity' : 'No activity yet'}>

@@ -5,7 +5,7 @@ import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { nodeUrl } from '../../urls';
 import { api, dataOf } from '../../api/client';
-import { permissions, project } from '../../api/queries';
+import { projectPermissionsQuery, projectQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
 import { PublishTarget } from '../../shell/connected-instances';
@@ -32,8 +32,8 @@ export function ApiKeyScreen() {
 }
 
 function ProjectApiKey({ projectId }: { projectId: string }) {
-  const { data: currentProject } = useQuery(project(projectId));
-  const { data: access } = useQuery(permissions(projectId));
+  const { data: currentProject } = useQuery(projectQuery(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const [isRotating, rotateDialog] = useDisclosure();
   /**
    * When the previous key expires, after a rotation on this screen. Null if the key has not been rotated here, or if
@@ -90,7 +90,7 @@ function RotateKeyDialog({ projectId, onRotated, onClose }: RotateKeyDialogProps
           body: { gracePeriodSeconds },
         }),
       ),
-    { changes: [['project', projectId]], onDone: ({ previousKeyExpiresAt }) => onRotated(previousKeyExpiresAt) },
+    { invalidates: [['project', projectId]], onDone: ({ previousKeyExpiresAt }) => onRotated(previousKeyExpiresAt) },
   );
   if (rotate.data)
     return (

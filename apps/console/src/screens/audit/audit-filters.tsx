@@ -4,11 +4,11 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { HTMLInputTypeAttribute } from 'react';
 import { useEffect, useId, useState } from 'react';
-import { configs, allMembers, project, projects, users } from '../../api/queries';
+import { configsQuery, allMembersQuery, projectQuery, projectsQuery, usersQuery } from '../../api/queries';
 import { DateTimeInput } from '../../ui/date-time-input';
-import { fieldError } from '../../ui/local-time';
+import { validateDateTimeField } from '../../ui/local-time';
 import type { AuditSearch } from './audit-search';
-import { minuteOf, readAuditSearch } from './audit-search';
+import { normalizeToMinute, readAuditSearch } from './audit-search';
 
 /** Record categories, keyed by command name prefix. */
 const categories = [
@@ -88,7 +88,7 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
             <TimeFilter
               key={bound}
               label={bound === 'from' ? 'From' : 'To'}
-              value={minuteOf(search[bound], bound)}
+              value={normalizeToMinute(search[bound], bound)}
               onChange={(minute) => updateFilters({ [bound]: minute })}
             />
           ))}
@@ -119,8 +119,8 @@ interface ConfigFilterProps extends FilterInputProps {
 
 function ActorFilter({ projectId, ...props }: FilterInputProps & { readonly projectId: string | undefined }) {
   const [text, setText] = useSyncedText(props.value);
-  const { data: matchingUsers = [] } = useInfiniteQuery({ ...users(text), enabled: projectId === undefined });
-  const { data: members = [] } = useQuery({ ...allMembers(projectId ?? ''), enabled: projectId !== undefined });
+  const { data: matchingUsers = [] } = useInfiniteQuery({ ...usersQuery(text), enabled: projectId === undefined });
+  const { data: members = [] } = useQuery({ ...allMembersQuery(projectId ?? ''), enabled: projectId !== undefined });
   // A disabled query still returns cached data, so this can include users that other screens have loaded.
   const suggestions = [...new Set([...matchingUsers, ...members].map(({ email }) => email))];
   return (
@@ -135,7 +135,7 @@ function ActorFilter({ projectId, ...props }: FilterInputProps & { readonly proj
 
 function ConfigFilter({ projectId, ...props }: ConfigFilterProps) {
   const [text, setText] = useSyncedText(props.value);
-  const { data: matchingConfigs = [] } = useInfiniteQuery(configs(projectId, { prefix: text }));
+  const { data: matchingConfigs = [] } = useInfiniteQuery(configsQuery(projectId, { prefix: text }));
   const suggestions = matchingConfigs.map(({ key }) => key);
   return <SuggestInput {...{ ...props, text, setText, suggestions }} label="Config" placeholder="Key" type="text" />;
 }
@@ -199,7 +199,7 @@ function TimeFilter({ label, value, onChange }: FilterInputProps & { readonly la
       value={text}
       onChange={(next) => {
         setText(next);
-        if (fieldError(next) === undefined) onChange(next);
+        if (validateDateTimeField(next) === undefined) onChange(next);
       }}
     />
   );
@@ -212,8 +212,8 @@ interface ProjectFilterProps {
 
 function ProjectFilter({ value, onChange }: ProjectFilterProps) {
   const [text, setText] = useState('');
-  const { data: selectedProject } = useQuery({ ...project(value ?? ''), enabled: value !== null });
-  const { data: matchingProjects = [] } = useInfiniteQuery(projects(text === selectedProject?.name ? '' : text));
+  const { data: selectedProject } = useQuery({ ...projectQuery(value ?? ''), enabled: value !== null });
+  const { data: matchingProjects = [] } = useInfiniteQuery(projectsQuery(text === selectedProject?.name ? '' : text));
   const others = matchingProjects.filter(({ id }) => id !== selectedProject?.id);
   return (
     <Select

@@ -5,7 +5,7 @@ import { useParams, useSearch } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import type { AuditFilter } from '../../api/queries';
-import { audit, me, permissions } from '../../api/queries';
+import { auditLogQuery, currentUserQuery, projectPermissionsQuery } from '../../api/queries';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
@@ -17,15 +17,15 @@ import { ClockTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 import { AuditFilters } from './audit-filters';
 import type { AuditSearch } from './audit-search';
-import { boundOf } from './audit-search';
-import { hasValues, RecordedChange } from './recorded-change';
+import { toTimeBound } from './audit-search';
+import { canShowChanges, RecordedChange } from './recorded-change';
 import { RecordProjects, RecordSummary } from './record-summary';
 
 function toAuditFilter(
   projectId: string | undefined,
   { who, what, project, config, from, to }: AuditSearch,
 ): AuditFilter {
-  const [since, until] = [boundOf(from, 'from'), boundOf(to, 'to')];
+  const [since, until] = [toTimeBound(from, 'from'), toTimeBound(to, 'to')];
   const scopeId = projectId ?? project;
   return {
     ...(scopeId && { projectId: scopeId, ...(config && { configKey: config }) }),
@@ -42,8 +42,8 @@ function toAuditFilter(
 /** The audit log of one project or, for system administrators, of everything. */
 export function AuditScreen() {
   const { projectId } = useParams({ strict: false });
-  const { data: currentUser } = useQuery(me());
-  const { data: access } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const { data: access } = useQuery({ ...projectPermissionsQuery(projectId ?? ''), enabled: projectId !== undefined });
   const canRead = projectId === undefined ? currentUser?.isAdmin : access?.permissions.includes('audit.read');
   if (canRead !== false) return <AuditLog projectId={projectId} />;
   return (
@@ -61,8 +61,8 @@ export function AuditScreen() {
 
 function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
   const search: AuditSearch = useSearch({ strict: false });
-  const { data: currentUser } = useQuery(me());
-  const list = useInfiniteQuery(audit(toAuditFilter(projectId, search)));
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const list = useInfiniteQuery(auditLogQuery(toAuditFilter(projectId, search)));
   const verify = useMutation({ mutationFn: () => dataOf(api.GET('/v1/audit/verify')) });
   const isFiltered = Object.values(search).some(Boolean) || list.isPlaceholderData;
   return (
@@ -86,7 +86,7 @@ function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
         </Alert>
       )}
       <AuditFilters projectId={projectId} search={search} />
-      <QueryView answer={list} height={240}>
+      <QueryView query={list} height={240}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="audit" title={isFiltered ? 'No matching records' : 'No records yet'} />
@@ -119,7 +119,7 @@ function Row({ record, showsProject }: RowProps) {
         <td>
           <RecordSummary record={record} />{' '}
           {record.outcome === 'rejected' && <span className="tag">rejected: {record.code?.replaceAll('-', ' ')}</span>}
-          {hasValues(record) && (
+          {canShowChanges(record) && (
             <button type="button" className="link" aria-expanded={isOpen} onClick={details.toggle}>
               {isOpen ? 'Hide changes' : 'Show changes'}
             </button>

@@ -2,7 +2,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { changeset, revision, schemaVersion } from '../../api/queries';
+import { changesetQuery, revisionQuery, schemaVersionQuery } from '../../api/queries';
 import { changesBetween } from '../../json/json-changes';
 import type { JsonText } from '../../json/json-text';
 import { compact, parseJson } from '../../json/json-tree';
@@ -14,7 +14,7 @@ import { UserText } from '../../ui/user-text';
 type AuditRecord = ApiSchemas['AuditDto'];
 
 /** Whether the console can show what a record changed. It cannot once the project or schema has been deleted. */
-export const hasValues = ({ outcome, subject, versionBefore, versionAfter }: AuditRecord): boolean =>
+export const canShowChanges = ({ outcome, subject, versionBefore, versionAfter }: AuditRecord): boolean =>
   outcome === 'applied' &&
   (subject.type === 'changeset' ||
     ((versionBefore ?? versionAfter) !== null &&
@@ -56,9 +56,9 @@ interface ConfigChangesProps extends Versions {
 }
 
 function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChangesProps) {
-  const queries = existingVersions({ before, after }).map((version) => revision(projectId, key, version));
+  const queries = existingVersions({ before, after }).map((version) => revisionQuery(projectId, key, version));
   return (
-    <QueryView answer={useQueries({ queries, combine: combineQueries })} height={40}>
+    <QueryView query={useQueries({ queries, combine: combineQueries })} height={40}>
       {(items) => {
         const revisionBefore = before === null ? undefined : items[0];
         const revisionAfter = after === null ? undefined : items.at(-1);
@@ -89,9 +89,9 @@ function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChang
 }
 
 function SchemaChanges({ schemaId, before, after }: Versions & { readonly schemaId: string }) {
-  const queries = existingVersions({ before, after }).map((version) => schemaVersion(schemaId, version));
+  const queries = existingVersions({ before, after }).map((version) => schemaVersionQuery(schemaId, version));
   return (
-    <QueryView answer={useQueries({ queries, combine: combineQueries })} height={40}>
+    <QueryView query={useQueries({ queries, combine: combineQueries })} height={40}>
       {(items) => (
         <ChangeList changes={diffContents(before === null ? undefined : items[0]?.content, items.at(-1)?.content)} />
       )}
@@ -104,7 +104,7 @@ const pageSize = 20;
 function ChangesetChanges({ changesetId }: { changesetId: string }) {
   const [visibleCount, setVisibleCount] = useState(pageSize);
   return (
-    <QueryView answer={useQuery(changeset(changesetId))} height={40}>
+    <QueryView query={useQuery(changesetQuery(changesetId))} height={40}>
       {({ items }) => (
         <>
           {items.slice(0, visibleCount).map(({ projectId, key, version, changes, previousSchema, schema }) => (

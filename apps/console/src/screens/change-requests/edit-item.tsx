@@ -2,12 +2,12 @@ import { Skeleton, Tabs } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { config, queryClient, revision } from '../../api/queries';
+import { configQuery, queryClient, revisionQuery } from '../../api/queries';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { useSubject } from '../../api/subject';
-import type { EditSession, Published } from '../../document/edit-session';
+import type { EditSession, PublishedVersion } from '../../document/edit-session';
 import { JsonEditor } from '../../document/json-editor';
-import { schemaBundle } from '../../document/schema-bundle';
+import { schemaBundleQuery } from '../../document/schema-bundle';
 import { useEditSession } from '../../document/use-edit-session';
 import { ConfigForm } from '../../form/config-form';
 import '../../form/form.css';
@@ -16,7 +16,7 @@ import { SecretsProvider } from '../../secrets/secrets-provider';
 import { Person } from '../../ui/people';
 import { ErrorAlert } from '../../ui/error-alert';
 import { NewerVersion } from '../config/newer-version';
-import { useEditing } from '../config/use-editing';
+import { useDraftState } from '../config/use-editing';
 
 type Item = ChangeRequestDetail['items'][number];
 
@@ -37,12 +37,12 @@ interface EditItemProps {
 export function EditItem({ requestId, item, onEdited }: EditItemProps) {
   const { projectId, key, expectedVersion, operation, content } = item;
   const isNew = operation === 'create';
-  const fetchVersion = (version: number) => queryClient.fetchQuery(revision(projectId, key, version));
-  const baseQuery = useQuery({ ...revision(projectId, key, expectedVersion), enabled: !isNew });
-  const currentQuery = useQuery({ ...config(projectId, key), enabled: !isNew });
-  const baseVersion: Published | undefined = isNew ? { version: expectedVersion, content } : baseQuery.data;
+  const fetchVersion = (version: number) => queryClient.fetchQuery(revisionQuery(projectId, key, version));
+  const baseQuery = useQuery({ ...revisionQuery(projectId, key, expectedVersion), enabled: !isNew });
+  const currentQuery = useQuery({ ...configQuery(projectId, key), enabled: !isNew });
+  const baseVersion: PublishedVersion | undefined = isNew ? { version: expectedVersion, content } : baseQuery.data;
   const draftKey = { projectId: `request ${requestId}`, key: `${projectId} ${key}` };
-  const { editing: editSession, error } = useEditSession(draftKey, baseVersion, fetchVersion, pretty(content.text));
+  const { editSession, error } = useEditSession(draftKey, baseVersion, fetchVersion, pretty(content.text));
   const loadError = baseQuery.error ?? currentQuery.error ?? error;
   const current = isNew ? { projectId, key, version: expectedVersion, content } : currentQuery.data;
   if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;
@@ -58,9 +58,9 @@ interface EditorProps extends Pick<EditItemProps, 'item' | 'onEdited'> {
 
 function Editor({ item, current, editSession, onEdited }: EditorProps) {
   const { key, schema } = item;
-  const { data: bundle, isPending } = useQuery({ ...schemaBundle(schema?.id ?? ''), enabled: schema !== null });
-  const state = useEditing(current, editSession, schema?.id ?? undefined);
-  const hasIncompleteInput = useSubject(editSession.document.unfinished).size > 0;
+  const { data: bundle, isPending } = useQuery({ ...schemaBundleQuery(schema?.id ?? ''), enabled: schema !== null });
+  const state = useDraftState(current, editSession, schema?.id ?? undefined);
+  const hasIncompleteInput = useSubject(editSession.document.incompleteFields).size > 0;
   const { isOutdated, isValidated, errors } = state;
   const disabledReason = hasIncompleteInput
     ? 'Some fields have incomplete input'
@@ -95,7 +95,7 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
                     document={editSession.document}
                     root={state.root}
                     schema={bundle}
-                    errors={state.places}
+                    errors={state.fieldErrors}
                     isReadOnly={false}
                   />
                 </SecretsProvider>

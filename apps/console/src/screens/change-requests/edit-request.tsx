@@ -5,9 +5,9 @@ import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests'
 import { editRequest, cacheRequest } from '../../api/change-requests';
 import { useChange } from '../../api/use-change';
 import { JsonText } from '../../json/json-text';
-import { ScheduleFields, validateTimes, toRequest } from '../../publishing/schedule-fields';
+import { ScheduleFields, validateTimes, toScheduleFields } from '../../publishing/schedule-fields';
 import { ChangeButton } from '../../ui/change-button';
-import { toField } from '../../ui/local-time';
+import { toDateTimeField } from '../../ui/local-time';
 import { NoteInput } from '../../ui/note-input';
 import { Screen } from '../../ui/screen';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -47,7 +47,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const navigate = useNavigate();
   const [title, setTitle] = useState(request.title);
   const [note, setNote] = useState(request.note ?? '');
-  const [times, setTimes] = useState({ publishAt: toField(request.publishAt), until: toField(request.until) });
+  const [times, setTimes] = useState({ publishAt: toDateTimeField(request.publishAt), until: toDateTimeField(request.until) });
   const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
   const onEdited = useCallback(
     (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
@@ -60,12 +60,12 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const save = useChange(
     (_input: undefined, header) => {
       const changeItems = items.map((item) => toChangeItem(item, editedItems.get(idOf(item))));
-      return editRequest(id, { title, note: note || null, items: changeItems, ...toRequest(times, request) }, header);
+      return editRequest(id, { title, note: note || null, items: changeItems, ...toScheduleFields(times, request) }, header);
     },
     {
-      changes: [],
-      isQuiet: true,
-      done: () => (approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved.'),
+      invalidates: [],
+      showsErrorsInline: true,
+      successMessage: () => (approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved.'),
       onDone: (saved) => {
         for (const { editSession } of editedItems.values()) editSession.discard();
         cacheRequest(saved);

@@ -4,9 +4,9 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { hasCode } from '../../api/problem';
-import { changeset, permissions, queryClient } from '../../api/queries';
+import { changesetQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
-import { decideRequest, request as requestQuery, cacheRequest } from '../../api/change-requests';
+import { decideRequest, changeRequestQuery as requestQuery, cacheRequest } from '../../api/change-requests';
 import { useChange } from '../../api/use-change';
 import { PublishTarget } from '../../shell/connected-instances';
 import { PublishButton } from '../../shell/publish-button';
@@ -45,9 +45,9 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
     ({ decision, note = '' }: { readonly decision: Decision; readonly note?: string }, header) =>
       decideRequest(id, { decision, hash, note }, header),
     {
-      changes: [],
-      isQuiet: true,
-      done: (_result, { decision }) => successMessages[decision],
+      invalidates: [],
+      showsErrorsInline: true,
+      successMessage: (_result, { decision }) => successMessages[decision],
       onDone: (result) => {
         onReviewed(result.hash);
         cacheRequest(result);
@@ -98,7 +98,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
             <ConfirmButton
               label="Withdraw"
               size="sm"
-              question="It can no longer be approved or published once withdrawn."
+              message="It can no longer be approved or published once withdrawn."
               onConfirm={handlerFor('withdraw')}
             />
           )}
@@ -154,8 +154,8 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
  * request.
  */
 function UndoButton({ projectId, changesetId }: { projectId: string; changesetId: string }) {
-  const { data: publishedChangeset } = useQuery(changeset(changesetId));
-  const { data: access } = useQuery(permissions(projectId));
+  const { data: publishedChangeset } = useQuery(changesetQuery(changesetId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const [isOpen, dialog] = useDisclosure();
   if (publishedChangeset?.revertedBy) return <span className="tag">undone</span>;
   if (!publishedChangeset || !access?.permissions.includes('config.update')) return null;

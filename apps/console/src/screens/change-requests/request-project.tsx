@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { me, project } from '../../api/queries';
+import { currentUserQuery, projectQuery } from '../../api/queries';
 import { EnvironmentBadge } from '../../ui/environment';
 import { UserText } from '../../ui/user-text';
 
@@ -8,12 +8,12 @@ import { UserText } from '../../ui/user-text';
  * access to it.
  */
 export function RequestProject({ projectId }: { projectId: string }) {
-  const { data: currentUser } = useQuery(me());
-  const { data: target } = useQuery(project(projectId));
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const { data: target } = useQuery(projectQuery(projectId));
   const parentId = target?.parentId ?? '';
   const canSeeParent =
     currentUser?.isAdmin === true || currentUser?.roles.some((role) => role.projectId === parentId) === true;
-  const { data: parent } = useQuery({ ...project(parentId), enabled: parentId !== '' && canSeeParent });
+  const { data: parent } = useQuery({ ...projectQuery(parentId), enabled: parentId !== '' && canSeeParent });
   if (!target) return null;
   if (target.environment === null) return <UserText>{target.name}</UserText>;
   return (

@@ -4,7 +4,7 @@ import { useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { hasCode } from '../../api/problem';
 import type { ChangeRequestDetail } from '../../api/change-requests';
-import { request as requestQuery } from '../../api/change-requests';
+import { changeRequestQuery as requestQuery } from '../../api/change-requests';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
@@ -71,7 +71,7 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
       <RequestProblem request={request} />
       <RequestDetails request={request} />
       {items.map((item) => (
-        <RequestedItem key={`${item.projectId} ${item.key}`} item={item} isOpen={items.length <= maxOpenDiffs} />
+        <RequestedItem key={`${item.projectId} ${item.key}`} item={item} isDiffInitiallyOpen={items.length <= maxOpenDiffs} />
       ))}
       <Title order={2}>Timeline</Title>
       <RequestEvents request={request} />

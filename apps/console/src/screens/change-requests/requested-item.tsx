@@ -1,7 +1,7 @@
 import { Button, Paper, Stack } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
-import { revision } from '../../api/queries';
+import { revisionQuery } from '../../api/queries';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { DiffView } from '../../document/diff-view';
 import { pretty } from '../../json/json-tree';
@@ -16,11 +16,11 @@ type Item = ChangeRequestDetail['items'][number];
 interface RequestedItemProps {
   readonly item: Item;
   /** Whether the full diff is shown from the start. */
-  readonly isOpen: boolean;
+  readonly isDiffInitiallyOpen: boolean;
 }
 
 /** The changes that a change request makes to one config. */
-export function RequestedItem({ item, isOpen: isDiffInitiallyOpen }: RequestedItemProps) {
+export function RequestedItem({ item, isDiffInitiallyOpen }: RequestedItemProps) {
   const { projectId, key, operation, expectedVersion, currentVersion } = item;
   const [isDiffOpen, diff] = useDisclosure(isDiffInitiallyOpen);
   const hasDiff = expectedVersion > 0 && (operation === 'update' || operation === 'rollback');
@@ -49,7 +49,7 @@ export function RequestedItem({ item, isOpen: isDiffInitiallyOpen }: RequestedIt
 
 function FullDiff({ item: { projectId, key, expectedVersion, content } }: Pick<RequestedItemProps, 'item'>) {
   return (
-    <QueryView answer={useQuery(revision(projectId, key, expectedVersion))}>
+    <QueryView query={useQuery(revisionQuery(projectId, key, expectedVersion))}>
       {(before) => (
         <DiffView
           before={pretty(before.content.text)}

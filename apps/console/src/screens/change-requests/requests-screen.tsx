@@ -1,8 +1,8 @@
 import { Select, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
-import type { State } from '../../api/change-requests';
-import { requests, waitingRequests } from '../../api/change-requests';
+import type { ChangeRequestState } from '../../api/change-requests';
+import { changeRequestsQuery, waitingChangeRequestsQuery } from '../../api/change-requests';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { LoadMore } from '../../ui/load-more';
@@ -18,11 +18,11 @@ export function RequestsScreen() {
   const { projectId } = useParams({ strict: false });
   const { state }: RequestsSearch = useSearch({ strict: false });
   const navigate = useNavigate();
-  const { data: waitingForUser = [] } = useQuery(waitingRequests());
+  const { data: waitingForUser = [] } = useQuery(waitingChangeRequestsQuery());
   const actionable = waitingForUser.filter(
     ({ projectIds }) => projectId === undefined || projectIds.includes(projectId),
   );
-  const list = useInfiniteQuery(requests({ projectId, state }));
+  const list = useInfiniteQuery(changeRequestsQuery({ projectId, state }));
   const actionableIds = new Set(actionable.map(({ id }) => id));
   const isFiltered = state !== undefined || list.isPlaceholderData;
   return (
@@ -36,7 +36,7 @@ export function RequestsScreen() {
           <RequestRows projectId={projectId} requests={actionable} />
         </>
       )}
-      <QueryView answer={list} height={240}>
+      <QueryView query={list} height={240}>
         {(items) => {
           const others = items.filter(({ id }) => !actionableIds.has(id));
           return (
@@ -54,7 +54,7 @@ export function RequestsScreen() {
                   data={stateOptions}
                   value={state ?? null}
                   onChange={(next) =>
-                    void navigate({ to: '.', search: next ? { state: next as State } : {}, replace: true })
+                    void navigate({ to: '.', search: next ? { state: next as ChangeRequestState } : {}, replace: true })
                   }
                 />
               )}

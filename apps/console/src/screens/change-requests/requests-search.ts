@@ -1,7 +1,7 @@
-import type { State } from '../../api/change-requests';
+import type { ChangeRequestState } from '../../api/change-requests';
 
 /** Display names of the change request states. */
-export const stateNames: Readonly<Record<State, string>> = {
+export const stateNames: Readonly<Record<ChangeRequestState, string>> = {
   open: 'awaiting approval',
   approved: 'approved',
   rejected: 'rejected',
@@ -13,11 +13,11 @@ export const stateNames: Readonly<Record<State, string>> = {
 
 /** The URL search parameters of the change request list. */
 export interface RequestsSearch {
-  readonly state?: State;
+  readonly state?: ChangeRequestState;
 }
 
 export const readRequestsSearch = ({ state }: Record<string, unknown>): RequestsSearch =>
-  typeof state === 'string' && Object.hasOwn(stateNames, state) ? { state: state as State } : {};
+  typeof state === 'string' && Object.hasOwn(stateNames, state) ? { state: state as ChangeRequestState } : {};
 
 /** The URL search parameters of a change request. */
 export interface RequestSearch {

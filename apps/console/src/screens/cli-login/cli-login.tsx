@@ -3,7 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import type { FormEvent, ReactNode } from 'react';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { me } from '../../api/queries';
+import { currentUserQuery } from '../../api/queries';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
 import type { CliLoginSearch } from './cli-login-search';
@@ -112,7 +112,7 @@ function CodeLogin({ machine }: { machine: string }) {
 
 /** Explains what the user is authorizing. `children` starts the last sentence, which ends with "cg login". */
 function GrantNotice({ machine, children }: { machine: string; children: ReactNode }) {
-  const { data: currentUser } = useQuery(me());
+  const { data: currentUser } = useQuery(currentUserQuery());
   return (
     <p>
       cg on{' '}

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { api, dataOf } from '../../api/client';
-import { cluster, me } from '../../api/queries';
+import { cluster, currentUserQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
@@ -16,10 +16,10 @@ const unreachableAfterMs = 5_000;
 export function ClusterScreen() {
   const clusterQuery = useQuery({ ...cluster(), refetchInterval: 3_000 });
   const { data } = clusterQuery;
-  const { data: currentUser } = useQuery(me());
+  const { data: currentUser } = useQuery(currentUserQuery());
   const transferLeadership = useChange(
     (to: string, header) => dataOf(api.POST('/v1/cluster/leader/transfer', { params: { header }, body: { to } })),
-    { changes: [['cluster']], done: ({ leaderId }) => `${leaderId ?? 'No node'} is now the leader.` },
+    { invalidates: [['cluster']], successMessage: ({ leaderId }) => `${leaderId ?? 'No node'} is now the leader.` },
   );
   return (
     <Screen
@@ -29,7 +29,7 @@ export function ClusterScreen() {
         `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : (data.leaderId ?? 'none')}. The cluster has ${data.members.length} ${data.members.length === 1 ? 'node' : 'nodes'}.`
       }
     >
-      <QueryView answer={clusterQuery}>
+      <QueryView query={clusterQuery}>
         {({ members, commitIndex }) => (
           <Table columns={['Node', 'Role', 'Status', 'Version']} hasActions>
             {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress }) => {
@@ -67,7 +67,7 @@ export function ClusterScreen() {
                       <ConfirmButton
                         label="Make leader"
                         target={id}
-                        question="Writes pause briefly while leadership is transferred."
+                        message="Writes pause briefly while leadership is transferred."
                         onConfirm={() => transferLeadership.mutate(id)}
                       />
                     )}

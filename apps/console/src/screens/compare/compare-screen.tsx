@@ -2,16 +2,16 @@ import { ActionIcon, Button, Group, Select, Skeleton } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
-import { projects } from '../../api/queries';
-import type { Family } from '../../shell/family';
-import { useFamily } from '../../shell/family';
+import { projectsQuery } from '../../api/queries';
+import type { ProjectFamily } from '../../shell/family';
+import { useProjectFamily } from '../../shell/family';
 import { qualifiedNameOf, useProjectInfos } from '../../shell/project-info';
 import { DateTimeInput } from '../../ui/date-time-input';
 import { Icon } from '../../ui/icons';
-import { fieldError, fromField, incomplete, toField } from '../../ui/local-time';
+import { validateDateTimeField, fromDateTimeField, incompleteDateTime, toDateTimeField } from '../../ui/local-time';
 import { Screen } from '../../ui/screen';
 import type { CompareSearch } from './compare-sides';
-import { hoursAgo, sidesOf, timePresets } from './compare-sides';
+import { hoursAgo, resolveSides, timePresets } from './compare-sides';
 import { Differences } from './differences';
 import './compare.css';
 
@@ -20,20 +20,20 @@ export function CompareScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/compare' });
   const search = useSearch({ from: '/projects/$projectId/compare' });
   const navigate = useNavigate();
-  const family = useFamily(projectId);
+  const family = useProjectFamily(projectId);
   const [yesterday] = useState(() => hoursAgo(24));
   const [timeInput, setTimeInput] = useState<{
     readonly value: string;
     readonly urlTimes: readonly (string | undefined)[];
   }>();
-  const { left, right } = family ? sidesOf(family, search) : { left: '', right: '' };
+  const { left, right } = family ? resolveSides(family, search) : { left: '', right: '' };
   const projectInfos = useProjectInfos(family ? [left, right] : []);
   if (!family) return <Skeleton h={240} />;
   const at = left === right ? (search.at ?? yesterday) : undefined;
   // The URL is updated after the input, so keep the typed text while the URL has the time from before or after the
   // last edit. Any other time in the URL, e.g. from a preset button, replaces the typed text.
-  const timeInputValue = timeInput?.urlTimes.includes(at) ? timeInput.value : toField(at ?? null);
-  const isValid = fieldError(timeInputValue) === undefined;
+  const timeInputValue = timeInput?.urlTimes.includes(at) ? timeInput.value : toDateTimeField(at ?? null);
+  const isValid = validateDateTimeField(timeInputValue) === undefined;
   // oxlint-disable-next-line react/purity -- Each render must compare with the current time.
   const isFuture = at !== undefined && Date.parse(at) > Date.now();
   const updateSearch = (next: CompareSearch): void =>
@@ -68,14 +68,14 @@ export function CompareScreen() {
           <DateTimeInput
             label="Left side as of"
             // oxlint-disable-next-line react/purity -- The upper limit must follow the current time.
-            max={toField(new Date().toISOString())}
+            max={toDateTimeField(new Date().toISOString())}
             isClearable={false}
             error={isFuture}
             instant={at}
             value={timeInputValue}
             onChange={(value) => {
-              const next = fromField(value);
-              setTimeInput({ value: value || incomplete, urlTimes: [at, next ?? at] });
+              const next = fromDateTimeField(value);
+              setTimeInput({ value: value || incompleteDateTime, urlTimes: [at, next ?? at] });
               if (next !== undefined) updateSearch({ at: next });
             }}
           />
@@ -100,14 +100,14 @@ export function CompareScreen() {
 
 interface ProjectSelectProps {
   readonly label: string;
-  readonly family: Family;
+  readonly family: ProjectFamily;
   readonly value: string;
   readonly onChange: (projectId: string) => void;
 }
 
 /** Lists this project's environments first, then other projects. */
-function ProjectSelect({ label, family: { current, parent, all }, value, onChange }: ProjectSelectProps) {
-  const { data: allProjects = [] } = useInfiniteQuery(projects());
+function ProjectSelect({ label, family: { current, parent, accessible: all }, value, onChange }: ProjectSelectProps) {
+  const { data: allProjects = [] } = useInfiniteQuery(projectsQuery());
   const familyOptions = all.map(({ id, name, environment }) => ({ value: id, label: environment ?? `${name} (base)` }));
   const others = allProjects.filter(({ id }) => !all.some((each) => each.id === id));
   const listedOptions = [...familyOptions, ...others.map(({ id, name }) => ({ value: id, label: name }))];

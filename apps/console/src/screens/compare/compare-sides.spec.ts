@@ -1,5 +1,5 @@
 import type { Project } from '../../shell/family';
-import { sidesOf } from './compare-sides';
+import { resolveSides } from './compare-sides';
 
 const [base, staging, production] = ['base', 'staging', 'production'].map((id) => ({ id }) as Project) as [
   Project,
@@ -17,11 +17,11 @@ describe('the sides of a comparison', () => {
     [staging, [base, staging], 'base', 'staging'],
     [base, [base], 'base', 'base'],
   ])('have a default for %j among %j', (current, projects, left, right) => {
-    expect(sidesOf({ current, all: projects }, {})).toEqual({ left, right });
+    expect(resolveSides({ current, accessible: projects }, {})).toEqual({ left, right });
   });
 
   it('come from the URL if it specifies them', () => {
-    expect(sidesOf({ current: base, all }, { left: 'other' })).toEqual({ left: 'other', right: 'base' });
-    expect(sidesOf({ current: base, all }, { left: 'a', right: 'b' })).toEqual({ left: 'a', right: 'b' });
+    expect(resolveSides({ current: base, accessible: all }, { left: 'other' })).toEqual({ left: 'other', right: 'base' });
+    expect(resolveSides({ current: base, accessible: all }, { left: 'a', right: 'b' })).toEqual({ left: 'a', right: 'b' });
   });
 });

@@ -25,8 +25,8 @@ it('shows the count of combined overrides, and does not mark every value as an o
           left={project}
           right={project}
           showOverrides
-          isChosen={false}
-          onChoose={jest.fn()}
+          isSelected={false}
+          onSelect={jest.fn()}
         />
       </table>
     </RouterContextProvider>,

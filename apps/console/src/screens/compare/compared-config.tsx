@@ -4,12 +4,12 @@ import type { Compared } from '../../api/comparison';
 import { formatSecretReferences } from '../../json/secret-references';
 import type { Project } from '../../shell/family';
 import { formatChangePath, shortenSides } from '../../ui/change-list';
-import { environmentOf } from '../../ui/environment';
+import { environmentNameOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
-import { unlistedOverrides } from '../../ui/unlisted-overrides';
+import { describeUnlistedOverrides } from '../../ui/unlisted-overrides';
 import { UserText } from '../../ui/user-text';
-import type { SideBySide } from './compared-values';
-import { isOverride, valuesOf } from './compared-values';
+import type { ComparedValue } from './compared-values';
+import { isOverride, listDifferingValues } from './compared-values';
 
 interface ComparedConfigProps {
   readonly config: Compared;
@@ -18,8 +18,8 @@ interface ComparedConfigProps {
   /** Whether to show overrides, which only make sense between environments of one project. */
   readonly showOverrides: boolean;
   /** Undefined if the config cannot be selected. */
-  readonly isChosen: boolean | undefined;
-  readonly onChoose: (key: string, isSelected: boolean) => void;
+  readonly isSelected: boolean | undefined;
+  readonly onSelect: (key: string, isSelected: boolean) => void;
 }
 
 const maxCollapsedValues = 8;
@@ -27,9 +27,9 @@ const maxValueLength = 200;
 
 /** The differing values of one config. Memoized, because selecting a config affects only one of many rows. */
 export const ComparedConfig = memo(
-  ({ config, left, right, showOverrides, isChosen: isSelected, onChoose: onSelect }: ComparedConfigProps) => {
+  ({ config, left, right, showOverrides, isSelected, onSelect }: ComparedConfigProps) => {
     const { key } = config;
-    const values = valuesOf(config);
+    const values = listDifferingValues(config);
     const [isExpanded, setIsExpanded] = useState(values.length <= maxCollapsedValues + 2);
     const linkedProject = config.right ? right : left;
     return (
@@ -74,11 +74,11 @@ export const ComparedConfig = memo(
             </th>
             <td>
               {config.left && <Value text={value.left} />}
-              {showOverrides && isOverride(config.left, value.pointer) && <OverrideTag place={left} />}
+              {showOverrides && isOverride(config.left, value.pointer) && <OverrideTag project={left} />}
             </td>
             <td>
               {config.right && <Value text={value.right} />}
-              {showOverrides && isOverride(config.right, value.pointer) && <OverrideTag place={right} />}
+              {showOverrides && isOverride(config.right, value.pointer) && <OverrideTag project={right} />}
             </td>
           </tr>
         ))}
@@ -108,7 +108,7 @@ function SideStatus({ side, showOverrides }: { side: Compared['left']; showOverr
       {overrideCount > 0 && (
         <span className="tag">
           {unlistedOverrideCount
-            ? unlistedOverrides(unlistedOverrideCount)
+            ? describeUnlistedOverrides(unlistedOverrideCount)
             : `${overrideCount} ${overrideCount === 1 ? 'override' : 'overrides'}`}
         </span>
       )}
@@ -116,7 +116,7 @@ function SideStatus({ side, showOverrides }: { side: Compared['left']; showOverr
   );
 }
 
-function truncateSides(value: SideBySide): SideBySide {
+function truncateSides(value: ComparedValue): ComparedValue {
   const [left, right] = shortenSides(
     value.left && formatSecretReferences(value.left),
     value.right && formatSecretReferences(value.right),
@@ -125,11 +125,11 @@ function truncateSides(value: SideBySide): SideBySide {
   return { ...value, left, right };
 }
 
-const Value = ({ text }: { text: SideBySide['left'] }) =>
+const Value = ({ text }: { text: ComparedValue['left'] }) =>
   text === undefined ? <span className="missing">not set</span> : <UserText isCode>{text}</UserText>;
 
-const OverrideTag = ({ place: project }: { place: Project }) => (
+const OverrideTag = ({ project }: { project: Project }) => (
   <span className="stays">
-    overridden in <UserText>{environmentOf(project)}</UserText>
+    overridden in <UserText>{environmentNameOf(project)}</UserText>
   </span>
 );

@@ -3,7 +3,7 @@ import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
 
 /** One value of a config on both sides, as JSON. `left` or `right` is undefined if the value is not set on that side. */
-export interface SideBySide {
+export interface ComparedValue {
   readonly pointer: string;
   /** Which segments of the pointer are array indexes. */
   readonly positions?: readonly number[] | undefined;
@@ -14,7 +14,7 @@ export interface SideBySide {
 const emptyObject = parseJson('{}').root;
 
 /** The differing values. A config that exists on only one side is listed field by field, which is easier to read. */
-export function valuesOf({ changes }: Pick<Compared, 'changes'>): readonly SideBySide[] {
+export function listDifferingValues({ changes }: Pick<Compared, 'changes'>): readonly ComparedValue[] {
   const [firstChange] = changes;
   const [left, right] = [firstChange?.before?.text, firstChange?.after?.text];
   if (changes.length === 1 && firstChange?.pointer === '' && (left === undefined) !== (right === undefined)) {

@@ -3,25 +3,25 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useCallback, useState } from 'react';
 import type { Compared } from '../../api/comparison';
-import { comparison } from '../../api/comparison';
-import { permissions } from '../../api/queries';
-import type { Family } from '../../shell/family';
+import { comparisonQuery } from '../../api/comparison';
+import { projectPermissionsQuery } from '../../api/queries';
+import type { ProjectFamily } from '../../shell/family';
 import type { ProjectInfo } from '../../shell/project-info';
 import { QualifiedName } from '../../shell/project-info';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { EnvironmentBadge, environmentOf } from '../../ui/environment';
+import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
 import { LoadMore } from '../../ui/load-more';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import '../config/config.css';
 import { PromoteDialog } from '../promotion/promote-dialog';
-import { useTargets } from '../promotion/use-targets';
+import { usePromotionTargets } from '../promotion/use-targets';
 import { ComparedConfig } from './compared-config';
 import { isPromotable } from './compared-values';
 import { RestoreDialog } from './restore-dialog';
 
 interface DifferencesProps {
-  readonly family: Family;
+  readonly family: ProjectFamily;
   readonly left: ProjectInfo;
   readonly right: ProjectInfo;
   /** The point in time of the left side, if both sides are the same project. */
@@ -31,13 +31,13 @@ interface DifferencesProps {
 /** Lists the differences config by config. Configs that can be promoted or restored are selectable. */
 export function Differences({ family, left: leftInfo, right: rightInfo, at }: DifferencesProps) {
   const [left, right] = [leftInfo.project, rightInfo.project];
-  const list = useInfiniteQuery(comparison(at === undefined ? left.id : `${left.id}@${at}`, right.id));
+  const list = useInfiniteQuery(comparisonQuery(at === undefined ? left.id : `${left.id}@${at}`, right.id));
   const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const [isOpen, dialog] = useDisclosure();
   /** Environments of one project are identified by their badges; anything else also needs the project name. */
-  const isSameFamily = [left, right].every((side) => family.all.some(({ id }) => id === side.id));
-  const isTarget = useTargets(family).some(({ id }) => id === right.id);
-  const { data: access } = useQuery({ ...permissions(right.id), enabled: at !== undefined });
+  const isSameFamily = [left, right].every((side) => family.accessible.some(({ id }) => id === side.id));
+  const isTarget = usePromotionTargets(family).some(({ id }) => id === right.id);
+  const { data: access } = useQuery({ ...projectPermissionsQuery(right.id), enabled: at !== undefined });
   const canRestore = access?.permissions.includes('config.update') === true;
   const canPromote = at === undefined && isSameFamily && isTarget;
   const canSelect = (config: Compared): boolean => (at === undefined ? canPromote && isPromotable(config) : canRestore);
@@ -52,7 +52,7 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
   const keysToApply = selectableKeys.filter((key) => selectedKeys.has(key));
   return (
     <>
-      <QueryView answer={list} height={240}>
+      <QueryView query={list} height={240}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="check" title="No differences">
@@ -95,8 +95,8 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
                   left={left}
                   right={right}
                   showOverrides={at === undefined && isSameFamily}
-                  isChosen={canSelect(config) ? selectedKeys.has(config.key) : undefined}
-                  onChoose={setSelected}
+                  isSelected={canSelect(config) ? selectedKeys.has(config.key) : undefined}
+                  onSelect={setSelected}
                 />
               ))}
             </table>
@@ -110,7 +110,7 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
             <span className="rest">{keysToApply.length} selected</span>
             <Button onClick={dialog.open} maw="100%">
               {at === undefined
-                ? `Promote ${keysToApply.length} to ${environmentOf(right)}`
+                ? `Promote ${keysToApply.length} to ${environmentNameOf(right)}`
                 : `Restore ${keysToApply.length}`}
             </Button>
           </div>
@@ -121,7 +121,7 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
       )}
       {isOpen && at === undefined && (
         <PromoteDialog
-          family={{ current: left, all: family.all }}
+          family={{ current: left, accessible: family.accessible }}
           targets={[right]}
           source={left}
           keys={keysToApply}

@@ -29,15 +29,15 @@ export function RestoreDialog({ projectId, at, keys, onClose }: RestoreDialogPro
       title={`Restore ${keys.length === 1 ? keys[0] : `${keys.length} configs`}`}
     >
       <PublishItems
-        name={['restoration', projectId, at, keys]}
-        propose={propose}
+        queryKey={['restoration', projectId, at, keys]}
+        fetchProposal={propose}
         title={`Restore to ${time}`}
-        verb="Restore"
-        noun="restore"
-        done={(subject) => `Restored ${subject} to ${time}.`}
+        submitLabel="Restore"
+        undoLabel="restore"
+        successMessage={(subject) => `Restored ${subject} to ${time}.`}
         emptyMessage="Nothing has changed since then."
-        remark={<p>Restoring to {time}:</p>}
-        selectAll
+        intro={<p>Restoring to {time}:</p>}
+        isInitiallySelected
         onClose={onClose}
       />
     </Modal>

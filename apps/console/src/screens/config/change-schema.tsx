@@ -6,7 +6,7 @@ import type { ApiSchemas } from '../../api/client';
 import { checkAgainstSchema } from '../../api/content-check';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
-import { baseOf } from '../../document/edit-session';
+import { toBaseVersion } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { PublishActions } from '../../publishing/publish-actions';
 import { QueryView } from '../../ui/query-view';
@@ -51,7 +51,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
   const publish = useMutation({
     mutationFn: (emergency?: string) => publishText(current, base.version, { ...publication, emergency }),
     onSuccess: (published) => {
-      editSession.markPublished(baseOf(published));
+      editSession.markPublished(toBaseVersion(published));
       onClose();
       notifyPublished(published, base);
     },
@@ -75,7 +75,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
         )}
         {!parsed.root && <ErrorAlert error={new Error('Your draft is not valid JSON. Fix it first.')} />}
         {schemaId !== null && parsed.root && (
-          <QueryView answer={validation} height={24}>
+          <QueryView query={validation} height={24}>
             {(errors) =>
               errors.length === 0 ? (
                 <Text role="status">The values match this schema.</Text>

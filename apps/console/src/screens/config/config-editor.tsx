@@ -3,14 +3,14 @@ import { useDisclosure, useHotkeys } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
-import { request } from '../../api/change-requests';
+import { changeRequestQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
-import { permissions } from '../../api/queries';
+import { projectPermissionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
 import { JsonEditor } from '../../document/json-editor';
-import { acceptsAnything, schemaBundle } from '../../document/schema-bundle';
-import { undoKeys } from '../../document/undo-keys';
+import { acceptsAnything, schemaBundleQuery } from '../../document/schema-bundle';
+import { createUndoKeyHandler } from '../../document/undo-keys';
 import { ConfigForm } from '../../form/config-form';
 import { goToFirstError } from '../../form/first-error';
 import '../../form/form.css';
@@ -25,7 +25,7 @@ import { ScheduledTime } from '../../ui/scheduled-time';
 import { Screen } from '../../ui/screen';
 import { useDeferredAction } from '../../ui/use-deferred-action';
 import { UserText } from '../../ui/user-text';
-import { useOwnerFor, useSchemaRights } from '../schemas/owners';
+import { useBaseProjectId, useSchemaPermissions } from '../schemas/owners';
 import { ChangeSchema } from './change-schema';
 import type { ConfigTab } from './config-search';
 import './config.css';
@@ -36,13 +36,13 @@ import { PromoteConfig } from './promote-config';
 import { PublishedVersion } from './published-version';
 import { ReviewDialog } from './review-dialog';
 import { useDisabledReason } from './use-disabled-reason';
-import { useEditing } from './use-editing';
+import { useDraftState } from './use-editing';
 
 /** Shows when a temporary change to the config expires, with a link to its change request. */
 function TemporaryChangeNotice({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { projectId, until, untilBy: requestId = '' } = current;
   const { data: changeRequest } = useQuery({
-    ...request(requestId),
+    ...changeRequestQuery(requestId),
     enabled: until !== undefined,
     refetchInterval: false,
   });
@@ -71,7 +71,7 @@ interface NoSchemaNoticeProps {
 
 /** Shown above the form of a config whose schema accepts anything. */
 function NoSchemaNotice({ editSession, onGenerateSchema }: NoSchemaNoticeProps) {
-  const isInputComplete = useSubject(editSession.document.unfinished).size === 0;
+  const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
   return (
     <Group gap="sm" mb="md">
       <Text size="sm" c="dimmed" component="span">
@@ -100,10 +100,10 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
   const { projectId, key } = current;
   const { tab = 'form' } = useSearch({ from: '/projects/$projectId/configs/$key' });
   const navigate = useNavigate();
-  const { data: bundle, isPending: isLoadingSchema } = useQuery(schemaBundle(current.schemaId));
-  const { data: access } = useQuery(permissions(projectId));
-  const canCreateSchema = useSchemaRights().canEdit(useOwnerFor(projectId));
-  const state = useEditing(current, editSession);
+  const { data: bundle, isPending: isLoadingSchema } = useQuery(schemaBundleQuery(current.schemaId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const canCreateSchema = useSchemaPermissions().canEdit(useBaseProjectId(projectId));
+  const state = useDraftState(current, editSession);
   // Prefetch these, so that the publish dialog does not have to wait for them.
   useAreInstancesLoaded(projectId);
   useProtection(projectId);
@@ -163,7 +163,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
           <Tabs.Tab value="history">History</Tabs.Tab>
           <Tabs.Tab value="used-by">Used by</Tabs.Tab>
         </Tabs.List>
-        <Tabs.Panel value="form" onKeyDown={isReadOnly ? undefined : undoKeys(editSession.document)}>
+        <Tabs.Panel value="form" onKeyDown={isReadOnly ? undefined : createUndoKeyHandler(editSession.document)}>
           {!state.root ? (
             <Text>
               Invalid JSON: {state.errors[0]?.message}.{' '}
@@ -184,7 +184,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
                   document={editSession.document}
                   root={state.root}
                   schema={bundle}
-                  errors={state.places}
+                  errors={state.fieldErrors}
                   isReadOnly={isReadOnly}
                 />
               </SecretsProvider>
@@ -215,7 +215,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
           <EditBar
             {...{ editSession, state, isReadOnly, disabledReason, isWaiting }}
             onReview={trigger}
-            onError={goToError}
+            onGoToError={goToError}
           />
         )}
       </div>

@@ -4,7 +4,7 @@ import { useParams } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { lazy, Suspense, useState } from 'react';
 import { hasCode } from '../../api/problem';
-import { config, queryClient, revision } from '../../api/queries';
+import { configQuery, queryClient, revisionQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
 import type { DraftKey } from '../../document/drafts';
@@ -27,12 +27,12 @@ export function ConfigScreen() {
 
 function ConfigLoader({ draftKey }: { draftKey: DraftKey }) {
   const { projectId, key } = draftKey;
-  const { data, error, refetch } = useQuery(config(projectId, key));
+  const { data, error, refetch } = useQuery(configQuery(projectId, key));
   const isDeleted = hasCode(error, 'config-not-found');
   const session = useEditSession(draftKey, isDeleted ? undefined : data, (version) =>
-    queryClient.fetchQuery(revision(projectId, key, version)),
+    queryClient.fetchQuery(revisionQuery(projectId, key, version)),
   );
-  const { editing: editSession, draft } = session;
+  const { editSession, draft } = session;
   const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
   const orphanedDraft = draft && <OrphanedDraft draft={draft} onDiscard={session.discardDraft} />;
   if (data && editSession) {

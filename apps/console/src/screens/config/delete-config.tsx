@@ -5,7 +5,7 @@ import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import type { EditSession } from '../../document/edit-session';
-import { notifyRejection, shortTitle } from '../../publishing/request-notices';
+import { notifyRejection, truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { notifySuccess } from '../../ui/notices';
@@ -28,8 +28,8 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
       return dataOf(api.DELETE('/v1/projects/{projectId}/configs/{key}', { params }));
     },
     {
-      changes: [['project', projectId, 'configs']],
-      isQuiet: true,
+      invalidates: [['project', projectId, 'configs']],
+      showsErrorsInline: true,
       onDone: () => {
         editSession.discard();
         void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
@@ -63,7 +63,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
               error={remove.error}
               disabled={!isConfirmed}
               buildRequest={() => ({
-                title: shortTitle(`Delete ${key}`),
+                title: truncateTitle(`Delete ${key}`),
                 items: [{ projectId, key, operation: 'delete', expectedVersion: version }],
               })}
               onRequested={dialog.close}

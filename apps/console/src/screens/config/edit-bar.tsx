@@ -7,12 +7,12 @@ import { CurrentEnvironment } from '../../shell/current-environment';
 import { Icon } from '../../ui/icons';
 import { disabledAttributes } from '../../ui/use-deferred-action';
 import { goToNewerVersion } from './newer-version';
-import type { EditingState } from './use-editing';
+import type { DraftState } from './use-editing';
 import { newerVersionReason } from './use-disabled-reason';
 
 interface EditBarProps {
   readonly editSession: EditSession;
-  readonly state: EditingState;
+  readonly state: DraftState;
   readonly isReadOnly: boolean;
   /** Why publishing is currently disabled. */
   readonly disabledReason: string | undefined;
@@ -20,7 +20,7 @@ interface EditBarProps {
   readonly isWaiting: boolean;
   readonly onReview: () => void;
   /** Jumps to the first error. */
-  readonly onError: () => void;
+  readonly onGoToError: () => void;
 }
 
 const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
@@ -36,7 +36,7 @@ export function EditBar({
   disabledReason,
   isWaiting,
   onReview,
-  onError: onGoToError,
+  onGoToError,
 }: EditBarProps) {
   const { projectId } = useParams({ from: '/projects/$projectId/configs/$key' });
   const isDraftSaved = useSubject(editSession.isDraftSaved);

@@ -26,7 +26,7 @@ export function GenerateSchema(props: GenerateSchemaProps) {
       name={key}
       draftKey={{ projectId: `rules of ${projectId}`, key }}
       values={values}
-      about="Review the generated schema. Once it is published, values of another type are rejected."
+      subtitle="Review the generated schema. Once it is published, values of another type are rejected."
     >
       {(generated) => <PublishWithSchema {...props} generated={generated} text={text} base={base} />}
     </SchemaGenerator>

@@ -3,7 +3,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { permissions, revision, revisions } from '../../api/queries';
+import { projectPermissionsQuery, revisionQuery, revisionsQuery } from '../../api/queries';
 import type { EditSession } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { pretty } from '../../json/json-tree';
@@ -36,8 +36,8 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
   const { from, to } = useSearch({ from: '/projects/$projectId/configs/$key' });
   const navigate = useNavigate();
   const [rollbackTarget, setRollbackTarget] = useState<number>();
-  const { data: access } = useQuery(permissions(projectId));
-  const list = useInfiniteQuery(revisions(projectId, key));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const list = useInfiniteQuery(revisionsQuery(projectId, key));
   const selectedVersions = [from, to].filter((version) => version !== undefined);
   const compare = (versions: readonly number[]): void => {
     const [older, newer] = versions.toSorted((a, b) => a - b);
@@ -78,7 +78,7 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
           )}
         </p>
       )}
-      <QueryView answer={list} height={240}>
+      <QueryView query={list} height={240}>
         {(items) => (
           <Table columns={['Version', 'Change', 'Author', 'When']} hasActions>
             {items.map((entry, index) => (
@@ -161,12 +161,12 @@ interface VersionDiffProps {
 }
 
 function VersionDiff({ projectId, configKey, versions: [older, newer] }: VersionDiffProps) {
-  const before = useQuery(revision(projectId, configKey, older));
-  const after = useQuery(revision(projectId, configKey, newer));
+  const before = useQuery(revisionQuery(projectId, configKey, older));
+  const after = useQuery(revisionQuery(projectId, configKey, newer));
   return (
-    <QueryView answer={before}>
+    <QueryView query={before}>
       {(oldRevision) => (
-        <QueryView answer={after}>
+        <QueryView query={after}>
           {(newRevision) => (
             <>
               {isSchemaChanged(schemaOf(oldRevision), schemaOf(newRevision)) && (

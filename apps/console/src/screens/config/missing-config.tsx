@@ -1,7 +1,7 @@
 import { Button, Stack } from '@mantine/core';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { permissions, revision, revisions } from '../../api/queries';
+import { projectPermissionsQuery, revisionQuery, revisionsQuery } from '../../api/queries';
 import type { DraftKey } from '../../document/drafts';
 import { notifyRejection } from '../../publishing/request-notices';
 import { Empty } from '../../ui/empty';
@@ -17,12 +17,12 @@ interface MissingConfigProps {
 
 /** Shown for a config that does not exist. If it was deleted, shows who deleted it and offers to restore it. */
 export function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfigProps) {
-  const { data: [deletion, entryBeforeDeletion] = [] } = useInfiniteQuery(revisions(projectId, key));
+  const { data: [deletion, entryBeforeDeletion] = [] } = useInfiniteQuery(revisionsQuery(projectId, key));
   const { data: lastRevision } = useQuery({
-    ...revision(projectId, key, entryBeforeDeletion?.version ?? 0),
+    ...revisionQuery(projectId, key, entryBeforeDeletion?.version ?? 0),
     enabled: entryBeforeDeletion !== undefined,
   });
-  const { data: access } = useQuery(permissions(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const restore = useMutation({
     mutationFn: recreateConfig,
     onError: (error, deleted) => notifyRejection(error, () => buildRestoreRequest(deleted)),

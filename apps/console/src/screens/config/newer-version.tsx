@@ -1,31 +1,31 @@
 import { Alert, Button, Group } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
-import type { Base, EditSession, Published } from '../../document/edit-session';
-import { baseOf } from '../../document/edit-session';
+import type { BaseVersion, EditSession, PublishedVersion } from '../../document/edit-session';
+import { toBaseVersion } from '../../document/edit-session';
 import type { Merge } from '../../json/json-merge';
 import { Icon } from '../../ui/icons';
 import { notifySuccess } from '../../ui/notices';
 import { MergeDialog } from './merge-dialog';
-import type { EditingState } from './use-editing';
+import type { DraftState } from './use-editing';
 
 const mergeButtonId = 'merge-newer-version';
 /** Scrolls the notice into view by focusing its button. */
 export const goToNewerVersion = (): void => document.getElementById(mergeButtonId)?.focus();
 
 interface NewerVersionProps {
-  readonly current: Published;
+  readonly current: PublishedVersion;
   readonly editSession: EditSession;
-  readonly state: Pick<EditingState, 'base' | 'root'>;
+  readonly state: Pick<DraftState, 'base' | 'root'>;
   /** The author of the newer version. */
   readonly children: ReactNode;
 }
 
 /** Warns that another user has published a newer version. The draft is unchanged until the user merges. */
 export function NewerVersion({ current, editSession, state, children }: NewerVersionProps) {
-  const [pendingMerge, setPendingMerge] = useState<{ readonly theirs: Base; readonly outcome: Merge }>();
+  const [pendingMerge, setPendingMerge] = useState<{ readonly theirs: BaseVersion; readonly outcome: Merge }>();
   const merge = (): void => {
-    const theirs = baseOf(current);
+    const theirs = toBaseVersion(current);
     const outcome = editSession.compareWith(theirs);
     if (!outcome) return;
     if (outcome.conflicts.length > 0) return setPendingMerge({ theirs, outcome });

@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import type { Project } from '../../shell/family';
-import { useFamily } from '../../shell/family';
+import { useProjectFamily } from '../../shell/family';
 import { PromoteDialog } from '../promotion/promote-dialog';
-import { useTargets } from '../promotion/use-targets';
+import { usePromotionTargets } from '../promotion/use-targets';
 
 interface PromoteConfigProps {
   readonly projectId: string;
@@ -15,8 +15,8 @@ interface PromoteConfigProps {
 
 /** Promotes this one config to an environment. */
 export function PromoteConfig({ projectId, configKey, onPromoted, isSmall = false }: PromoteConfigProps) {
-  const family = useFamily(projectId);
-  const targets = useTargets(family).filter(({ id }) => id !== projectId);
+  const family = useProjectFamily(projectId);
+  const targets = usePromotionTargets(family).filter(({ id }) => id !== projectId);
   const [isOpen, dialog] = useDisclosure();
   if (!family || targets.length === 0) return null;
   return (

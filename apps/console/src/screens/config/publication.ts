@@ -1,16 +1,16 @@
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
-import { config, permissions, queryClient } from '../../api/queries';
-import type { RequestDraft } from '../../api/change-requests';
-import type { Base } from '../../document/edit-session';
+import { configQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
+import type { ChangeRequestInput } from '../../api/change-requests';
+import type { BaseVersion } from '../../document/edit-session';
 import type { DraftKey } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
-import { shortTitle } from '../../publishing/request-notices';
+import { truncateTitle } from '../../publishing/request-notices';
 
 type Config = ApiSchemas['ConfigDto'];
 /** A version that the user has seen. */
-export type SeenVersion = Pick<Base, 'version' | 'text'>;
+export type SeenVersion = Pick<BaseVersion, 'version' | 'text'>;
 
 export interface Publication {
   readonly text: string;
@@ -27,8 +27,8 @@ export const buildPublishRequest = (
   expectedVersion: number,
   { text, note, schemaId }: Publication,
   title: string,
-): RequestDraft => ({
-  title: shortTitle(title),
+): ChangeRequestInput => ({
+  title: truncateTitle(title),
   note: note || null,
   items: [
     {
@@ -45,7 +45,7 @@ export const buildPublishRequest = (
 /** Puts a new version in the cache, so that all screens show it immediately. */
 function cacheConfig(published: Config): Config {
   const { projectId, key } = published;
-  queryClient.setQueryData(config(projectId, key).queryKey, published);
+  queryClient.setQueryData(configQuery(projectId, key).queryKey, published);
   for (const kind of ['configs', 'revisions'])
     void queryClient.invalidateQueries({ queryKey: ['project', projectId, kind] });
   return published;
@@ -75,7 +75,7 @@ export async function rollBack(
   emergency?: string,
 ): Promise<Config> {
   const { projectId, key, version: expectedVersion } = current;
-  const access = await queryClient.fetchQuery(permissions(projectId));
+  const access = await queryClient.fetchQuery(projectPermissionsQuery(projectId));
   if (!access.permissions.includes('config.rollback'))
     return publishText(current, expectedVersion, { text, note: note || formatRestoreNote(version), emergency });
   const optionalFields = { ...(note && { note }), ...(emergency && { emergency }) };
@@ -94,8 +94,8 @@ export async function rollBack(
 
 type DeletedConfig = Pick<Config, 'projectId' | 'key' | 'schemaId' | 'version' | 'content'>;
 
-export const buildRestoreRequest = ({ projectId, key, schemaId, version, content }: DeletedConfig): RequestDraft => ({
-  title: shortTitle(`Restore ${key}`),
+export const buildRestoreRequest = ({ projectId, key, schemaId, version, content }: DeletedConfig): ChangeRequestInput => ({
+  title: truncateTitle(`Restore ${key}`),
   note: formatRestoreNote(version),
   items: [{ projectId, key, operation: 'create', schemaId, content: new JsonText(content.text) }],
 });

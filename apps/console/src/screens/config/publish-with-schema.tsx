@@ -5,15 +5,15 @@ import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { hasCode } from '../../api/problem';
-import { config, queryClient } from '../../api/queries';
-import type { Base, EditSession } from '../../document/edit-session';
-import { baseOf } from '../../document/edit-session';
+import { configQuery, queryClient } from '../../api/queries';
+import type { BaseVersion, EditSession } from '../../document/edit-session';
+import { toBaseVersion } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { JsonText } from '../../json/json-text';
 import { PublishActions } from '../../publishing/publish-actions';
 import { UserText } from '../../ui/user-text';
 import type { GeneratedSchema } from '../new-config/schema-generator';
-import { ownedBy } from '../schemas/owners';
+import { toOwnerField } from '../schemas/owners';
 import { publishText, buildPublishRequest } from './publication';
 import { notifyPublished } from './published-version';
 
@@ -24,7 +24,7 @@ interface PublishWithSchemaProps {
   /** The config content to publish. */
   readonly text: string;
   /** The version that the content is based on. */
-  readonly base: Base;
+  readonly base: BaseVersion;
   readonly onClose: () => void;
 }
 
@@ -39,7 +39,7 @@ async function saveSchema(
   const content = { name, content: new JsonText(text) };
   const result = await retryWrite((header) => {
     if (!previous)
-      return dataOf(api.POST('/v1/schemas', { params: { header }, body: { ...content, ...ownedBy(owner) } }));
+      return dataOf(api.POST('/v1/schemas', { params: { header }, body: { ...content, ...toOwnerField(owner) } }));
     const body = { ...content, projectId: owner ?? null, expectedVersion: previous.version };
     return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId: previous.id }, header }, body }));
   });
@@ -65,7 +65,7 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
     mutationFn: async (emergency?: string) =>
       publishText(current, base.version, { ...(await preparePublication()), emergency }),
     onSuccess: (result) => {
-      editSession.markPublished(baseOf(result));
+      editSession.markPublished(toBaseVersion(result));
       onClose();
       notifyPublished(result, base);
     },
@@ -73,7 +73,7 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
   const isConflict = hasCode(publish.error, 'version-conflict');
   // Another user published first. Fetch their version, so that the page can offer a merge.
   // oxlint-disable-next-line react/exhaustive-deps -- Refetch once per conflict.
-  useEffect(() => void (isConflict && queryClient.invalidateQueries(config(projectId, key))), [isConflict]);
+  useEffect(() => void (isConflict && queryClient.invalidateQueries(configQuery(projectId, key))), [isConflict]);
   return (
     <Stack>
       {text !== base.text && (

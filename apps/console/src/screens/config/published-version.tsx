@@ -1,22 +1,22 @@
 import { CloseButton } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
-import { instances } from '../../api/queries';
+import { instancesQuery } from '../../api/queries';
 import { Subject, useSubject } from '../../api/subject';
 import type { DraftKey } from '../../document/drafts';
-import { type EditSession, baseOf } from '../../document/edit-session';
+import { type EditSession, toBaseVersion } from '../../document/edit-session';
 import { notifyRejection } from '../../publishing/request-notices';
 import { formatInstanceCount, InstanceCount } from '../../shell/connected-instances';
-import { type Project, useFamily } from '../../shell/family';
+import { type Project, useProjectFamily } from '../../shell/family';
 import { PublishButton } from '../../shell/publish-button';
-import { environmentOf } from '../../ui/environment';
+import { environmentNameOf } from '../../ui/environment';
 import { PromoteConfig } from './promote-config';
 import { type SeenVersion, rollBack, buildPublishRequest } from './publication';
 
 /** Shows how many connected instances have applied a change. */
 function RolloutStatus({ projectId, index }: { projectId: string; index: number }) {
   const { data } = useQuery({
-    ...instances(projectId),
+    ...instancesQuery(projectId),
     staleTime: 0,
     refetchInterval: ({ state }) =>
       state.data?.items.some(({ appliedIndex, lost }) => !lost && appliedIndex < index) ? 1_000 : false,
@@ -30,7 +30,7 @@ function RolloutStatus({ projectId, index }: { projectId: string; index: number 
 }
 
 interface RecentPublication {
-  readonly written: ApiSchemas['ConfigDto'];
+  readonly publishedConfig: ApiSchemas['ConfigDto'];
   /** The version that an undo rolls back to. */
   readonly before: SeenVersion;
   /** The version that was rolled back to, if this was an undo. */
@@ -47,12 +47,12 @@ const publications = new Subject<ReadonlyMap<string, RecentPublication>>(new Map
 const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
 
 export const notifyPublished = (
-  publishedConfig: RecentPublication['written'],
+  publishedConfig: RecentPublication['publishedConfig'],
   before: SeenVersion,
   rolledBackTo?: number,
 ): void =>
   publications.set(
-    new Map(publications.get()).set(idOf(publishedConfig), { written: publishedConfig, before, rolledBackTo }),
+    new Map(publications.get()).set(idOf(publishedConfig), { publishedConfig, before, rolledBackTo }),
   );
 
 function dismissPublication(draftKey: DraftKey): void {
@@ -70,15 +70,15 @@ interface PublishedVersionProps {
 export function PublishedVersion({ current, editSession }: PublishedVersionProps) {
   const publication = useSubject(publications).get(idOf(current));
   const undo = useMutation({
-    mutationFn: ({ written: publishedConfig, before }: RecentPublication) => rollBack(publishedConfig, before, ''),
-    onSuccess: (next, { written: publishedConfig, before }) => {
-      const theirs = baseOf(next);
+    mutationFn: ({ publishedConfig, before }: RecentPublication) => rollBack(publishedConfig, before, ''),
+    onSuccess: (next, { publishedConfig, before }) => {
+      const theirs = toBaseVersion(next);
       const outcome = editSession.compareWith(theirs);
       // Merge any edits made in the meantime, unless they conflict.
       if (outcome?.conflicts.length === 0) editSession.mergeInto(theirs, outcome, new Set());
-      notifyPublished(next, baseOf(publishedConfig), before.version);
+      notifyPublished(next, toBaseVersion(publishedConfig), before.version);
     },
-    onError: (error, { written: publishedConfig, before }) =>
+    onError: (error, { publishedConfig, before }) =>
       notifyRejection(error, () => {
         const { key, version } = publishedConfig;
         return buildPublishRequest(
@@ -89,8 +89,8 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
         );
       }),
   });
-  const isNewest = publication?.written.version === current.version;
-  const family = useFamily(current.projectId);
+  const isNewest = publication?.publishedConfig.version === current.version;
+  const family = useProjectFamily(current.projectId);
   const isBase = family?.hasEnvironments === true && family.current.parentId === null;
   const { promotedTo = [] } = publication ?? {};
   const recordPromotion = ({ environment }: Project): void => {
@@ -104,11 +104,11 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
         <>
           <span>
             Version {current.version} published
-            {family?.hasEnvironments && ` in ${environmentOf(family.current)}`}
+            {family?.hasEnvironments && ` in ${environmentNameOf(family.current)}`}
             {publication.rolledBackTo !== undefined && `: rolled back to version ${publication.rolledBackTo}`}.{' '}
             {isBase &&
               `${promotedTo.length > 0 ? `Promoted to ${promotedTo.join(' and ')}` : 'Not promoted to any environment yet'}. `}
-            <RolloutStatus projectId={current.projectId} index={publication.written.modIndex} />
+            <RolloutStatus projectId={current.projectId} index={publication.publishedConfig.modIndex} />
           </span>
           {isBase && (
             <PromoteConfig projectId={current.projectId} configKey={current.key} onPromoted={recordPromotion} isSmall />
@@ -121,7 +121,7 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
             loading={undo.isPending}
           >
             Undo version {current.version}
-            {family?.hasEnvironments && ` in ${environmentOf(family.current)}`}
+            {family?.hasEnvironments && ` in ${environmentNameOf(family.current)}`}
           </PublishButton>
           <CloseButton aria-label="Dismiss" onClick={() => dismissPublication(current)} />
         </>

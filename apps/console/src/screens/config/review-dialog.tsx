@@ -3,9 +3,9 @@ import { useQuery, useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { schema, config, queryClient } from '../../api/queries';
+import { schemaQuery, configQuery, queryClient } from '../../api/queries';
 import { DiffView } from '../../document/diff-view';
-import { type EditSession, baseOf } from '../../document/edit-session';
+import { type EditSession, toBaseVersion } from '../../document/edit-session';
 import type { Change } from '../../json/json-changes';
 import { PublishActions } from '../../publishing/publish-actions';
 import { PlaintextWarning } from '../../secrets/plaintext-warning';
@@ -23,12 +23,12 @@ function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: Ed
     onSettled: () => setRetryReason(undefined),
     onSuccess: (published) => {
       const currentSchema = editSession.base.get();
-      editSession.markPublished(baseOf(published));
+      editSession.markPublished(toBaseVersion(published));
       onDone();
       notifyPublished(published, currentSchema);
     },
     // Another user published first. Fetch their version, so that the page can offer a merge.
-    onError: (error) => hasCode(error, 'version-conflict') && queryClient.invalidateQueries(config(projectId, key)),
+    onError: (error) => hasCode(error, 'version-conflict') && queryClient.invalidateQueries(configQuery(projectId, key)),
   });
   return { publish, retryReason };
 }
@@ -50,7 +50,7 @@ function buildRequestTitle(key: string, changes: readonly Change[]): string {
 
 /** Shows the diff, asks for a reason, and publishes. */
 export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProps) {
-  const { data: latestSchema } = useQuery(schema(current.schemaId));
+  const { data: latestSchema } = useQuery(schemaQuery(current.schemaId));
   const currentSchema = schemaOf(current);
   const [note, setNote] = useState('');
   // Captured once, so that exactly what the user saw is published.

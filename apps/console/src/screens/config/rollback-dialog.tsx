@@ -2,10 +2,10 @@ import { Modal, Stack, Text } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { permissions, revision, schema } from '../../api/queries';
+import { projectPermissionsQuery, revisionQuery, schemaQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
-import { baseOf } from '../../document/edit-session';
+import { toBaseVersion } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { changesBetween } from '../../json/json-changes';
 import { PublishActions } from '../../publishing/publish-actions';
@@ -26,27 +26,27 @@ interface RollbackDialogProps {
 /** Previews and publishes a rollback to an earlier version. The user's draft is not affected. */
 export function RollbackDialog({ current, editSession, version, onClose }: RollbackDialogProps) {
   const { projectId, key } = current;
-  const targetQuery = useQuery(revision(projectId, key, version));
+  const targetQuery = useQuery(revisionQuery(projectId, key, version));
   return (
     <Modal opened onClose={onClose} size="xl" title={`Roll back ${key} to version ${version}`}>
-      <QueryView answer={targetQuery}>
+      <QueryView query={targetQuery}>
         {(targetRevision) => (
-          <Preview current={current} editSession={editSession} earlier={targetRevision} onClose={onClose} />
+          <Preview current={current} editSession={editSession} targetRevision={targetRevision} onClose={onClose} />
         )}
       </QueryView>
     </Modal>
   );
 }
 
-type PreviewProps = Omit<RollbackDialogProps, 'version'> & { readonly earlier: ApiSchemas['RevisionDto'] };
+type PreviewProps = Omit<RollbackDialogProps, 'version'> & { readonly targetRevision: ApiSchemas['RevisionDto'] };
 
-function Preview({ current, editSession, earlier: targetRevision, onClose }: PreviewProps) {
+function Preview({ current, editSession, targetRevision, onClose }: PreviewProps) {
   const { projectId } = current;
   const [note, setNote] = useState('');
-  const { data: access } = useQuery(permissions(projectId));
-  const { data: earlierSchema } = useQuery(schema(targetRevision.schemaId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const { data: earlierSchema } = useQuery(schemaQuery(targetRevision.schemaId));
   const hasDraft = useSubject(editSession.document.view).text !== useSubject(editSession.base).text;
-  const [before, after] = [baseOf(current), baseOf(targetRevision)];
+  const [before, after] = [toBaseVersion(current), toBaseVersion(targetRevision)];
   const currentSchema = schemaOf(current);
   // A rollback to an earlier schema uses that schema's latest version.
   const pastSchema = { ...schemaOf(targetRevision), version: earlierSchema?.version ?? targetRevision.schemaVersion };

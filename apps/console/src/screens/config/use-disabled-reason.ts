@@ -1,15 +1,15 @@
-import { useOutage } from '../../api/node-health';
+import { useWriteDisabledReason } from '../../api/node-health';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
-import type { EditingState } from './use-editing';
+import type { DraftState } from './use-editing';
 
 /** The edit bar renders this reason as a link to the newer-version notice, which may be scrolled out of view. */
 export const newerVersionReason = 'Merge the newer version first';
 
 /** The reason why the draft cannot be published right now, if any. */
-export function useDisabledReason({ document }: EditSession, state: EditingState): string | undefined {
-  const outage = useOutage();
-  const incompleteFields = useSubject(document.unfinished);
+export function useDisabledReason({ document }: EditSession, state: DraftState): string | undefined {
+  const outage = useWriteDisabledReason();
+  const incompleteFields = useSubject(document.incompleteFields);
   if (incompleteFields.size > 0) return 'Some fields have incomplete input';
   if (state.changes?.length === 0) return 'No changes';
   if (state.errors.length > 0) return 'Fix the errors first';

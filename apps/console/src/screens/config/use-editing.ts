@@ -2,17 +2,17 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { checkAgainstSchema, checkConfig } from '../../api/content-check';
-import { secrets } from '../../api/secrets';
+import { secretsQuery } from '../../api/secrets';
 import { Subject, useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
-import { baseOf } from '../../document/edit-session';
+import { toBaseVersion } from '../../document/edit-session';
 import { useValidation } from '../../document/use-validation';
 import type { ErrorsByPointer } from '../../form/form-context';
 import type { LocatedErrors } from '../../form/locate-errors';
 import { locateErrors } from '../../form/locate-errors';
 
 /** The state of the draft: its changes, its errors, and whether a newer version has been published. */
-export function useEditing(
+export function useDraftState(
   current: Pick<ApiSchemas['ConfigDto'], 'projectId' | 'key' | 'version' | 'content'>,
   editSession: EditSession,
   /** Validate against this schema instead of the config's current one. */
@@ -27,7 +27,7 @@ export function useEditing(
   useEffect(() => editSession.autosave(), [editSession]);
 
   // Revalidate when the set of secrets changes, e.g. when a missing one is created.
-  const { data: projectSecrets = [] } = useQuery(secrets(projectId));
+  const { data: projectSecrets = [] } = useQuery(secretsQuery(projectId));
   const secretNames = projectSecrets.map(({ name }) => name).join();
   const check = useMemo(
     () => (schemaId === undefined ? checkConfig(projectId, key) : checkAgainstSchema(schemaId)),
@@ -56,11 +56,11 @@ export function useEditing(
   const isNewer = current.version > base.version;
   // Rotating a referenced secret creates a version with the same content. The draft can be rebased onto such a version
   // unchanged.
-  const hasSameContent = isNewer && baseOf(current).text === base.text;
+  const hasSameContent = isNewer && toBaseVersion(current).text === base.text;
   const isOutdated = isNewer && !hasSameContent;
   useEffect(() => {
-    if (hasSameContent) editSession.markPublished(baseOf(current));
-    else if (isOutdated && changes?.length === 0) editSession.fastForward(baseOf(current));
+    if (hasSameContent) editSession.markPublished(toBaseVersion(current));
+    else if (isOutdated && changes?.length === 0) editSession.fastForward(toBaseVersion(current));
   }, [hasSameContent, isOutdated, changes, current, editSession]);
   return {
     view,
@@ -69,9 +69,9 @@ export function useEditing(
     changes,
     errors: diagnostics,
     isValidated,
-    places: fieldErrors,
+    fieldErrors,
     isOutdated: isOutdated && changes?.length !== 0,
   };
 }
 
-export type EditingState = ReturnType<typeof useEditing>;
+export type DraftState = ReturnType<typeof useDraftState>;

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
-import { instances } from '../../api/queries';
+import { instancesQuery } from '../../api/queries';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { RelativeTime } from '../../ui/relative-time';
@@ -12,9 +12,9 @@ import { UserText } from '../../ui/user-text';
  * has disconnected, and `refused` that its API key was rejected.
  */
 export function UsedByTab({ current }: { current: ApiSchemas['ConfigDto'] }) {
-  const query = useQuery({ ...instances(current.projectId), refetchInterval: 3_000 });
+  const query = useQuery({ ...instancesQuery(current.projectId), refetchInterval: 3_000 });
   return (
-    <QueryView answer={query}>
+    <QueryView query={query}>
       {({ items, unreachableNodes }) =>
         items.length === 0 ? (
           <Empty icon="cluster" title="No services connected">

@@ -17,7 +17,7 @@ export function ConfigRows({ projectId, configs }: ConfigRowsProps) {
   return (
     <Table columns={['Key', 'Schema', 'Version', 'Updated by', 'Updated']}>
       {configs.map((config) => (
-        <ConfigRow key={config.key} config={config} isEdited={keysWithDrafts.has(config.key)} />
+        <ConfigRow key={config.key} config={config} hasDraft={keysWithDrafts.has(config.key)} />
       ))}
     </Table>
   );
@@ -25,11 +25,11 @@ export function ConfigRows({ projectId, configs }: ConfigRowsProps) {
 
 interface ConfigRowProps {
   readonly config: ApiSchemas['ConfigItemDto'];
-  readonly isEdited: boolean;
+  readonly hasDraft: boolean;
 }
 
 /** Memoized, so that existing rows do not re-render when more are loaded. */
-const ConfigRow = memo(({ config, isEdited: hasDraft }: ConfigRowProps) => {
+const ConfigRow = memo(({ config, hasDraft }: ConfigRowProps) => {
   const { projectId, key, schemaName, version, updatedBy, updatedByName, updatedAt } = config;
   return (
     <tr>

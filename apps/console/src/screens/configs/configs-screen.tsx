@@ -1,6 +1,6 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
-import { configs, permissions, project } from '../../api/queries';
+import { configsQuery, projectPermissionsQuery, projectQuery } from '../../api/queries';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
@@ -18,9 +18,9 @@ const parseFilter = (text: string) => (text.endsWith('*') ? { prefix: text.slice
 export function ConfigsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/configs' });
   const search = useSearch({ from: '/projects/$projectId/configs' });
-  const { data: currentProject } = useQuery(project(projectId));
-  const { data: access } = useQuery(permissions(projectId));
-  const list = useInfiniteQuery(configs(projectId, search));
+  const { data: currentProject } = useQuery(projectQuery(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const list = useInfiniteQuery(configsQuery(projectId, search));
   const count = list.data?.length;
   const navigate = useNavigate();
   const isFiltered = Boolean(search.q || search.prefix) || list.isPlaceholderData;
@@ -56,7 +56,7 @@ export function ConfigsScreen() {
           }
         />
       )}
-      <QueryView answer={list} height={240}>
+      <QueryView query={list} height={240}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="configs" title={isFiltered ? 'No matching configs' : 'No configs yet'}>

@@ -1,7 +1,7 @@
 import { Button, Stack, Title } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { deletedConfigs } from '../../api/deletion';
+import { deletedConfigsQuery } from '../../api/deletion';
 import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
@@ -17,7 +17,7 @@ interface DeletedConfigsProps {
 /** Lists deleted configs on demand, below the config list. Each links to its own screen, where it can be restored. */
 export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
   const [isExpanded, setIsExpanded] = useState(false);
-  const list = useInfiniteQuery({ ...deletedConfigs(projectId), enabled: isExpanded });
+  const list = useInfiniteQuery({ ...deletedConfigsQuery(projectId), enabled: isExpanded });
   if (!isExpanded)
     return (
       <div>
@@ -29,7 +29,7 @@ export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
   return (
     <Stack gap="xs">
       <Title order={2}>Deleted</Title>
-      <QueryView answer={list} height={80}>
+      <QueryView query={list} height={80}>
         {(items) =>
           items.length === 0 ? (
             <p className="aside">No deleted configs.</p>

@@ -3,7 +3,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { changesets, permissions } from '../../api/queries';
+import { changesetsQuery, projectPermissionsQuery } from '../../api/queries';
 import { useDrafts } from '../../document/drafts';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
@@ -22,11 +22,11 @@ import { undoTitle } from './undo-title';
 export function DraftsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/changes' });
   const drafts = useDrafts(projectId);
-  const list = useInfiniteQuery(changesets(projectId));
+  const list = useInfiniteQuery(changesetsQuery(projectId));
   return (
     <Screen title="Drafts" subtitle="Publish drafts of several configs atomically, as one changeset.">
       {drafts.length > 0 && <PublishDrafts key={drafts.length} projectId={projectId} drafts={drafts} />}
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) =>
           items.length > 0 ? (
             <Stack gap="xs">
@@ -56,7 +56,7 @@ interface ChangesetsProps {
 }
 
 function Changesets({ projectId, changesets: items }: ChangesetsProps) {
-  const { data: access } = useQuery(permissions(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const [changesetToUndo, setChangesetToUndo] = useState<ApiSchemas['ChangesetDto']>();
   /**
    * Maps the ID of each changeset that undid another to an "Undo: …" title, which replaces the title that the server

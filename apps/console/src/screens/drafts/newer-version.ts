@@ -9,7 +9,7 @@ interface ConfigVersion {
  * The version published since a draft's base, if any. A version created only by rotating a secret has the same content,
  * so it does not count.
  */
-export function newerVersion(
+export function findNewerVersion(
   baseVersion: number,
   base: Pick<ConfigVersion, 'content'> | undefined,
   current: ConfigVersion | undefined,

@@ -4,7 +4,7 @@ import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { config, revision } from '../../api/queries';
+import { configQuery, revisionQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import type { Draft } from '../../document/drafts';
 import { draftOf, deleteDraft } from '../../document/drafts';
@@ -12,13 +12,13 @@ import { changesBetween } from '../../json/json-changes';
 import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
 import { PublishActions } from '../../publishing/publish-actions';
-import { useFamily } from '../../shell/family';
+import { useProjectFamily } from '../../shell/family';
 import { ChangeList } from '../../ui/change-list';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { TextLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import '../config/config.css';
-import { newerVersion } from './newer-version';
+import { findNewerVersion } from './newer-version';
 
 interface PublishDraftsProps {
   readonly projectId: string;
@@ -26,7 +26,7 @@ interface PublishDraftsProps {
 }
 
 interface PublishInput {
-  readonly sent: readonly Draft[];
+  readonly submittedDrafts: readonly Draft[];
   readonly emergency: string | undefined;
 }
 
@@ -38,16 +38,16 @@ const deletePublishedDrafts = (submittedDrafts: readonly Draft[]): void =>
 export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
   const [excludedKeys, setExcludedKeys] = useState<ReadonlySet<string>>(new Set());
   const [title, setTitle] = useState('');
-  const family = useFamily(projectId);
+  const family = useProjectFamily(projectId);
   const isBase = family?.hasEnvironments === true && family.current.parentId === null;
   const [note, setNote] = useState('');
   const baseQueries = useQueries({
-    queries: drafts.map(({ key, baseVersion }) => revision(projectId, key, baseVersion)),
+    queries: drafts.map(({ key, baseVersion }) => revisionQuery(projectId, key, baseVersion)),
   });
-  const currentQueries = useQueries({ queries: drafts.map(({ key }) => config(projectId, key)) });
+  const currentQueries = useQueries({ queries: drafts.map(({ key }) => configQuery(projectId, key)) });
   /** For each draft, the version published since its base, if any. */
   const newerVersions = drafts.map(({ baseVersion }, index) =>
-    newerVersion(baseVersion, baseQueries[index]?.data, currentQueries[index]?.data),
+    findNewerVersion(baseVersion, baseQueries[index]?.data, currentQueries[index]?.data),
   );
   const isReady = ({ text }: Draft, index: number): boolean =>
     newerVersions[index] === undefined && parseJson(text).root !== undefined;
@@ -64,19 +64,19 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
     })),
   });
   const publish = useChange(
-    ({ sent: submittedDrafts, emergency }: PublishInput, header) => {
+    ({ submittedDrafts, emergency }: PublishInput, header) => {
       const body = { ...buildChangeset(submittedDrafts), ...(emergency && { emergency }) };
       return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
     },
     {
-      changes: [['project', projectId]],
-      done: (_result, { sent: submittedDrafts }) =>
+      invalidates: [['project', projectId]],
+      successMessage: (_result, { submittedDrafts }) =>
         (submittedDrafts.length === 1
           ? `Published ${submittedDrafts[0]?.key}`
           : `Published ${submittedDrafts.length} configs`) +
         (isBase ? ' in base. Not promoted to any environment yet.' : '.'),
-      onDone: (_result, { sent: submittedDrafts }) => deletePublishedDrafts(submittedDrafts),
-      isQuiet: true,
+      onDone: (_result, { submittedDrafts }) => deletePublishedDrafts(submittedDrafts),
+      showsErrorsInline: true,
     },
   );
   const toggle = (key: string): void => {
@@ -107,7 +107,7 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
                 <ConfirmButton
                   label="Discard"
                   target={key}
-                  question="Your unpublished edits will be lost."
+                  message="Your unpublished edits will be lost."
                   onConfirm={() => deleteDraft(draft)}
                 />
               </Group>
@@ -145,7 +145,7 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
         <PublishActions
           projectId={projectId}
           label={`Publish ${selectedDrafts.length > 1 ? `all ${selectedDrafts.length}` : 'draft'}`}
-          onPublish={(emergency) => publish.mutate({ sent: selectedDrafts, emergency })}
+          onPublish={(emergency) => publish.mutate({ submittedDrafts: selectedDrafts, emergency })}
           isPublishing={publish.isPending}
           error={
             hasCode(publish.error, 'version-conflict')

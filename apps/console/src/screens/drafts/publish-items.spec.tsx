@@ -65,14 +65,14 @@ describe('PublishItems', () => {
     };
     const dialog = (
       <PublishItems
-        name={['test']}
-        propose={() => Promise.resolve(proposal as Proposal)}
+        queryKey={['test']}
+        fetchProposal={() => Promise.resolve(proposal as Proposal)}
         title="Replace old with new"
-        verb="Replace in"
-        noun="the replacement"
-        done={(subject) => `replaced in ${subject}`}
+        submitLabel="Replace in"
+        undoLabel="the replacement"
+        successMessage={(subject) => `replaced in ${subject}`}
         emptyMessage="Nothing"
-        selectAll={isInitiallySelected}
+        isInitiallySelected={isInitiallySelected}
         onClose={onClose}
       />
     );

@@ -8,7 +8,7 @@ import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { useChange } from '../../api/use-change';
-import { shortTitle } from '../../publishing/request-notices';
+import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
 import { undoChangesets } from '../../publishing/undo-changesets';
 import { PublishTarget } from '../../shell/connected-instances';
@@ -30,25 +30,25 @@ interface PublishOptions {
   /** The changeset title. Also used as the note if the user does not enter one. */
   readonly title: string;
   /** The label of the submit button, e.g. `Restore`. */
-  readonly verb: string;
+  readonly submitLabel: string;
   /** Completes the notification's "Undo …" label, e.g. `restore`. If absent, there is no undo button. */
-  readonly noun?: string;
+  readonly undoLabel?: string;
   /** Builds the success message from a config key or count. */
-  readonly done: (subject: string) => string;
+  readonly successMessage: (subject: string) => string;
   /** Whether all items start out selected. */
-  readonly selectAll: boolean;
+  readonly isInitiallySelected: boolean;
   readonly onClose: () => void;
 }
 
 interface PublishItemsProps extends PublishOptions {
   /** The proposal's query key. */
-  readonly name: QueryKey;
+  readonly queryKey: QueryKey;
   /** Fetches the proposal. Called again after a version conflict. */
-  readonly propose: () => Promise<Proposal>;
+  readonly fetchProposal: () => Promise<Proposal>;
   /** Shown if there is nothing to change. */
   readonly emptyMessage: string;
   /** Shown above the list. */
-  readonly remark?: ReactNode;
+  readonly intro?: ReactNode;
 }
 
 const idOf = ({ projectId, key }: ConfigRef): string => `${projectId} ${key}`;
@@ -61,10 +61,10 @@ const maxProjects = 3;
 
 /** Previews config changes across projects, and publishes the selected ones atomically. */
 export function PublishItems({
-  name: queryKey,
-  propose: fetchProposal,
+  queryKey,
+  fetchProposal,
   emptyMessage,
-  remark: intro,
+  intro,
   ...props
 }: PublishItemsProps) {
   const query = useQuery({
@@ -75,7 +75,7 @@ export function PublishItems({
     queryFn: fetchProposal,
   });
   return (
-    <QueryView answer={query}>
+    <QueryView query={query}>
       {(proposal) =>
         proposal.items.length === 0 ? (
           <p>{emptyMessage}</p>
@@ -101,10 +101,10 @@ interface ItemSelectionProps extends PublishOptions {
 function ItemSelection({
   proposal: { items, preview: previews },
   title,
-  verb: submitLabel,
-  noun: undoLabel,
-  done: successMessage,
-  selectAll: isInitiallySelected,
+  submitLabel,
+  undoLabel,
+  successMessage,
+  isInitiallySelected,
   onOutdated,
   onClose,
 }: ItemSelectionProps) {
@@ -135,7 +135,7 @@ function ItemSelection({
     selectedItems.find(needsApproval)?.projectId ?? affectedProjectIds[0] ?? projectIds[0] ?? '';
   const selectedIds = new Set(selectedItems.map(idOf));
   const buildChangeset = () => ({
-    title: shortTitle(title),
+    title: truncateTitle(title),
     note: note || truncate(title, 500),
     items: items.filter((item) => selectedIds.has(idOf(item))),
   });
@@ -146,15 +146,15 @@ function ItemSelection({
       return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
     },
     {
-      changes: affectedQueryKeys,
-      isQuiet: true,
+      invalidates: affectedQueryKeys,
+      showsErrorsInline: true,
       onDone: (created) => {
         onClose();
         const message = successMessage(describeItems(selectedItems));
         const undo = () =>
           undoChangesets('id' in created ? [created.id] : [], {
-            changes: affectedQueryKeys,
-            done: `Undid the change to ${describeItems(selectedItems)}.`,
+            queryKeys: affectedQueryKeys,
+            successMessage: `Undid the change to ${describeItems(selectedItems)}.`,
             buildRequest: (id) => buildUndoRequest(id, { title: `Undo: ${title}`, note: '' }),
           });
         notifySuccess(
@@ -197,9 +197,9 @@ function ItemSelection({
                 <ConfigPreview
                   key={item.key}
                   item={item}
-                  isChosen={isSelected(item)}
+                  isSelected={isSelected(item)}
                   isLocked={wouldBeRejected(item)}
-                  onChoose={previews.length > 1 ? (shouldSelect) => setSelected([item], shouldSelect) : undefined}
+                  onSelect={previews.length > 1 ? (shouldSelect) => setSelected([item], shouldSelect) : undefined}
                 />
               ))}
             </Stack>

@@ -39,20 +39,20 @@ export function UndoChangeset({ projectId, changeset: { id: changesetId, title }
       return dataOf(api.POST(route, { params: { path, header }, body }));
     },
     {
-      changes: [['project', projectId], ['changeset', changesetId], ['activity']],
-      done: () => `Undid “${title}”.`,
+      invalidates: [['project', projectId], ['changeset', changesetId], ['activity']],
+      successMessage: () => `Undid “${title}”.`,
       onDone: onClose,
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   return (
     <Modal opened onClose={onClose} size="lg" title={`Undo ${title}`}>
       <Stack>
         <Text>All of its configs will be reverted atomically:</Text>
-        <QueryView answer={preview}>
+        <QueryView query={preview}>
           {({ items }) =>
             items.map((item) => (
-              <ConfigPreview key={`${item.projectId} ${item.key}`} item={item} isChosen onChoose={undefined} />
+              <ConfigPreview key={`${item.projectId} ${item.key}`} item={item} isSelected onSelect={undefined} />
             ))
           }
         </QueryView>

@@ -1,7 +1,7 @@
 import type { ApiSchemas } from '../../api/client';
-import { changeset, queryClient, revision } from '../../api/queries';
-import type { RequestDraft, ChangeItem } from '../../api/change-requests';
-import { shortTitle } from '../../publishing/request-notices';
+import { changesetQuery, queryClient, revisionQuery } from '../../api/queries';
+import type { ChangeRequestInput, ChangeItem } from '../../api/change-requests';
+import { truncateTitle } from '../../publishing/request-notices';
 
 type Item = ApiSchemas['ChangesetDto']['items'][number];
 
@@ -9,7 +9,7 @@ type Item = ApiSchemas['ChangesetDto']['items'][number];
 async function buildInverseItem({ projectId, key, operation, version, previousVersion }: Item): Promise<ChangeItem> {
   const target = { projectId, key, expectedVersion: version };
   if (previousVersion === null || operation === 'create') return { ...target, operation: 'delete' };
-  const { content, schemaId } = await queryClient.fetchQuery(revision(projectId, key, previousVersion));
+  const { content, schemaId } = await queryClient.fetchQuery(revisionQuery(projectId, key, previousVersion));
   return { ...target, operation: operation === 'delete' ? 'create' : 'update', schemaId, content };
 }
 
@@ -17,7 +17,7 @@ async function buildInverseItem({ projectId, key, operation, version, previousVe
 export async function buildUndoRequest(
   changesetId: string,
   { title, note }: { readonly title: string; readonly note: string },
-): Promise<RequestDraft> {
-  const { items } = await queryClient.fetchQuery(changeset(changesetId));
-  return { title: shortTitle(title), note: note || null, items: await Promise.all(items.map(buildInverseItem)) };
+): Promise<ChangeRequestInput> {
+  const { items } = await queryClient.fetchQuery(changesetQuery(changesetId));
+  return { title: truncateTitle(title), note: note || null, items: await Promise.all(items.map(buildInverseItem)) };
 }

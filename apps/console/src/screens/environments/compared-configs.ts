@@ -14,10 +14,10 @@ export interface EnvironmentConfig {
   readonly version: number;
   readonly differs: boolean;
   /** The base project has a newer version than the one last promoted. */
-  readonly isOlder: boolean;
+  readonly isBehindBase: boolean;
   readonly overrides: readonly Override[];
   /** The number of overrides, if there are too many to list. */
-  readonly combined: number | undefined;
+  readonly unlistedOverrideCount: number | undefined;
 }
 
 export interface GridRow {
@@ -31,7 +31,7 @@ export interface GridRow {
 /** The read position in the comparison of one environment with the base project. */
 interface ListCursor {
   /** Configs that have been fetched but are not shown yet. */
-  readonly rest: readonly Compared[];
+  readonly buffered: readonly Compared[];
   /** The API cursor of the next page. Undefined before the first page, and null after the last. */
   readonly cursor: string | null | undefined;
 }
@@ -41,18 +41,18 @@ interface GridPage {
   readonly next: readonly ListCursor[] | undefined;
 }
 
-const initialCursor: ListCursor = { rest: [], cursor: undefined };
+const initialCursor: ListCursor = { buffered: [], cursor: undefined };
 
 async function refillBuffer(
   left: string,
   right: string,
-  { rest: buffered, cursor }: ListCursor,
+  { buffered, cursor }: ListCursor,
   signal: AbortSignal,
 ): Promise<ListCursor> {
-  if (buffered.length > 0 || cursor === null) return { rest: buffered, cursor };
+  if (buffered.length > 0 || cursor === null) return { buffered, cursor };
   const query = { left, right, limit: 100, ...(cursor && { cursor }) };
   const page = await dataOf(api.GET('/v1/compare', { params: { query }, signal }));
-  return { rest: page.items, cursor: page.nextCursor };
+  return { buffered: page.items, cursor: page.nextCursor };
 }
 
 function toEnvironmentConfig(compared: Compared | undefined): EnvironmentConfig | null {
@@ -65,9 +65,9 @@ function toEnvironmentConfig(compared: Compared | undefined): EnvironmentConfig 
   return {
     version: right.version,
     differs,
-    isOlder: right.isOlder === true,
+    isBehindBase: right.isOlder === true,
     overrides: differs ? pointers.map((pointer) => ({ pointer, text: textAt(pointer) })) : [],
-    combined: right.ownValuesCombined,
+    unlistedOverrideCount: right.ownValuesCombined,
   };
 }
 
@@ -86,12 +86,12 @@ export const comparedConfigs = (currentProjectId: string, parentId: string, envi
       const lists = await Promise.all(
         pageParam.map((list, index) => refillBuffer(parentId, environmentIds[index] ?? '', list, signal)),
       );
-      const lastFetchedKeys = lists.flatMap(({ rest: buffered, cursor }) =>
+      const lastFetchedKeys = lists.flatMap(({ buffered, cursor }) =>
         cursor === null ? [] : (buffered.at(-1)?.key ?? ''),
       );
       const isRowComplete = (key: string): boolean => lastFetchedKeys.every((last) => key <= last);
-      const byKey = lists.map(({ rest: buffered }) => new Map(buffered.map((config) => [config.key, config])));
-      const keys = new Set(lists.flatMap(({ rest: buffered }) => buffered.map(({ key }) => key)).filter(isRowComplete));
+      const byKey = lists.map(({ buffered }) => new Map(buffered.map((config) => [config.key, config])));
+      const keys = new Set(lists.flatMap(({ buffered }) => buffered.map(({ key }) => key)).filter(isRowComplete));
       return {
         configs: [...keys].sort().map((key) => {
           const perEnvironment = byKey.map((configs) => configs.get(key));
@@ -101,8 +101,8 @@ export const comparedConfigs = (currentProjectId: string, parentId: string, envi
         next:
           lastFetchedKeys.length === 0
             ? undefined
-            : lists.map(({ rest: buffered, cursor }) => ({
-                rest: buffered.filter(({ key }) => !isRowComplete(key)),
+            : lists.map(({ buffered, cursor }) => ({
+                buffered: buffered.filter(({ key }) => !isRowComplete(key)),
                 cursor,
               })),
       };

@@ -6,10 +6,10 @@ import type { Project } from '../../shell/family';
 import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
 import { formatPointer } from '../../ui/change-list';
-import { EnvironmentBadge, environmentOf } from '../../ui/environment';
+import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { Table } from '../../ui/table';
-import { unlistedOverrides } from '../../ui/unlisted-overrides';
+import { describeUnlistedOverrides } from '../../ui/unlisted-overrides';
 import { LoadMore } from '../../ui/load-more';
 import { revealBidiControls, UserText } from '../../ui/user-text';
 import type { GridRow, EnvironmentConfig, Override } from './compared-configs';
@@ -32,7 +32,7 @@ export function ConfigGrid({ currentProjectId, parent, environments }: ConfigGri
     ),
   );
   return (
-    <QueryView answer={list} height={240}>
+    <QueryView query={list} height={240}>
       {(configs) =>
         configs.length === 0 ? (
           <p>The project has no configs yet.</p>
@@ -67,7 +67,7 @@ const Row = memo(({ config: { key, version, environments: environmentConfigs }, 
     <td>
       <ClampedText text={key} isCode />
     </td>
-    <td data-label={environmentOf(parent)}>
+    <td data-label={environmentNameOf(parent)}>
       {version === null ? (
         <span className="aside">missing</span>
       ) : (
@@ -96,7 +96,7 @@ interface CellProps {
 
 function Cell({ projectId, configKey: key, environmentConfig }: CellProps) {
   if (!environmentConfig) return <span className="missing">missing</span>;
-  const { version, differs, isOlder: isBehindBase, overrides, combined: unlistedOverrideCount } = environmentConfig;
+  const { version, differs, isBehindBase, overrides, unlistedOverrideCount } = environmentConfig;
   return (
     <>
       <TextLink
@@ -111,7 +111,7 @@ function Cell({ projectId, configKey: key, environmentConfig }: CellProps) {
       {differs && isBehindBase && <span className="tag">behind base</span>}
       {overrides.length > 0 &&
         (unlistedOverrideCount ? (
-          <span className="aside">{unlistedOverrides(unlistedOverrideCount)}</span>
+          <span className="aside">{describeUnlistedOverrides(unlistedOverrideCount)}</span>
         ) : (
           <Overrides overrides={overrides} />
         ))}

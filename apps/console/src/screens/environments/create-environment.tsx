@@ -15,7 +15,7 @@ export function CreateEnvironment({ parentId, onClose }: { parentId: string; onC
           body: { name },
         }),
       ),
-    { changes: [['project', parentId, 'environments'], ['me']], isQuiet: true },
+    { invalidates: [['project', parentId, 'environments'], ['me']], showsErrorsInline: true },
   );
   return (
     <FormDialog

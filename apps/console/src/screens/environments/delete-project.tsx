@@ -3,18 +3,18 @@ import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, dataOf } from '../../api/client';
-import { permissions, queryClient } from '../../api/queries';
+import { projectPermissionsQuery, queryClient } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import type { Project } from '../../shell/family';
 import { notifySuccess } from '../../ui/notices';
-import { deletedProject } from '../projects/deleted-project';
+import { toRestorableProject } from '../projects/deleted-project';
 
 /** Deletes the current environment, or the base project together with its environments. */
 export function DeleteProject({ project }: { project: Project }) {
   const { id: projectId, name, parentId } = project;
-  const { data: access } = useQuery(permissions(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const navigate = useNavigate();
   const [isConfirming, dialog] = useDisclosure();
   const remove = useChange(
@@ -25,7 +25,7 @@ export function DeleteProject({ project }: { project: Project }) {
         }),
       ),
     {
-      changes: [['projects'], ['me']],
+      invalidates: [['projects'], ['me']],
       onDone: () => {
         const navigation =
           parentId === null
@@ -35,7 +35,7 @@ export function DeleteProject({ project }: { project: Project }) {
         void navigation.then(() => queryClient.invalidateQueries({ queryKey: ['project', parentId ?? projectId] }));
         notifySuccess(`Deleted ${name}.`, {
           label: 'Undo delete',
-          run: () => void restoreDeleted(deletedProject(project)),
+          run: () => void restoreDeleted(toRestorableProject(project)),
         });
       },
     },

@@ -3,14 +3,14 @@ import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { permissions } from '../../api/queries';
+import { projectPermissionsQuery } from '../../api/queries';
 import type { Project } from '../../shell/family';
-import { useFamily } from '../../shell/family';
+import { useProjectFamily } from '../../shell/family';
 import { Empty } from '../../ui/empty';
 import { Icon } from '../../ui/icons';
 import { Screen } from '../../ui/screen';
 import { PromoteDialog } from '../promotion/promote-dialog';
-import { useTargets } from '../promotion/use-targets';
+import { usePromotionTargets } from '../promotion/use-targets';
 import { ConfigGrid } from './config-grid';
 import { CreateEnvironment } from './create-environment';
 import { DeleteProject } from './delete-project';
@@ -21,14 +21,14 @@ const maxPromoteButtons = 3;
 /** Compares the configs of a project with those of its environments, and promotes them. */
 export function EnvironmentsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/environments' });
-  const family = useFamily(projectId);
+  const family = useProjectFamily(projectId);
   const parentId = family?.parent?.id;
-  const { data: access } = useQuery({ ...permissions(parentId ?? ''), enabled: parentId !== undefined });
+  const { data: access } = useQuery({ ...projectPermissionsQuery(parentId ?? ''), enabled: parentId !== undefined });
   const [isCreating, createDialog] = useDisclosure();
   const [promotionTargets, setPromotionTargets] = useState<readonly Project[]>([]);
-  const targets = useTargets(family);
+  const targets = usePromotionTargets(family);
   if (!family) return <Skeleton h={240} />;
-  const { current, parent, all, inaccessible } = family;
+  const { current, parent, accessible: all, inaccessible } = family;
   if (!parent)
     return (
       <Empty icon="environments" title="You only have access to this environment">

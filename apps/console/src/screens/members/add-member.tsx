@@ -4,7 +4,7 @@ import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { environments, me, project } from '../../api/queries';
+import { environmentsQuery, currentUserQuery, projectQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { TextLink } from '../../ui/links';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -18,12 +18,12 @@ type NewMember = ApiSchemas['GrantRoleDto'];
 export function AddMember({ projectId }: { projectId: string }) {
   const [email, setEmail] = useState('');
   const [role, setRole] = useState<Role>('viewer');
-  const { data: currentProject } = useQuery(project(projectId));
+  const { data: currentProject } = useQuery(projectQuery(projectId));
   const { data: allEnvironments = [] } = useQuery({
-    ...environments(projectId),
+    ...environmentsQuery(projectId),
     enabled: currentProject?.parentId === null,
   });
-  const { data: currentUser } = useQuery(me());
+  const { data: currentUser } = useQuery(currentUserQuery());
   const manageableEnvironments = allEnvironments.filter(
     ({ id }) =>
       currentUser?.isAdmin ||
@@ -39,13 +39,13 @@ export function AddMember({ projectId }: { projectId: string }) {
       return grantRole(projectId, member);
     },
     {
-      changes: [['project', projectId, 'roles'], ...manageableEnvironments.map(({ id }) => ['project', id, 'roles'])],
-      done: ({ email: added }) => `Added ${added} as a member.`,
+      invalidates: [['project', projectId, 'roles'], ...manageableEnvironments.map(({ id }) => ['project', id, 'roles'])],
+      successMessage: ({ email: added }) => `Added ${added} as a member.`,
       onDone: () => {
         setEmail('');
         setEnvironmentIds([]);
       },
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   const submit = (event: FormEvent): void => {

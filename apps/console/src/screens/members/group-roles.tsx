@@ -4,7 +4,7 @@ import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { login } from '../../api/login';
-import { permissions, project } from '../../api/queries';
+import { projectPermissionsQuery, projectQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../api/use-change';
 import { ConfirmButton } from '../../ui/confirm-button';
@@ -33,7 +33,7 @@ const groupRolesQuery = (projectId: string) =>
 export function GroupRoles({ projectId }: { projectId: string }) {
   const provider = useSubject(login.provider);
   const { data, error } = useQuery(groupRolesQuery(projectId));
-  const { data: access } = useQuery(permissions(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const groups = data?.items ?? [];
   const canEdit = access?.permissions.includes('role.change') ?? false;
   if (groups.length === 0 && !error && (!provider || !canEdit)) return null;
@@ -58,7 +58,7 @@ interface GroupRoleTableProps {
 }
 
 function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
-  const { data: currentProject } = useQuery(project(projectId));
+  const { data: currentProject } = useQuery(projectQuery(projectId));
   const changeRole = useChange(
     ({ group, role }: GroupRole, header) =>
       dataOf(
@@ -67,7 +67,7 @@ function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
           body: { role },
         }),
       ),
-    { changes: [['project', projectId]], done: ({ group, role }) => `Group ${group} now has the ${role} role.` },
+    { invalidates: [['project', projectId]], successMessage: ({ group, role }) => `Group ${group} now has the ${role} role.` },
   );
   const remove = useChange(
     (group: string, header) =>
@@ -76,7 +76,7 @@ function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
           params: { path: { projectId }, query: { group }, header },
         }),
       ),
-    { changes: [['project']], done: (_result, group) => `Removed group ${group}.` },
+    { invalidates: [['project']], successMessage: (_result, group) => `Removed group ${group}.` },
   );
   return (
     <Table columns={['Group', 'Role']} hasActions>
@@ -104,7 +104,7 @@ function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
               <ConfirmButton
                 label="Remove"
                 target={group}
-                question={`Users who have the ${role} role only through this group will lose it immediately${currentProject?.parentId === null ? ', including in the environments of this project' : ''}.`}
+                message={`Users who have the ${role} role only through this group will lose it immediately${currentProject?.parentId === null ? ', including in the environments of this project' : ''}.`}
                 onConfirm={() => remove.mutate(group)}
               />
             )}
@@ -122,10 +122,10 @@ function AddGroup({ projectId, provider }: { projectId: string; provider: string
     (body: GroupRole, header) =>
       dataOf(api.POST('/v1/projects/{projectId}/group-roles', { params: { path: { projectId }, header }, body })),
     {
-      changes: [['project', projectId]],
-      done: (added) => `Group ${added.group} now has the ${added.role} role.`,
+      invalidates: [['project', projectId]],
+      successMessage: (added) => `Group ${added.group} now has the ${added.role} role.`,
       onDone: () => setGroup(''),
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   const submit = (event: FormEvent): void => {

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { allMembers, permissions } from '../../api/queries';
+import { allMembersQuery, projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
@@ -21,15 +21,15 @@ interface MemberRole {
   readonly userId: string;
   readonly role: Role;
   /** The previous role, for undo. */
-  readonly before?: Role;
+  readonly previousRole?: Role;
 }
 
 const byEmail = (a: ApiSchemas['RoleDto'], b: ApiSchemas['RoleDto']): number => a.email.localeCompare(b.email);
 
 export function MembersScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/members' });
-  const list = useQuery({ ...allMembers(projectId), staleTime: 10_000 });
-  const { data: access } = useQuery(permissions(projectId));
+  const list = useQuery({ ...allMembersQuery(projectId), staleTime: 10_000 });
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const affectedQueryKeys = [['project', projectId, 'roles']];
   const changeRole = useChange(
     ({ userId, role }: MemberRole, header) =>
@@ -40,8 +40,8 @@ export function MembersScreen() {
         }),
       ),
     {
-      changes: affectedQueryKeys,
-      onDone: ({ email, role }, { userId, before: previousRole }) =>
+      invalidates: affectedQueryKeys,
+      onDone: ({ email, role }, { userId, previousRole }) =>
         notifySuccess(
           `${email} now has the ${role} role.`,
           previousRole && {
@@ -63,7 +63,7 @@ export function MembersScreen() {
         </p>
       )}
       {access?.permissions.includes('role.grant') && <AddMember projectId={projectId} />}
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="members" title="No members yet">
@@ -84,7 +84,7 @@ export function MembersScreen() {
                         value={role}
                         allowDeselect={false}
                         w={248}
-                        onChange={(next) => next && changeRole.mutate({ userId, role: next as Role, before: role })}
+                        onChange={(next) => next && changeRole.mutate({ userId, role: next as Role, previousRole: role })}
                       />
                     ) : (
                       role

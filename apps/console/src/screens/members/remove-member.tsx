@@ -2,10 +2,10 @@ import { useQueries } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { allMembers, queryClient } from '../../api/queries';
+import { allMembersQuery, queryClient } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import type { Project } from '../../shell/family';
-import { useFamily } from '../../shell/family';
+import { useProjectFamily } from '../../shell/family';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { EnvironmentBadge } from '../../ui/environment';
 import { notifySuccess, notifyError } from '../../ui/notices';
@@ -46,7 +46,7 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
         api.DELETE('/v1/projects/{projectId}/roles/{userId}', { params: { path: { projectId, userId }, header } }),
       ),
     {
-      changes: [['project', projectId, 'roles'], ...roleQueryKeys(lostRoles)],
+      invalidates: [['project', projectId, 'roles'], ...roleQueryKeys(lostRoles)],
       onDone: (_result, roles) =>
         notifySuccess(`Removed ${email}.`, { label: 'Undo removal', run: () => void restoreRoles(roles) }),
     },
@@ -57,7 +57,7 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
       target={email}
       onOpenChange={setIsConfirming}
       isReady={isLoaded}
-      question={
+      message={
         error ? (
           <ErrorAlert error={error} />
         ) : (
@@ -91,10 +91,10 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
 
 /** Loads the roles that the user would lose, once the confirmation dialog is open. */
 function useLostRoles(projectId: string, userId: string, isConfirming: boolean) {
-  const family = useFamily(projectId);
+  const family = useProjectFamily(projectId);
   const isParent = family?.current.parentId === null;
-  const projects = family && isConfirming ? (isParent ? family.all : [family.current]) : [];
-  const results = useQueries({ queries: projects.map(({ id }) => ({ ...allMembers(id), staleTime: 0 })) });
+  const projects = family && isConfirming ? (isParent ? family.accessible : [family.current]) : [];
+  const results = useQueries({ queries: projects.map(({ id }) => ({ ...allMembersQuery(id), staleTime: 0 })) });
   const lostRoles = projects.flatMap((project, index): readonly LostRole[] => {
     const role = results[index]?.data?.find((member) => member.userId === userId)?.role;
     return role ? [{ project, role }] : [];

@@ -8,7 +8,7 @@ import { EditSession } from '../../document/edit-session';
 import type { DraftKey } from '../../document/drafts';
 import { JsonEditor } from '../../document/json-editor';
 import type { SchemaBundle } from '../../document/schema-bundle';
-import { acceptsAnything, schemaBundle } from '../../document/schema-bundle';
+import { acceptsAnything, schemaBundleQuery } from '../../document/schema-bundle';
 import { useValidation } from '../../document/use-validation';
 import { ConfigForm } from '../../form/config-form';
 import { compileBundle } from '../../form/subschema';
@@ -25,7 +25,7 @@ interface InitialContentProps {
   readonly schemaId: string;
   /** The key under which the draft is saved. */
   readonly draftKey: DraftKey;
-  readonly onEditing: (editSession: EditSession) => void;
+  readonly onEditSessionCreated: (editSession: EditSession) => void;
   readonly onValidated: (validity: Validity) => void;
   /** Generates a schema from the values. Undefined if the user lacks permission. */
   readonly onGenerateSchema?: (() => void) | undefined;
@@ -41,7 +41,7 @@ export interface Validity {
 /** Edits the content of a new config, as a form or as JSON. It starts with the fields that the schema requires. */
 export function InitialContent(props: InitialContentProps) {
   return (
-    <QueryView answer={useQuery(schemaBundle(props.schemaId))}>
+    <QueryView query={useQuery(schemaBundleQuery(props.schemaId))}>
       {(bundle) => <ContentEditor {...props} bundle={bundle} />}
     </QueryView>
   );
@@ -51,7 +51,7 @@ function ContentEditor({
   schemaId,
   bundle,
   draftKey,
-  onEditing: onEditSessionCreated,
+  onEditSessionCreated,
   onValidated,
   onGenerateSchema,
 }: InitialContentProps & { readonly bundle: SchemaBundle }) {
@@ -66,7 +66,7 @@ function ContentEditor({
   useEffect(() => editSession.autosave(), [editSession]);
   const [fieldErrors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
   const { text, parsed } = useSubject(document.view);
-  const isInputComplete = useSubject(document.unfinished).size === 0;
+  const isInputComplete = useSubject(document.incompleteFields).size === 0;
   const check = useMemo(() => checkAgainstSchema(schemaId), [schemaId]);
   const validation = useValidation(parsed.root && text, check);
   const { byPointer, diagnostics } = useMemo((): LocatedErrors => {

@@ -6,10 +6,10 @@ import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { queryClient } from '../../api/queries';
 import type { EditSession } from '../../document/edit-session';
-import { baseOf } from '../../document/edit-session';
+import { toBaseVersion } from '../../document/edit-session';
 import { deleteDraft, saveDraft, useDraftText } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
-import { shortTitle } from '../../publishing/request-notices';
+import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
 import { SecretsProvider } from '../../secrets/secrets-provider';
 import { CurrentEnvironment } from '../../shell/current-environment';
@@ -17,7 +17,7 @@ import { TextLink } from '../../ui/links';
 import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { useSteadyHeight } from '../../ui/steady-height';
-import { useOwnerFor, useSchemaRights } from '../schemas/owners';
+import { useBaseProjectId, useSchemaPermissions } from '../schemas/owners';
 import type { Validity } from './initial-content';
 import { InitialContent } from './initial-content';
 import { SchemaGenerator } from './schema-generator';
@@ -31,7 +31,7 @@ export function NewConfigScreen() {
   const [schemaId, setSchemaId] = useDraftText(draftKeyOf('schema'));
   const [editSession, setEditSession] = useState<EditSession>();
   const [validity, setValidity] = useState<Validity>({ disabledReason: undefined, isValidated: false });
-  const canGenerateSchema = useSchemaRights().canEdit(useOwnerFor(projectId));
+  const canGenerateSchema = useSchemaPermissions().canEdit(useBaseProjectId(projectId));
   const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
   const navigate = useNavigate();
   const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession?.document.text ?? '') });
@@ -43,7 +43,7 @@ export function NewConfigScreen() {
       );
     },
     onSuccess: (created) => {
-      editSession?.markPublished(baseOf(created));
+      editSession?.markPublished(toBaseVersion(created));
       deleteDraft(draftKeyOf('key'));
       deleteDraft(draftKeyOf('schema'));
       void queryClient.invalidateQueries({ queryKey: ['project', projectId, 'configs'] });
@@ -73,7 +73,7 @@ export function NewConfigScreen() {
   };
   const disabledReason = !key ? 'Enter a key' : !schemaId ? 'Select a schema' : validity.disabledReason;
   const isValidated = !key || !schemaId || validity.isValidated;
-  const { above, buttons } = useSteadyHeight();
+  const { contentRef: above, buttonRowProps: buttons } = useSteadyHeight();
   const { root } = editSession?.document.view.get().parsed ?? {};
   if (isGeneratingSchema && root)
     return (
@@ -82,7 +82,7 @@ export function NewConfigScreen() {
         name={key}
         draftKey={draftKeyOf('rules')}
         values={root}
-        about="Review the generated schema and save it. Other configs can use it too."
+        subtitle="Review the generated schema and save it. Other configs can use it too."
       >
         {(generated) => (
           <SaveSchema generated={generated} onSaved={switchToSchema} onBack={() => setIsGeneratingSchema(false)} />
@@ -131,7 +131,7 @@ export function NewConfigScreen() {
                 key={schemaId}
                 schemaId={schemaId}
                 draftKey={draftKeyOf(`content by ${schemaId}`)}
-                onEditing={setEditSession}
+                onEditSessionCreated={setEditSession}
                 onValidated={setValidity}
                 onGenerateSchema={canGenerateSchema ? () => setIsGeneratingSchema(true) : undefined}
               />
@@ -148,7 +148,7 @@ export function NewConfigScreen() {
             disabled={disabledReason !== undefined}
             isValidated={isValidated}
             buildRequest={() => ({
-              title: shortTitle(`Create ${key}`),
+              title: truncateTitle(`Create ${key}`),
               items: [{ projectId, operation: 'create', ...buildConfig() }],
             })}
             onRequested={() => {

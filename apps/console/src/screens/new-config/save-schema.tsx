@@ -3,7 +3,7 @@ import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import { JsonText } from '../../json/json-text';
 import { ErrorAlert } from '../../ui/error-alert';
-import { ownedBy } from '../schemas/owners';
+import { toOwnerField } from '../schemas/owners';
 import type { GeneratedSchema } from './schema-generator';
 
 interface SaveSchemaProps {
@@ -18,13 +18,13 @@ export function SaveSchema({ generated, onSaved, onBack }: SaveSchemaProps) {
   const save = useChange(
     (_input: undefined, header) =>
       dataOf(
-        api.POST('/v1/schemas', { params: { header }, body: { name, ...ownedBy(owner), content: new JsonText(text) } }),
+        api.POST('/v1/schemas', { params: { header }, body: { name, ...toOwnerField(owner), content: new JsonText(text) } }),
       ),
     {
-      changes: [['schemas']],
-      done: () => 'Schema saved. Now create the config.',
+      invalidates: [['schemas']],
+      successMessage: () => 'Schema saved. Now create the config.',
       onDone: generated.onSaved,
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   return (

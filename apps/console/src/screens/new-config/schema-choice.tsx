@@ -3,22 +3,22 @@ import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { schemas, queryClient } from '../../api/queries';
+import { schemasQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { JsonText } from '../../json/json-text';
 import { TextLink } from '../../ui/links';
 import { notifyError } from '../../ui/notices';
-import { useOwnerFor, useSchemaRights, ownedBy, useOwnerName } from '../schemas/owners';
+import { useBaseProjectId, useSchemaPermissions, toOwnerField, useOwnerName } from '../schemas/owners';
 
 const permissiveSchemaName = 'Anything';
 const permissiveSchemaDescription = 'Accepts any value. For configs that have no schema yet.';
 
 /** Selects the schema that accepts any value, creating it first if there is none and the user is allowed to. */
 function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => void) {
-  const { isAdmin, canEdit } = useSchemaRights();
-  const baseProjectId = useOwnerFor(projectId);
+  const { isAdmin, canEdit } = useSchemaPermissions();
+  const baseProjectId = useBaseProjectId(projectId);
   const baseProjectName = useOwnerName(baseProjectId);
-  const { data: matchingSchemas = [] } = useInfiniteQuery(schemas(permissiveSchemaName));
+  const { data: matchingSchemas = [] } = useInfiniteQuery(schemasQuery(permissiveSchemaName));
   const permissiveSchemas = matchingSchemas.filter(
     ({ name, content }) => name.startsWith(permissiveSchemaName) && content.text === 'true',
   );
@@ -30,7 +30,7 @@ function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => 
     mutationFn: () => {
       const nameAndOwner = isAdmin
         ? { name: permissiveSchemaName }
-        : { name: `${permissiveSchemaName} in ${baseProjectName}`, ...ownedBy(baseProjectId) };
+        : { name: `${permissiveSchemaName} in ${baseProjectName}`, ...toOwnerField(baseProjectId) };
       const body = { ...nameAndOwner, description: permissiveSchemaDescription, content: new JsonText('true') };
       return retryWrite((header) => dataOf(api.POST('/v1/schemas', { params: { header }, body })));
     },
@@ -41,7 +41,7 @@ function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => 
     onError: notifyError,
   });
   return {
-    isPossible: existing !== undefined || canEdit(baseProjectId),
+    isAvailable: existing !== undefined || canEdit(baseProjectId),
     choose: () => (existing ? onChoose(existing.id) : create.mutate()),
   };
 }
@@ -59,11 +59,11 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
   const [selectedLabel, setSelectedLabel] = useState<string>();
   const query = search === selectedLabel ? '' : search;
   const [debouncedQuery] = useDebouncedValue(query, 200);
-  const { data: matchingSchemas = [], isPlaceholderData } = useInfiniteQuery(schemas(debouncedQuery));
+  const { data: matchingSchemas = [], isPlaceholderData } = useInfiniteQuery(schemasQuery(debouncedQuery));
   // The server also searches descriptions, so its results are shown unfiltered. Until it responds, filter the previous
   // results by name, so that Enter cannot pick a stale one.
   const isFresh = query === debouncedQuery && !isPlaceholderData;
-  const canCreate = useSchemaRights().canEdit(useOwnerFor(projectId));
+  const canCreate = useSchemaPermissions().canEdit(useBaseProjectId(projectId));
   const permissiveSchema = usePermissiveSchema(projectId, onChange);
   return (
     <div>
@@ -85,14 +85,14 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
           onChange(schemaId);
         }}
       />
-      {value === null && (canCreate || permissiveSchema.isPossible) && (
+      {value === null && (canCreate || permissiveSchema.isAvailable) && (
         <Group gap="md" mt={6}>
           {canCreate && (
             <TextLink to="/new-schema" search={{ project: projectId }} size="sm">
               Create a schema
             </TextLink>
           )}
-          {permissiveSchema.isPossible && (
+          {permissiveSchema.isAvailable && (
             <Anchor component="button" type="button" size="sm" onClick={permissiveSchema.choose}>
               Continue without a schema
             </Anchor>

@@ -18,7 +18,7 @@ describe('SchemaGenerator', () => {
           name="app"
           draftKey={{ projectId: 'rules of shop', key: 'app' }}
           values={parseJson(values).root as JsonNode}
-          about=""
+          subtitle=""
         >
           {({ text }) => <output>{text}</output>}
         </SchemaGenerator>

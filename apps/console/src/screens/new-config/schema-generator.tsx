@@ -2,8 +2,8 @@ import { Group, Stack, TextInput } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useSubject } from '../../api/subject';
-import type { Published } from '../../document/edit-session';
-import { baseOf, EditSession } from '../../document/edit-session';
+import type { PublishedVersion } from '../../document/edit-session';
+import { toBaseVersion, EditSession } from '../../document/edit-session';
 import type { DraftKey } from '../../document/drafts';
 import { draftOf, deleteDraft } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
@@ -29,7 +29,7 @@ export interface GeneratedSchema {
   /** The reason why the schema cannot be saved yet, if any. */
   readonly disabledReason: string | undefined;
   /** Call after saving the schema, to delete its draft. */
-  readonly onSaved: (saved: Published) => void;
+  readonly onSaved: (saved: PublishedVersion) => void;
 }
 
 interface SchemaGeneratorProps {
@@ -40,7 +40,7 @@ interface SchemaGeneratorProps {
   /** The key under which the schema's draft is saved. */
   readonly draftKey: DraftKey;
   readonly values: JsonNode;
-  readonly about: string;
+  readonly subtitle: string;
   /** Renders the actions for the schema. */
   readonly children: (schema: GeneratedSchema) => ReactNode;
 }
@@ -51,7 +51,7 @@ const hashSchema = (schema: string): number =>
 
 /** Generates a schema from a config's values, and lets the user edit it before it is saved. */
 export function SchemaGenerator(props: SchemaGeneratorProps) {
-  const { projectId, name: suggestedName, draftKey, values, about: subtitle, children } = props;
+  const { projectId, name: suggestedName, draftKey, values, subtitle, children } = props;
   const [name, setName] = useState(suggestedName);
   const [owner, setOwner] = useNewOwner(projectId);
   const [search, setSearch] = useState<SchemaSearch>({});
@@ -69,7 +69,7 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
     };
   });
   const { text, parsed } = useSubject(editSession.document.view);
-  const isInputComplete = useSubject(editSession.document.unfinished).size === 0;
+  const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
   const diagnostics = useSyntaxDiagnostics(parsed);
   useEffect(() => editSession.autosave(), [editSession]);
   // This screen replaces a form that may have been scrolled to its end.
@@ -101,9 +101,9 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
           label="Schema as JSON"
           diagnostics={diagnostics}
           values={previewValues}
-          onTab={setSearch}
+          onTabChange={setSearch}
         />
-        {children({ name, text, owner, disabledReason, onSaved: (saved) => editSession.markPublished(baseOf(saved)) })}
+        {children({ name, text, owner, disabledReason, onSaved: (saved) => editSession.markPublished(toBaseVersion(saved)) })}
       </Stack>
     </Screen>
   );

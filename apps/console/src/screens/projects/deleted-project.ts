@@ -3,10 +3,10 @@ import { retryWrite } from '../../api/retry-write';
 import type { Restorable } from '../../shell/restore-deleted';
 
 /** Describes how to restore a deleted project. Restoring it also restores its environments. */
-export const deletedProject = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
+export const toRestorableProject = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
   id,
   name,
-  changes: [['projects'], ['me'], ['project']],
+  invalidates: [['projects'], ['me'], ['project']],
   restore: (newName) =>
     retryWrite((header) =>
       dataOf(

@@ -3,8 +3,8 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQueries, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
-import { deletedProjects } from '../../api/deletion';
-import { lastChanges, me, projects, project } from '../../api/queries';
+import { deletedProjectsQuery } from '../../api/deletion';
+import { lastChangesQuery, currentUserQuery, projectsQuery, projectQuery } from '../../api/queries';
 import { DeletedList } from '../../shell/deleted-list';
 import { ClampedText } from '../../ui/clamped-text';
 import { Empty } from '../../ui/empty';
@@ -20,7 +20,7 @@ import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { CreateProject } from './create-project';
-import { deletedProject } from './deleted-project';
+import { toRestorableProject } from './deleted-project';
 
 interface DeletedEnvironmentProps {
   readonly environment: string;
@@ -32,10 +32,10 @@ interface DeletedEnvironmentProps {
  * if the user has access to it.
  */
 function DeletedEnvironment({ environment, parentId }: DeletedEnvironmentProps) {
-  const { data: currentUser } = useQuery(me());
+  const { data: currentUser } = useQuery(currentUserQuery());
   const canSeeParent =
     currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === parentId) === true;
-  const { data: parent } = useQuery({ ...project(parentId ?? ''), enabled: parentId !== null && canSeeParent });
+  const { data: parent } = useQuery({ ...projectQuery(parentId ?? ''), enabled: parentId !== null && canSeeParent });
   return (
     <>
       <EnvironmentBadge project={{ environment }} />
@@ -58,7 +58,7 @@ function useLastChanges(projectIds: readonly string[]): ReadonlyMap<string, Last
     projectIds.slice(batch * batchSize, (batch + 1) * batchSize),
   );
   return useQueries({
-    queries: batches.map(lastChanges),
+    queries: batches.map(lastChangesQuery),
     combine: (results) =>
       new Map(results.flatMap(({ data }) => data?.items ?? []).map((change) => [change.projectId, change])),
   });
@@ -82,8 +82,8 @@ export function ProjectsScreen() {
   const { q = '' } = useSearch({ from: '/' });
   const navigate = useNavigate();
   const [isCreating, createDialog] = useDisclosure();
-  const { data: currentUser } = useQuery(me());
-  const list = useInfiniteQuery(projects(q));
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const list = useInfiniteQuery(projectsQuery(q));
   const count = list.data?.length;
   const lastChangeByProject = useLastChanges(list.data?.map(({ id }) => id) ?? []);
   const canCreate = currentUser?.isAdmin ?? false;
@@ -104,7 +104,7 @@ export function ProjectsScreen() {
           onChange={(text) => void navigate({ to: '/', search: { q: text }, replace: true })}
         />
       )}
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="projects" title={isFiltered ? 'No matching projects' : 'No projects yet'}>
@@ -147,8 +147,8 @@ export function ProjectsScreen() {
       </QueryView>
       <LoadMore {...list} />
       <DeletedList
-        query={deletedProjects()}
-        toRestorable={deletedProject}
+        query={deletedProjectsQuery()}
+        toRestorable={toRestorableProject}
         renderName={({ environment, parentId }) =>
           environment !== null && <DeletedEnvironment environment={environment} parentId={parentId} />
         }

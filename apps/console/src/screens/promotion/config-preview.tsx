@@ -32,9 +32,9 @@ const rejectionReasons = ({ errors }: Pick<Item, 'errors'>): readonly string[] =
 
 interface ConfigPreviewProps {
   readonly item: Item;
-  readonly isChosen: boolean;
+  readonly isSelected: boolean;
   /** Undefined if the item is not selectable. */
-  readonly onChoose: ((isSelected: boolean) => void) | undefined;
+  readonly onSelect: ((isSelected: boolean) => void) | undefined;
   /** Whether selection is disabled because the item would be rejected. */
   readonly isLocked?: boolean;
 }
@@ -54,11 +54,11 @@ function toDisplayChanges({ operation, changes }: Pick<Item, 'operation' | 'chan
 
 interface ItemChangesProps {
   readonly item: Pick<Item, 'operation' | 'changes' | 'errors' | 'previousSchema' | 'schema' | 'sourceUntil'>;
-  readonly isChosen?: boolean;
+  readonly isSelected?: boolean;
 }
 
 /** The changes to one config, and any validation errors. */
-export function ItemChanges({ item, isChosen: isSelected = true }: ItemChangesProps) {
+export function ItemChanges({ item, isSelected = true }: ItemChangesProps) {
   const { operation, previousSchema, schema, sourceUntil } = item;
   const reasons = rejectionReasons(item);
   return (
@@ -94,8 +94,8 @@ const RejectionReasons = ({ item }: { readonly item: Pick<Item, 'errors'> }) => 
 /** One config in a preview: its changes, its schema and any validation errors. */
 export function ConfigPreview({
   item,
-  isChosen: isSelected,
-  onChoose: onSelect,
+  isSelected,
+  onSelect,
   isLocked = false,
 }: ConfigPreviewProps) {
   const { key, operation } = item;
@@ -120,7 +120,7 @@ export function ConfigPreview({
         name
       )}
       <div className={onSelect && 'chosen'}>
-        {isLocked ? <RejectionReasons item={item} /> : <ItemChanges item={item} isChosen={isSelected} />}
+        {isLocked ? <RejectionReasons item={item} /> : <ItemChanges item={item} isSelected={isSelected} />}
       </div>
     </div>
   );

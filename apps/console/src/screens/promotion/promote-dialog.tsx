@@ -8,16 +8,16 @@ import { hasCode } from '../../api/problem';
 import { useChange } from '../../api/use-change';
 import { formatSecretReferences } from '../../json/secret-references';
 import { useDrafts } from '../../document/drafts';
-import { shortTitle } from '../../publishing/request-notices';
+import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
 import { undoChangesets } from '../../publishing/undo-changesets';
-import type { Family, Project } from '../../shell/family';
+import type { ProjectFamily, Project } from '../../shell/family';
 import { formatPointer } from '../../ui/change-list';
-import { environmentOf } from '../../ui/environment';
+import { environmentNameOf } from '../../ui/environment';
 import { NoteInput } from '../../ui/note-input';
 import { notifySuccess } from '../../ui/notices';
 import { ErrorAlert } from '../../ui/error-alert';
-import { unlistedOverrides } from '../../ui/unlisted-overrides';
+import { describeUnlistedOverrides } from '../../ui/unlisted-overrides';
 import { UserText } from '../../ui/user-text';
 import { buildUndoRequest } from '../drafts/undo-request';
 import { DeletionWarning } from './deletion-warning';
@@ -25,7 +25,7 @@ import { wouldBeRejected, ConfigPreview } from './config-preview';
 import { defaultSourceFor } from './promotion-source';
 
 interface PromoteDialogProps {
-  readonly family: Pick<Family, 'current' | 'all'>;
+  readonly family: Pick<ProjectFamily, 'current' | 'accessible'>;
   /** The possible target environments, nearest first. */
   readonly targets: readonly Project[];
   /** If set, exactly these configs are promoted. */
@@ -50,11 +50,11 @@ const describeKeys = (keys: readonly string[]): string =>
   keys.length === 1 ? String(keys[0]) : `${keys.length} configs`;
 
 const toSelectOptions = (projects: readonly Project[]) =>
-  projects.map((project) => ({ value: project.id, label: environmentOf(project) }));
+  projects.map((project) => ({ value: project.id, label: environmentNameOf(project) }));
 
 /** Previews a promotion, including the overrides that the target keeps, and promotes the selected configs. */
 export function PromoteDialog({ family, targets, keys, source: fixedSource, onPromoted, onClose }: PromoteDialogProps) {
-  const { current, all } = family;
+  const { current, accessible: all } = family;
   const [targetId, setTargetId] = useState(targets[0]?.id ?? '');
   const target = targets.find(({ id }) => id === targetId);
   /** Undefined until the user picks a source other than the default. */
@@ -95,8 +95,8 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
       return promote(targetId, body, header);
     },
     {
-      changes: affectedQueryKeys,
-      isQuiet: true,
+      invalidates: affectedQueryKeys,
+      showsErrorsInline: true,
       onDone: ({ changesets }) => {
         onClose();
         if (target) onPromoted?.(target);
@@ -105,8 +105,8 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           label: 'Undo promotion',
           run: () =>
             void undoChangesets(ids, {
-              changes: affectedQueryKeys,
-              done: `Undid the promotion to ${target?.environment}.`,
+              queryKeys: affectedQueryKeys,
+              successMessage: `Undid the promotion to ${target?.environment}.`,
               buildRequest: (id) =>
                 buildUndoRequest(id, { title: `Undo promotion to ${target?.environment}`, note: '' }),
             }),
@@ -185,8 +185,8 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           <ConfigPreview
             key={item.key}
             item={item}
-            isChosen={isKeySelected(item.key)}
-            onChoose={keys ? undefined : (isSelected) => updateSelection([item.key], isSelected)}
+            isSelected={isKeySelected(item.key)}
+            onSelect={keys ? undefined : (isSelected) => updateSelection([item.key], isSelected)}
           />
         ))}
         {visibleCount < items.length && (
@@ -201,7 +201,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
               {keptOverrides.slice(0, pageSize).map(({ key, pointer, value, combines, isCut }) => (
                 <li key={key + pointer}>
                   <UserText isCode>{formatPointer(`/${key}${pointer}`)}</UserText>{' '}
-                  {combines ? unlistedOverrides(combines) : isCut && '(values omitted)'}
+                  {combines ? describeUnlistedOverrides(combines) : isCut && '(values omitted)'}
                   {value && !combines && <UserText isCode>{shorten(formatSecretReferences(value.text), 200)}</UserText>}
                 </li>
               ))}
@@ -228,7 +228,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           disabledReason={items.length > 0 && selectedItems.length === 0 ? 'Select at least one config' : undefined}
           disabled={selectedItems.length === 0 || selectedItems.some(wouldBeRejected)}
           buildRequest={() => ({
-            title: shortTitle(`Promote ${subject} to ${target?.environment}`),
+            title: truncateTitle(`Promote ${subject} to ${target?.environment}`),
             note: note || null,
             promotion: { projectId: targetId, ...(from && { from }), keys: selectedItems.map(({ key }) => key) },
           })}

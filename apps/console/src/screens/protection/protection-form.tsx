@@ -52,9 +52,9 @@ export function ProtectionForm({ projectId, current, access }: ProtectionFormPro
       else await dataOf(api.DELETE('/v1/projects/{projectId}/protection', options));
     },
     {
-      changes: [['project', projectId, 'protection'], ['requests']],
-      done: (_result, { approvals }) => (approvals > 0 ? 'Protection updated.' : 'Protection removed.'),
-      isQuiet: true,
+      invalidates: [['project', projectId, 'protection'], ['requests']],
+      successMessage: (_result, { approvals }) => (approvals > 0 ? 'Protection updated.' : 'Protection removed.'),
+      showsErrorsInline: true,
     },
   );
   const isProtected = formValues.approvals > 0;

@@ -1,9 +1,9 @@
 import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import { protection } from '../../api/change-requests';
+import { projectProtectionQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
-import { permissions } from '../../api/queries';
+import { projectPermissionsQuery } from '../../api/queries';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { ProtectionForm, emergencyOptions, approvalOptions } from './protection-form';
@@ -40,16 +40,16 @@ function ProtectionSummary({
 /** Configures how many approvals a config change requires. */
 export function ProtectionScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/protection' });
-  const protectionQuery = useQuery(protection(projectId));
-  const permissionsQuery = useQuery(permissions(projectId));
+  const protectionQuery = useQuery(projectProtectionQuery(projectId));
+  const permissionsQuery = useQuery(projectPermissionsQuery(projectId));
   return (
     <Screen
       title="Protection"
       subtitle="In a protected project, config changes require approval. Each environment has its own protection settings."
     >
-      <QueryView answer={protectionQuery}>
+      <QueryView query={protectionQuery}>
         {(current) => (
-          <QueryView answer={permissionsQuery}>
+          <QueryView query={permissionsQuery}>
             {({ role, isAdmin }) =>
               isAdmin || role === 'admin' ? (
                 <ProtectionForm

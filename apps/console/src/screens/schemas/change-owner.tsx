@@ -8,7 +8,7 @@ import { JsonText } from '../../json/json-text';
 import { ErrorAlert } from '../../ui/error-alert';
 import { OwnerChoice } from './owner-choice';
 import type { Owner } from './owners';
-import { useSchemaRights } from './owners';
+import { useSchemaPermissions } from './owners';
 
 interface ChangeOwnerProps {
   readonly schema: ApiSchemas['SchemaDto'];
@@ -21,7 +21,7 @@ interface ChangeOwnerProps {
  * projects.
  */
 export function ChangeOwner(props: ChangeOwnerProps) {
-  const { isAdmin, own: adminProjects } = useSchemaRights();
+  const { isAdmin, adminProjects } = useSchemaPermissions();
   const [isOpen, dialog] = useDisclosure();
   if (!isAdmin && adminProjects.length < 2) return null;
   return (
@@ -43,13 +43,13 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
       return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header }, body }));
     },
     {
-      changes: [['schema', schemaId], ['schemas']],
-      done: () => `Changed the owner of ${name}.`,
+      invalidates: [['schema', schemaId], ['schemas']],
+      successMessage: () => `Changed the owner of ${name}.`,
       onDone: (updated) => {
         onDone(updated);
         onClose();
       },
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   return (

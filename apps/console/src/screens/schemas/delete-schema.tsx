@@ -8,7 +8,7 @@ import { useChange } from '../../api/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { notifySuccess } from '../../ui/notices';
-import { deletedSchema } from './deleted-schema';
+import { toRestorableSchema } from './deleted-schema';
 
 /** A button that deletes a schema. If any configs use the schema, the dialog lists them and blocks the deletion. */
 export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
@@ -19,13 +19,13 @@ export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
     (_input: undefined, header) =>
       dataOf(api.DELETE('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header } })),
     {
-      changes: [],
+      invalidates: [],
       onDone: () => {
         // Navigate away first, or this screen would refetch the deleted schema.
         void navigate({ to: '/schemas' }).then(() => queryClient.invalidateQueries({ queryKey: ['schemas'] }));
         notifySuccess(`Deleted ${name}.`, {
           label: 'Undo delete',
-          run: () => void restoreDeleted(deletedSchema(schema)),
+          run: () => void restoreDeleted(toRestorableSchema(schema)),
         });
       },
     },

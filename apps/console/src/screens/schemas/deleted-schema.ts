@@ -3,10 +3,10 @@ import { retryWrite } from '../../api/retry-write';
 import type { Restorable } from '../../shell/restore-deleted';
 
 /** Describes how to restore a deleted schema. Restoring it also restores its versions. */
-export const deletedSchema = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
+export const toRestorableSchema = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
   id,
   name,
-  changes: [['schemas'], ['schema', id]],
+  invalidates: [['schemas'], ['schema', id]],
   restore: (newName) =>
     retryWrite((header) =>
       dataOf(

@@ -42,7 +42,7 @@ export interface ImpactResult {
 export const noImpact: ImpactResult = { isBreaking: false, isValidated: true };
 
 /** Shows which configs the edited schema would make invalid, and updates as the user types. */
-export function Impact({ schemaId, text, onChecked }: SchemaImpactProps) {
+export function SchemaImpact({ schemaId, text, onChecked }: SchemaImpactProps) {
   const [debouncedText] = useDebouncedValue(text, debounceMs);
   const { data, error, isFetching, isPlaceholderData } = useQuery({
     queryKey: ['schema', schemaId, 'impact', debouncedText],

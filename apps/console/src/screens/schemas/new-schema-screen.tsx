@@ -4,7 +4,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../api/use-change';
-import { baseOf, EditSession } from '../../document/edit-session';
+import { toBaseVersion, EditSession } from '../../document/edit-session';
 import { deleteDraft, useDraftText } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
 import { pretty } from '../../json/json-tree';
@@ -14,7 +14,7 @@ import { Screen } from '../../ui/screen';
 import { ErrorAlert } from '../../ui/error-alert';
 import '../config/config.css';
 import { OwnerChoice } from './owner-choice';
-import { ownedBy, useNewOwner } from './owners';
+import { toOwnerField, useNewOwner } from './owners';
 import { useSyntaxDiagnostics } from './use-syntax-diagnostics';
 
 const exampleSchema = pretty(
@@ -45,7 +45,7 @@ export function NewSchemaScreen() {
   useEffect(() => editSession.autosave(), [editSession]);
   const { text, parsed } = useSubject(editSession.document.view);
   const diagnostics = useSyntaxDiagnostics(parsed);
-  const isInputComplete = useSubject(editSession.document.unfinished).size === 0;
+  const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
   const { project, ...search } = useSearch({ from: '/new-schema' });
   const [owner, setOwner] = useNewOwner(project);
   const navigate = useNavigate();
@@ -59,18 +59,18 @@ export function NewSchemaScreen() {
       dataOf(
         api.POST('/v1/schemas', {
           params: { header },
-          body: { name, ...(description && { description }), ...ownedBy(owner), content: new JsonText(text) },
+          body: { name, ...(description && { description }), ...toOwnerField(owner), content: new JsonText(text) },
         }),
       ),
     {
-      changes: [['schemas']],
-      done: () => 'Schema created.',
+      invalidates: [['schemas']],
+      successMessage: () => 'Schema created.',
       onDone: (created) => {
-        editSession.markPublished(baseOf(created));
+        editSession.markPublished(toBaseVersion(created));
         deleteDraft(draftKeyOf('name'));
         deleteDraft(draftKeyOf('description'));
       },
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   // This callback is passed to `mutate`, which skips it if this screen has unmounted. A late response therefore cannot
@@ -119,7 +119,7 @@ export function NewSchemaScreen() {
           document={editSession.document}
           label="Schema as JSON"
           diagnostics={diagnostics}
-          onTab={selectTab}
+          onTabChange={selectTab}
         />
         {create.error && <ErrorAlert error={create.error} />}
         <Group>

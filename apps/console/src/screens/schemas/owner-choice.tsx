@@ -2,9 +2,9 @@ import { Select } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { projects } from '../../api/queries';
+import { projectsQuery } from '../../api/queries';
 import type { Owner } from './owners';
-import { useOwnerName, useSchemaRights } from './owners';
+import { useOwnerName, useSchemaPermissions } from './owners';
 
 interface OwnerChoiceProps {
   /** Undefined until the user selects one. */
@@ -16,12 +16,12 @@ const systemOption = { value: 'system', label: 'System administrators' };
 
 /** Selects the project whose admins can edit a schema. Hidden if the user has only one option. */
 export function OwnerChoice({ value, onChange }: OwnerChoiceProps) {
-  const { isAdmin, own: adminProjects } = useSchemaRights();
+  const { isAdmin, adminProjects } = useSchemaPermissions();
   const name = useOwnerName(value);
   const [search, setSearch] = useState('');
   // The input also displays the selected option, which is not a search query.
   const [query] = useDebouncedValue(search === name || search === systemOption.label ? '' : search, 200);
-  const { data: matchingProjects = [] } = useInfiniteQuery({ ...projects(query), enabled: isAdmin });
+  const { data: matchingProjects = [] } = useInfiniteQuery({ ...projectsQuery(query), enabled: isAdmin });
   if (!isAdmin && adminProjects.length < 2) return null;
   const options = isAdmin
     ? [systemOption, ...matchingProjects.map(({ id, name: label }) => ({ value: id, label }))]

@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { me, project } from '../../api/queries';
+import { currentUserQuery, projectQuery } from '../../api/queries';
 
 /** The project whose admins can edit a schema, or null if only system administrators can. */
 export type Owner = string | null;
 
 /** The user's permissions on schemas. */
-export function useSchemaRights() {
-  const { data: currentUser } = useQuery(me());
+export function useSchemaPermissions() {
+  const { data: currentUser } = useQuery(currentUserQuery());
   const isAdmin = currentUser?.isAdmin === true;
   const adminProjects = (currentUser?.roles ?? []).filter(
     ({ role, parentId }) => role === 'admin' && parentId === undefined,
@@ -16,7 +16,7 @@ export function useSchemaRights() {
     isLoaded: currentUser !== undefined,
     isAdmin,
     /** The projects that can own a schema the user creates. System administrators can pick any project. */
-    own: adminProjects,
+    adminProjects,
     canCreate: isAdmin || adminProjects.length > 0,
     canEdit: (owner: Owner | undefined): boolean =>
       isAdmin || adminProjects.some(({ projectId }) => projectId === owner),
@@ -27,8 +27,8 @@ export function useSchemaRights() {
  * Returns the ID of the project that would own a schema created for `projectId`: the base project of an environment,
  * or otherwise the project itself. Undefined while loading.
  */
-export function useOwnerFor(projectId: string | undefined): string | undefined {
-  const { data: current } = useQuery({ ...project(projectId ?? ''), enabled: projectId !== undefined });
+export function useBaseProjectId(projectId: string | undefined): string | undefined {
+  const { data: current } = useQuery({ ...projectQuery(projectId ?? ''), enabled: projectId !== undefined });
   return current && (current.parentId ?? current.id);
 }
 
@@ -37,23 +37,23 @@ export function useOwnerFor(projectId: string | undefined): string | undefined {
  * while loading.
  */
 export function useOwnerName(owner: Owner | undefined): string | null | undefined {
-  const { data: currentUser } = useQuery(me());
+  const { data: currentUser } = useQuery(currentUserQuery());
   const membership = currentUser?.roles.find(({ projectId }) => projectId === owner);
   const shouldFetch = Boolean(owner) && membership === undefined && currentUser?.isAdmin === true;
-  const { data: ownerProject } = useQuery({ ...project(owner ?? ''), enabled: shouldFetch });
+  const { data: ownerProject } = useQuery({ ...projectQuery(owner ?? ''), enabled: shouldFetch });
   return membership?.projectName ?? ownerProject?.name ?? (currentUser && !shouldFetch ? null : undefined);
 }
 
 /** The owner of a new schema, and a setter. The owner is undefined if the user has to select one. */
 export function useNewOwner(forProjectId: string | undefined) {
   const [selectedOwner, setSelectedOwner] = useState<Owner>();
-  const { isAdmin, own: adminProjects, canEdit } = useSchemaRights();
-  const baseProjectId = useOwnerFor(forProjectId);
+  const { isAdmin, adminProjects, canEdit } = useSchemaPermissions();
+  const baseProjectId = useBaseProjectId(forProjectId);
   const defaultOwner = isAdmin ? null : adminProjects.length === 1 ? adminProjects[0]?.projectId : undefined;
   const suggestedOwner = forProjectId === undefined ? defaultOwner : canEdit(baseProjectId) ? baseProjectId : undefined;
   return [selectedOwner === undefined ? suggestedOwner : selectedOwner, setSelectedOwner] as const;
 }
 
 /** The owner field of a create-schema request. */
-export const ownedBy = (owner: Owner | undefined): { readonly projectId?: string } =>
+export const toOwnerField = (owner: Owner | undefined): { readonly projectId?: string } =>
   owner ? { projectId: owner } : {};

@@ -5,12 +5,12 @@ import { useCallback, useEffect, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { queryClient, schema, schemaVersion } from '../../api/queries';
+import { queryClient, schemaQuery, schemaVersionQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../api/use-change';
 import type { EditSession } from '../../document/edit-session';
-import { baseOf } from '../../document/edit-session';
-import { schemaBundle } from '../../document/schema-bundle';
+import { toBaseVersion } from '../../document/edit-session';
+import { schemaBundleQuery } from '../../document/schema-bundle';
 import { OrphanedDraft } from '../../document/orphaned-draft';
 import { useEditSession } from '../../document/use-edit-session';
 import { JsonText } from '../../json/json-text';
@@ -29,9 +29,9 @@ import '../config/config.css';
 import { NewerVersion } from '../config/newer-version';
 import { ChangeOwner } from './change-owner';
 import { DeleteSchema } from './delete-schema';
-import { Impact, noImpact } from './impact';
+import { SchemaImpact, noImpact } from './impact';
 import { OwnerName } from './owner-name';
-import { useSchemaRights } from './owners';
+import { useSchemaPermissions } from './owners';
 import { SchemaVersions } from './schema-versions';
 import { useSyntaxDiagnostics } from './use-syntax-diagnostics';
 
@@ -42,13 +42,13 @@ export function SchemaScreen() {
 }
 
 function SchemaLoader({ schemaId }: { schemaId: string }) {
-  const { data, error, refetch } = useQuery(schema(schemaId));
+  const { data, error, refetch } = useQuery(schemaQuery(schemaId));
   const {
-    editing: editSession,
+    editSession,
     draft,
     ...session
   } = useEditSession({ projectId: 'schemas', key: schemaId }, data, (version) =>
-    queryClient.fetchQuery(schemaVersion(schemaId, version)),
+    queryClient.fetchQuery(schemaVersionQuery(schemaId, version)),
   );
   const orphanedDraft = draft && <OrphanedDraft draft={draft} onDiscard={session.discardDraft} />;
   if (data && editSession) return <Editor current={data} editSession={editSession} />;
@@ -76,8 +76,8 @@ interface EditorProps {
 
 function Editor({ current, editSession }: EditorProps) {
   const { id: schemaId, name, version, updatedAt, draft, projectId: owner } = current;
-  const schemaPermissions = useSchemaRights();
-  const { data: bundle } = useQuery(schemaBundle(schemaId));
+  const schemaPermissions = useSchemaPermissions();
+  const { data: bundle } = useQuery(schemaBundleQuery(schemaId));
   const search = useSearch({ from: '/schemas/$schemaId' });
   const navigate = useNavigate();
   const selectTab = useCallback(
@@ -90,14 +90,14 @@ function Editor({ current, editSession }: EditorProps) {
   /** The version that the edit is based on, so that publishing cannot overwrite a newer one. */
   const base = useSubject(editSession.base);
   const diagnostics = useSyntaxDiagnostics(parsed);
-  const isInputComplete = useSubject(editSession.document.unfinished).size === 0;
+  const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
   // Forms show fields in schema order, so reordering counts as a change.
   const matchesBase = text === base.text || (parsed.root !== undefined && compact(text) === compact(base.text));
   const isChanged = parsed.root !== undefined && !matchesBase;
   const isOutdated = version > base.version;
   useEffect(() => editSession.autosave(), [editSession]);
   useEffect(() => {
-    if (isOutdated && matchesBase) editSession.fastForward(baseOf(current));
+    if (isOutdated && matchesBase) editSession.fastForward(toBaseVersion(current));
   }, [isOutdated, matchesBase, current, editSession]);
   const save = useChange(
     (_input: undefined, header) =>
@@ -108,18 +108,18 @@ function Editor({ current, editSession }: EditorProps) {
         }),
       ),
     {
-      changes: [['schema', schemaId], ['schemas']],
-      done: (saved) => `Published version ${saved.version} of the schema.`,
+      invalidates: [['schema', schemaId], ['schemas']],
+      successMessage: (saved) => `Published version ${saved.version} of the schema.`,
       onDone: (saved) => {
-        editSession.markPublished(baseOf(saved));
+        editSession.markPublished(toBaseVersion(saved));
         setNote('');
       },
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   const isConflict = hasCode(save.error, 'version-conflict');
   // Another user published first. Fetch their version, so that the page can offer a merge.
-  useEffect(() => void (isConflict && queryClient.invalidateQueries(schema(schemaId))), [isConflict, schemaId]);
+  useEffect(() => void (isConflict && queryClient.invalidateQueries(schemaQuery(schemaId))), [isConflict, schemaId]);
   // Clear the last error when the base version changes, because the error no longer applies.
   // oxlint-disable-next-line react/exhaustive-deps -- Depending on `save` would clear each error as soon as it appears.
   useEffect(() => save.reset(), [base]);
@@ -133,7 +133,7 @@ function Editor({ current, editSession }: EditorProps) {
   const { trigger, isWaiting } = useDeferredAction(impact.isValidated, () => {
     if (disabledReason === undefined) save.mutate(undefined);
   });
-  const { above, buttons } = useSteadyHeight();
+  const { contentRef: above, buttonRowProps: buttons } = useSteadyHeight();
   const canPublish = schemaPermissions.canEdit(owner);
   // Stay editable while the user's permissions load, so that no keystrokes are lost.
   const isReadOnly = schemaPermissions.isLoaded && !canPublish;
@@ -157,7 +157,7 @@ function Editor({ current, editSession }: EditorProps) {
           <>
             <ChangeOwner
               schema={current}
-              onDone={(saved) => base.version === version && editSession.markPublished(baseOf(saved))}
+              onDone={(saved) => base.version === version && editSession.markPublished(toBaseVersion(saved))}
             />
             <DeleteSchema schema={current} />
           </>
@@ -175,8 +175,8 @@ function Editor({ current, editSession }: EditorProps) {
         label={`Schema ${name}`}
         diagnostics={diagnostics}
         isReadOnly={isReadOnly}
-        others={bundle?.others}
-        onTab={selectTab}
+        referencedSchemas={bundle?.referencedSchemas}
+        onTabChange={selectTab}
       />
       {isReadOnly && (
         <p>
@@ -187,7 +187,7 @@ function Editor({ current, editSession }: EditorProps) {
         <Stack>
           {isChanged && (
             <div ref={above}>
-              <Impact schemaId={schemaId} text={text} onChecked={setImpact} />
+              <SchemaImpact schemaId={schemaId} text={text} onChecked={setImpact} />
             </div>
           )}
           {save.error && <ErrorAlert error={save.error} />}

@@ -1,6 +1,6 @@
 import { Button, Stack, Title } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { queryClient, schemaVersion, schemaVersions } from '../../api/queries';
+import { queryClient, schemaVersionQuery, schemaVersionsQuery } from '../../api/queries';
 import { pretty } from '../../json/json-tree';
 import { QueryView } from '../../ui/query-view';
 import { LoadMore } from '../../ui/load-more';
@@ -18,15 +18,15 @@ interface SchemaVersionsProps {
 
 /** Lists all versions with their notes, and offers to restore each. */
 export function SchemaVersions({ schemaId, current, onRestore }: SchemaVersionsProps) {
-  const list = useInfiniteQuery(schemaVersions(schemaId));
+  const list = useInfiniteQuery(schemaVersionsQuery(schemaId));
   const restore = async (version: number): Promise<void> => {
-    const { content } = await queryClient.fetchQuery(schemaVersion(schemaId, version));
+    const { content } = await queryClient.fetchQuery(schemaVersionQuery(schemaId, version));
     onRestore?.(pretty(content.text));
   };
   return (
     <Stack gap="xs">
       <Title order={2}>Versions</Title>
-      <QueryView answer={list} height={80}>
+      <QueryView query={list} height={80}>
         {(items) => (
           <Table columns={['Version', 'Reason', 'When']} hasActions>
             {items.map(({ version, note, createdAt }) => (

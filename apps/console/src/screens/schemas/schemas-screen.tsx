@@ -1,7 +1,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { deletedSchemas } from '../../api/deletion';
-import { schemas } from '../../api/queries';
+import { deletedSchemasQuery } from '../../api/deletion';
+import { schemasQuery } from '../../api/queries';
 import { DeletedList } from '../../shell/deleted-list';
 import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
@@ -14,15 +14,15 @@ import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
-import { deletedSchema } from './deleted-schema';
+import { toRestorableSchema } from './deleted-schema';
 import { OwnerName } from './owner-name';
-import { useSchemaRights } from './owners';
+import { useSchemaPermissions } from './owners';
 
 export function SchemasScreen() {
   const { q = '' } = useSearch({ from: '/schemas' });
   const navigate = useNavigate();
-  const { isLoaded, canCreate } = useSchemaRights();
-  const list = useInfiniteQuery(schemas(q));
+  const { isLoaded, canCreate } = useSchemaPermissions();
+  const list = useInfiniteQuery(schemasQuery(q));
   const count = list.data?.length;
   const isFiltered = q !== '' || list.isPlaceholderData;
   const createButton = canCreate && (
@@ -44,7 +44,7 @@ export function SchemasScreen() {
           onChange={(text) => void navigate({ to: '/schemas', search: { q: text }, replace: true })}
         />
       )}
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="schemas" title={isFiltered ? 'No matching schemas' : 'No schemas yet'}>
@@ -81,7 +81,7 @@ export function SchemasScreen() {
         }
       </QueryView>
       <LoadMore {...list} />
-      {canCreate && <DeletedList query={deletedSchemas()} toRestorable={deletedSchema} />}
+      {canCreate && <DeletedList query={deletedSchemasQuery()} toRestorable={toRestorableSchema} />}
     </Screen>
   );
 }

@@ -54,14 +54,14 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
         {isSubmitted ? (
           <PublishItems
             key={JSON.stringify(submitted)}
-            name={['replacement', submitted]}
-            propose={() => dataOf(api.POST('/v1/replacements', { body: submitted }))}
+            queryKey={['replacement', submitted]}
+            fetchProposal={() => dataOf(api.POST('/v1/replacements', { body: submitted }))}
             title={`Replace ${submitted.find} with ${submitted.replace || 'nothing'}`}
-            verb="Replace in"
-            noun="replacement"
-            done={(subject) => `Replaced ${submitted.find} in ${subject}.`}
+            submitLabel="Replace in"
+            undoLabel="replacement"
+            successMessage={(subject) => `Replaced ${submitted.find} in ${subject}.`}
             emptyMessage="No value contains this text. The match is case-sensitive."
-            selectAll={false}
+            isInitiallySelected={false}
             onClose={onClose}
           />
         ) : (

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { pagedConfigSearch } from '../../api/search';
+import { pagedConfigSearchQuery } from '../../api/search';
 import { SearchMatches, Highlighted, searchTermsOf } from '../../shell/search-matches';
 import { QualifiedName, useProjectInfos } from '../../shell/project-info';
 import { QueryView } from '../../ui/query-view';
@@ -19,7 +19,7 @@ import { ReplaceDialog } from './replace-dialog';
 export function SearchScreen() {
   const { q = '' } = useSearch({ from: '/search' });
   const navigate = useNavigate();
-  const list = useInfiniteQuery({ ...pagedConfigSearch(q), enabled: q !== '' });
+  const list = useInfiniteQuery({ ...pagedConfigSearchQuery(q), enabled: q !== '' });
   const projectInfos = useProjectInfos((list.data ?? []).map(({ projectId }) => projectId));
   const words = searchTermsOf(q);
   const [isReplacing, replaceDialog] = useDisclosure();
@@ -46,7 +46,7 @@ export function SearchScreen() {
           Enter a key, a value or part of a name, or combine several.
         </Empty>
       ) : (
-        <QueryView answer={list} height={240}>
+        <QueryView query={list} height={240}>
           {(items) =>
             items.length === 0 ? (
               <Empty icon="search" title="No results">

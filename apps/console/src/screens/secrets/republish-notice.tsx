@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query';
-import { config, queryClient } from '../../api/queries';
-import { secrets } from '../../api/secrets';
+import { configQuery, queryClient } from '../../api/queries';
+import { secretsQuery } from '../../api/secrets';
 import { notifyRejection } from '../../publishing/request-notices';
 import { PublishButton } from '../../shell/publish-button';
 import { notifySuccess } from '../../ui/notices';
@@ -18,7 +18,7 @@ interface RepublishNoticeProps {
  * references in such a config as plain content until the same text is published again.
  */
 export function RepublishNotice({ projectId, configKey: key, secret }: RepublishNoticeProps) {
-  const fetchConfig = () => queryClient.fetchQuery({ ...config(projectId, key), staleTime: 0 });
+  const fetchConfig = () => queryClient.fetchQuery({ ...configQuery(projectId, key), staleTime: 0 });
   const note = `Resolve the reference to secret ${secret}.`;
   const publish = useMutation({
     mutationFn: async () => {
@@ -26,7 +26,7 @@ export function RepublishNotice({ projectId, configKey: key, secret }: Republish
       return publishText({ projectId, key }, version, { text: content.text, note });
     },
     onSuccess: () => {
-      void queryClient.invalidateQueries(secrets(projectId));
+      void queryClient.invalidateQueries(secretsQuery(projectId));
       notifySuccess(`Services now receive the value of ${secret} in ${key}.`);
     },
     onError: (error) =>

@@ -45,7 +45,7 @@ export function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowPro
               <ConfirmButton
                 label="Delete"
                 target={name}
-                question="No configs reference it. Its value cannot be recovered."
+                message="No configs reference it. Its value cannot be recovered."
                 loading={remove.isPending}
                 onConfirm={() => remove.mutate(undefined)}
               />

@@ -2,15 +2,15 @@ import { Button } from '@mantine/core';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { permissions } from '../../api/queries';
+import { projectPermissionsQuery } from '../../api/queries';
 import type { Secret } from '../../api/secrets';
-import { secrets } from '../../api/secrets';
+import { secretsQuery } from '../../api/secrets';
 import { PutSecret } from '../../secrets/put-secret';
 import type { Project } from '../../shell/family';
-import { useFamily } from '../../shell/family';
+import { useProjectFamily } from '../../shell/family';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { environmentOf } from '../../ui/environment';
+import { environmentNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
@@ -20,7 +20,7 @@ import { SecretRow } from './secret-row';
 /** Loads the secrets of the given projects. Projects whose secrets are not loaded or not accessible are omitted. */
 const useSecretsOf = (projects: readonly Project[]) =>
   useQueries({
-    queries: projects.map(({ id }) => secrets(id)),
+    queries: projects.map(({ id }) => secretsQuery(id)),
     combine: (results) =>
       projects.flatMap((project, index) => {
         const { data } = results[index] ?? {};
@@ -35,10 +35,10 @@ interface DialogState {
 
 export function SecretsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/secrets' });
-  const list = useQuery(secrets(projectId));
-  const { data: access } = useQuery(permissions(projectId));
-  const family = useFamily(projectId);
-  const relatedProjects = useSecretsOf((family?.all ?? []).filter(({ id }) => id !== projectId));
+  const list = useQuery(secretsQuery(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const family = useProjectFamily(projectId);
+  const relatedProjects = useSecretsOf((family?.accessible ?? []).filter(({ id }) => id !== projectId));
   const [dialog, setDialog] = useState<DialogState>();
   const canEdit = access?.permissions.includes('config.update') === true;
   const isEnvironment = family !== undefined && family.current.parentId !== null;
@@ -48,7 +48,7 @@ export function SecretsScreen() {
   const missingIn = (name: string): readonly string[] =>
     isEnvironment
       ? []
-      : relatedProjects.flatMap(({ project, names }) => (names.has(name) ? [] : environmentOf(project)));
+      : relatedProjects.flatMap(({ project, names }) => (names.has(name) ? [] : environmentNameOf(project)));
   const addButton = canEdit && (
     <Button leftSection={<Icon name="add" />} onClick={() => setDialog({})}>
       Add secret
@@ -61,7 +61,7 @@ export function SecretsScreen() {
       subtitle="Configs reference passwords and keys by name. Only services receive the values."
       actions={!(isEmpty && missingSecrets.length === 0) && addButton}
     >
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) =>
           items.length > 0 ? (
             <Table columns={['Name', 'Used by', 'Updated by']} hasActions>

@@ -4,23 +4,23 @@ import type { SsoResult } from './sso-result';
 
 interface Advice {
   readonly title: string;
-  readonly next: string;
+  readonly nextStep: string;
 }
 
 const adviceByCode: Readonly<Record<string, (provider: string) => Advice>> = {
   'provider-away': (provider) => ({
     title: `${provider} is not responding`,
-    next: 'Try again in a few minutes. In the meantime, administrators can sign in with their password.',
+    nextStep: 'Try again in a few minutes. In the meantime, administrators can sign in with their password.',
   }),
   'cluster-upgrading': () => ({
     title: 'The cluster is being upgraded',
-    next: 'SSO will be available once all nodes run the new version.',
+    nextStep: 'SSO will be available once all nodes run the new version.',
   }),
 };
 
 const defaultAdvice = (provider: string): Advice => ({
   title: 'Sign-in failed',
-  next: `Try signing in with ${provider} again. If that does not help, send the reason to your Config Guardian administrator.`,
+  nextStep: `Try signing in with ${provider} again. If that does not help, send the reason to your Config Guardian administrator.`,
 });
 
 interface SsoErrorProps {
@@ -33,7 +33,7 @@ interface SsoErrorProps {
  * quotation and never as advice.
  */
 export function SsoError({ failure: { code, reason }, provider }: SsoErrorProps) {
-  const { title, next: nextStep } =
+  const { title, nextStep } =
     (Object.hasOwn(adviceByCode, code) ? adviceByCode[code] : undefined)?.(provider) ?? defaultAdvice(provider);
   return (
     <Alert color="orange" title={title} role="alert">

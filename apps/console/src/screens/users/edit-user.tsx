@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { me } from '../../api/queries';
+import { currentUserQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { FormDialog } from '../../ui/form-dialog';
 
@@ -15,7 +15,7 @@ interface EditUserProps {
 /** Edits a user's name, password or administrator flag. Sends only the changed fields. */
 export function EditUser({ user, onClose }: EditUserProps) {
   const { id: userId, email } = user;
-  const { data: currentUser } = useQuery(me());
+  const { data: currentUser } = useQuery(currentUserQuery());
   const [name, setName] = useState(user.name ?? '');
   const [password, setPassword] = useState('');
   const [isAdmin, setIsAdmin] = useState(user.isAdmin);
@@ -27,7 +27,7 @@ export function EditUser({ user, onClose }: EditUserProps) {
   const updateUser = useChange(
     (_input: undefined, header) =>
       dataOf(api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body })),
-    { changes: [['users'], ['me']], done: () => `Updated ${email}.`, onDone: onClose, isQuiet: true },
+    { invalidates: [['users'], ['me']], successMessage: () => `Updated ${email}.`, onDone: onClose, showsErrorsInline: true },
   );
   return (
     <FormDialog

@@ -4,8 +4,8 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { type ApiSchemas, api, dataOf } from '../../api/client';
-import { deletedUsers } from '../../api/deletion';
-import { me, users } from '../../api/queries';
+import { deletedUsersQuery } from '../../api/deletion';
+import { currentUserQuery, usersQuery } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { useChange } from '../../api/use-change';
 import { DeletedList } from '../../shell/deleted-list';
@@ -29,7 +29,7 @@ const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'ema
   id,
   name: email,
   nameLabel: 'New email',
-  changes: [['users']],
+  invalidates: [['users']],
   restore: (newEmail) =>
     retryWrite((header) =>
       dataOf(
@@ -42,7 +42,7 @@ const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'ema
 });
 
 export function UsersScreen() {
-  const { data: currentUser } = useQuery(me());
+  const { data: currentUser } = useQuery(currentUserQuery());
   if (!currentUser) return <Skeleton h={240} />;
   if (currentUser.isAdmin) return <AllUsers />;
   return (
@@ -55,7 +55,7 @@ export function UsersScreen() {
 function AllUsers() {
   const { q = '' } = useSearch({ from: '/users' });
   const navigate = useNavigate();
-  const list = useInfiniteQuery(users(q));
+  const list = useInfiniteQuery(usersQuery(q));
   const [isCreating, createDialog] = useDisclosure();
   const [userToEdit, setUserToEdit] = useState<ApiSchemas['UserDto']>();
   const [userToDelete, setUserToDelete] = useState<ApiSchemas['UserDto']>();
@@ -63,7 +63,7 @@ function AllUsers() {
     ({ id: userId }: ApiSchemas['UserDto'], header) =>
       dataOf(api.DELETE('/v1/users/{userId}', { params: { path: { userId }, header } })),
     {
-      changes: [['users']],
+      invalidates: [['users']],
       onDone: (_result, user) =>
         notifySuccess('User deleted.', {
           label: 'Undo delete',
@@ -87,7 +87,7 @@ function AllUsers() {
         value={q}
         onChange={(text) => void navigate({ to: '/users', search: { q: text }, replace: true })}
       />
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="members" title="No matching users" />
@@ -135,7 +135,7 @@ function AllUsers() {
         }
       </QueryView>
       <LoadMore {...list} />
-      <DeletedList query={deletedUsers()} toRestorable={toRestorableUser} />
+      <DeletedList query={deletedUsersQuery()} toRestorable={toRestorableUser} />
       {isCreating && <CreateUser onClose={createDialog.close} />}
       {userToDelete && (
         <DeletionDialog
@@ -164,7 +164,7 @@ function CreateUser({ onClose }: { onClose: () => void }) {
   const create = useChange(
     (_input: undefined, header) =>
       dataOf(api.POST('/v1/users', { params: { header }, body: { email, password, isAdmin, ...(name && { name }) } })),
-    { changes: [['users']], done: (user) => `${user.email} can sign in now.`, onDone: onClose, isQuiet: true },
+    { invalidates: [['users']], successMessage: (user) => `${user.email} can sign in now.`, onDone: onClose, showsErrorsInline: true },
   );
   return (
     <FormDialog

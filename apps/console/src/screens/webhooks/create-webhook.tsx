@@ -29,7 +29,7 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
           body: { ...input, ...(description && { description }) },
         }),
       ),
-    { changes: [['project', projectId, 'webhooks']], isQuiet: true },
+    { invalidates: [['project', projectId, 'webhooks']], showsErrorsInline: true },
   );
   return (
     <Modal

@@ -5,7 +5,7 @@ import { retryWrite } from '../../api/retry-write';
 import type { Restorable } from '../../shell/restore-deleted';
 
 /** Describes how to restore a deleted webhook. */
-export const deletedWebhook = ({
+export const toRestorableWebhook = ({
   id,
   projectId,
   url,
@@ -13,7 +13,7 @@ export const deletedWebhook = ({
 }: Pick<ApiSchemas['WebhookDto'], 'id' | 'projectId' | 'url' | 'format'>): Restorable => ({
   id,
   name: webhookLabel({ url, format }),
-  changes: [['project', projectId, 'webhooks']],
+  invalidates: [['project', projectId, 'webhooks']],
   restore: () =>
     retryWrite((header) =>
       dataOf(

@@ -3,7 +3,7 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { deliveries, delivery } from '../../api/queries';
+import { deliveriesQuery, deliveryQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
@@ -25,13 +25,13 @@ interface DeliveriesProps {
 /** Lists a webhook's deliveries, each expandable to show its request. */
 export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
   const list = useInfiniteQuery({
-    ...deliveries(projectId, webhookId),
+    ...deliveriesQuery(projectId, webhookId),
     refetchInterval: ({ state }) =>
       state.data?.pages.some(({ items }) => items.some(({ status }) => status === 'waiting')) ? 2_000 : false,
   });
   return (
     <>
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="webhooks" title="No deliveries yet">
@@ -57,7 +57,7 @@ function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly i
   const redeliver = useChange(
     (deliveryId: string, header) =>
       dataOf(api.POST(route, { params: { path: { projectId, webhookId, deliveryId }, header } })),
-    { changes: [['project', projectId, 'deliveries', webhookId]], done: () => 'Redelivery queued.' },
+    { invalidates: [['project', projectId, 'deliveries', webhookId]], successMessage: () => 'Redelivery queued.' },
   );
   return (
     <>
@@ -125,9 +125,9 @@ const formatDuration = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms
 /** The request, and the result of the last attempt. */
 function DeliveryDetails({ projectId, webhookId, url, item }: DeliveriesProps & { readonly item: Delivery }) {
   const { id, lastAttemptAt, lastResult, lastDurationMs } = item;
-  const query = useQuery(delivery(projectId, webhookId, id));
+  const query = useQuery(deliveryQuery(projectId, webhookId, id));
   return (
-    <QueryView answer={query} height={120}>
+    <QueryView query={query} height={120}>
       {({ body }) => (
         <dl className="facts">
           <dt>Request</dt>

@@ -24,10 +24,10 @@ export function EditWebhook({ webhook, onClose }: EditWebhookProps) {
         }),
       ),
     {
-      changes: [['project', projectId, 'webhooks']],
-      done: () => 'Webhook updated.',
+      invalidates: [['project', projectId, 'webhooks']],
+      successMessage: () => 'Webhook updated.',
       onDone: onClose,
-      isQuiet: true,
+      showsErrorsInline: true,
     },
   );
   return (

@@ -2,7 +2,7 @@ import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { project } from '../../api/queries';
+import { projectQuery } from '../../api/queries';
 import { DialogForm } from '../../ui/form-dialog';
 import type { EventType } from './event-labels';
 import { eventLabels } from './event-labels';
@@ -38,7 +38,7 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
   const [events, setEvents] = useState<string[]>(initial.events);
   const [format, setFormat] = useState<string>(initial.format);
   const [includeEnvironments, setIncludeEnvironments] = useState(initial.includeEnvironments);
-  const { data: currentProject } = useQuery(project(projectId));
+  const { data: currentProject } = useQuery(projectQuery(projectId));
   return (
     <DialogForm
       submitLabel={label}

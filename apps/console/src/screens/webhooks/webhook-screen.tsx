@@ -6,7 +6,7 @@ import { useNavigate, useParams } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { queryClient, webhook } from '../../api/queries';
+import { queryClient, webhookQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
@@ -20,14 +20,14 @@ import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
 import { EditWebhook } from './edit-webhook';
 import { SecretReveal } from './create-webhook';
-import { deletedWebhook } from './deleted-webhook';
+import { toRestorableWebhook } from './deleted-webhook';
 import { Deliveries } from './deliveries';
 import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
 
 export function WebhookScreen() {
   const { projectId, webhookId } = useParams({ from: '/projects/$projectId/webhooks/$webhookId' });
-  const query = useQuery(webhook(projectId, webhookId));
+  const query = useQuery(webhookQuery(projectId, webhookId));
   if (hasCode(query.error, 'webhook-not-found'))
     return (
       <Empty icon="webhooks" title="Webhook not found">
@@ -37,7 +37,7 @@ export function WebhookScreen() {
       </Empty>
     );
   return (
-    <QueryView answer={query} height={200}>
+    <QueryView query={query} height={200}>
       {(current) => <WebhookDetails projectId={projectId} current={current} />}
     </QueryView>
   );
@@ -57,21 +57,21 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}';
   const setEnabled = useChange(
     (next: boolean, header) => dataOf(api.PATCH(route, { params: { path, header }, body: { enabled: next } })),
-    { changes: affectedQueryKeys, done: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.') },
+    { invalidates: affectedQueryKeys, successMessage: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.') },
   );
   const sendTestEvent = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/test`, { params: { path, header } })),
     {
-      changes: affectedQueryKeys,
-      done: () => 'Test event queued.',
+      invalidates: affectedQueryKeys,
+      successMessage: () => 'Test event queued.',
     },
   );
   const rotateSecret = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/rotate-secret`, { params: { path, header } })),
-    { changes: affectedQueryKeys },
+    { invalidates: affectedQueryKeys },
   );
   const remove = useChange((_input: undefined, header) => dataOf(api.DELETE(route, { params: { path, header } })), {
-    changes: [],
+    invalidates: [],
     onDone: () => {
       // Navigate away first, or this screen would refetch the deleted webhook.
       void navigate({ to: '/projects/$projectId/webhooks', params: { projectId } }).then(() =>
@@ -79,7 +79,7 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
       );
       notifySuccess('Webhook deleted.', {
         label: 'Undo delete',
-        run: () => void restoreDeleted(deletedWebhook(current)),
+        run: () => void restoreDeleted(toRestorableWebhook(current)),
       });
     },
   });
@@ -123,7 +123,7 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
           <ConfirmButton
             size="sm"
             label="Rotate secret"
-            question="The old secret stays valid for one more day."
+            message="The old secret stays valid for one more day."
             onConfirm={() => rotateSecret.mutate(undefined)}
           />
           <Button variant="default" onClick={deleteDialog.open}>

@@ -3,8 +3,8 @@ import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import { deletedWebhooks } from '../../api/deletion';
-import { webhooks } from '../../api/queries';
+import { deletedWebhooksQuery } from '../../api/deletion';
+import { webhooksQuery } from '../../api/queries';
 import { DeletedList } from '../../shell/deleted-list';
 import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
@@ -15,13 +15,13 @@ import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { CreateWebhook } from './create-webhook';
-import { deletedWebhook } from './deleted-webhook';
+import { toRestorableWebhook } from './deleted-webhook';
 import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
 
 export function WebhooksScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/webhooks' });
-  const list = useQuery(webhooks(projectId));
+  const list = useQuery(webhooksQuery(projectId));
   const [isCreating, createDialog] = useDisclosure();
   const createButton = (
     <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
@@ -34,7 +34,7 @@ export function WebhooksScreen() {
       subtitle="Notify other systems when something changes in this project."
       actions={list.data?.length !== 0 && createButton}
     >
-      <QueryView answer={list}>
+      <QueryView query={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="webhooks" title="No webhooks yet">
@@ -71,7 +71,7 @@ export function WebhooksScreen() {
           )
         }
       </QueryView>
-      <DeletedList query={deletedWebhooks(projectId)} toRestorable={deletedWebhook} />
+      <DeletedList query={deletedWebhooksQuery(projectId)} toRestorable={toRestorableWebhook} />
       {isCreating && <CreateWebhook projectId={projectId} onClose={createDialog.close} />}
     </Screen>
   );

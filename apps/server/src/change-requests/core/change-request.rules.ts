@@ -121,7 +121,7 @@ export const approvalsNeeded = (state: StateView, requiredRoles: readonly Pick<R
   Math.max(0, ...requiredRoles.map(({ projectId }) => protectionOf(state, projectId)?.approvals ?? 0));
 
 /** Returns the approvers who are not authors and still have the required roles. */
-export const validApprovals = (state: StateView, changeRequest: ChangeRequestEntity): readonly string[] => {
+export const validApproversOf = (state: StateView, changeRequest: ChangeRequestEntity): readonly string[] => {
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const authors = authorsOf(changeRequest);
   return approversOf(changeRequest).filter(
@@ -172,7 +172,7 @@ function stateAfter(
 ): string {
   if (type === 'emergency' || type === 'seen') return 'published';
   if (type !== 'opened' && type !== 'edited' && type !== 'approved') return type;
-  return validApprovals(state, changeRequest).length >= approvalsNeeded(state, requiredRoles) ? 'approved' : 'open';
+  return validApproversOf(state, changeRequest).length >= approvalsNeeded(state, requiredRoles) ? 'approved' : 'open';
 }
 
 /** Sets the time at which the leader next processes the change request. Null cancels the timer. */

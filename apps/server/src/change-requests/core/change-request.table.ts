@@ -4,16 +4,16 @@ import type { ProjectEntity } from '../../projects/project.entity';
 import { projects } from '../../projects/projects.table';
 import { ChangeRequestEntity } from './change-request.entity';
 import { ClosedRequestEntity } from './closed-request.entity';
-import { EndingChangeEntity } from './ending-change.entity';
+import { TemporaryChangeEntity } from './ending-change.entity';
 import { RequestEventEntity } from './request-event.entity';
 import { RequestProjectEntity } from './request-project.entity';
-import { RequestTimeEntity } from './request-time.entity';
+import { RequestTimerEntity } from './request-time.entity';
 import { UndoableChangeEntity } from './undoable-change.entity';
 
 export const changeRequests = defineTable<ChangeRequestEntity>()({
   name: 'change_requests',
   entity: ChangeRequestEntity,
-  firstColumns: [
+  originalColumns: [
     ...(['id', 'projectId', 'role', 'title', 'hash', 'state', 'openedIndex', 'contentIndex'] as const),
     ...(['approvals', 'authors', 'tokenId', 'source', 'publishAt', 'until', 'timeZone'] as const),
     ...(['emergency', 'problem', 'createdAt', 'createdBy', 'modIndex'] as const),
@@ -25,23 +25,23 @@ export const changeRequests = defineTable<ChangeRequestEntity>()({
 export const changeRequestProjects = defineTable<RequestProjectEntity>()({
   name: 'request_projects',
   entity: RequestProjectEntity,
-  firstColumns: ['projectId', 'requestId', 'role', 'modIndex'],
+  originalColumns: ['projectId', 'requestId', 'role', 'modIndex'],
   key: ['projectId', 'requestId'],
   indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
 });
 
-export const changeRequestTimers = defineTable<RequestTimeEntity>()({
+export const changeRequestTimers = defineTable<RequestTimerEntity>()({
   name: 'request_times',
-  entity: RequestTimeEntity,
-  firstColumns: ['at', 'requestId', 'modIndex'],
+  entity: RequestTimerEntity,
+  originalColumns: ['at', 'requestId', 'modIndex'],
   key: ['at', 'requestId'],
   indexes: { byRequest: ['requestId'] },
 });
 
-export const temporaryChanges = defineTable<EndingChangeEntity>()({
+export const temporaryChanges = defineTable<TemporaryChangeEntity>()({
   name: 'ending_changes',
-  entity: EndingChangeEntity,
-  firstColumns: ['projectId', 'key', 'requestId', 'modIndex'],
+  entity: TemporaryChangeEntity,
+  originalColumns: ['projectId', 'key', 'requestId', 'modIndex'],
   key: ['projectId', 'key'],
   indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
 });
@@ -49,7 +49,7 @@ export const temporaryChanges = defineTable<EndingChangeEntity>()({
 export const undoableChanges = defineTable<UndoableChangeEntity>()({
   name: 'undoable_changes',
   entity: UndoableChangeEntity,
-  firstColumns: ['until', 'projectId', 'key', 'version', 'replaced', 'modIndex'],
+  originalColumns: ['until', 'projectId', 'key', 'version', 'replaced', 'modIndex'],
   key: ['until', 'projectId', 'key'],
   unique: { config: ['projectId', 'key'] },
   indexes: { byProject: ['projectId'] },
@@ -88,21 +88,21 @@ export const additionalProjectChangeRequestRef: ReferenceDefinition<RequestProje
   onDelete: 'cascade',
 };
 
-export const timerChangeRequestRef: ReferenceDefinition<RequestTimeEntity, ChangeRequestEntity> = {
+export const timerChangeRequestRef: ReferenceDefinition<RequestTimerEntity, ChangeRequestEntity> = {
   from: changeRequestTimers,
   index: 'byRequest',
   to: changeRequests,
   onDelete: 'cascade',
 };
 
-export const temporaryChangeRequestRef: ReferenceDefinition<EndingChangeEntity, ChangeRequestEntity> = {
+export const temporaryChangeRequestRef: ReferenceDefinition<TemporaryChangeEntity, ChangeRequestEntity> = {
   from: temporaryChanges,
   index: 'byRequest',
   to: changeRequests,
   onDelete: 'cascade',
 };
 
-export const temporaryChangeProjectRef: ReferenceDefinition<EndingChangeEntity, ProjectEntity> = {
+export const temporaryChangeProjectRef: ReferenceDefinition<TemporaryChangeEntity, ProjectEntity> = {
   from: temporaryChanges,
   index: 'byProject',
   to: projects,

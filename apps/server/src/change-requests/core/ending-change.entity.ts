@@ -12,7 +12,7 @@ import { ChangeRequestEntity } from './change-request.entity';
   comment: 'Configs with an active temporary change, and the change request that made it.',
 })
 @Index('ending_changes_by_request', ['requestId'])
-export class EndingChangeEntity {
+export class TemporaryChangeEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })
   @ForeignKey(() => ProjectEntity, {
     name: 'ending_changes_project_fk',

@@ -4,7 +4,7 @@ import { ChangeRequestEntity } from './change-request.entity';
 
 @Entity({ name: 'request_times', comment: 'The timers of change requests, which the leader runs in order of time.' })
 @Index('request_times_by_request', ['requestId'])
-export class RequestTimeEntity {
+export class RequestTimerEntity {
   @PrimaryColumn({ ...timestamp })
   readonly at: string;
 

@@ -58,7 +58,7 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   apply(state, payload, context) {
     const authorization = authorizeChangeset(state, payload, context);
     const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
-    authorization.close?.(applied.items ?? []);
+    authorization.afterWrite?.(applied.items ?? []);
     closeIfReverted(state, payload.reverts, context);
     return applied;
   },

@@ -53,7 +53,7 @@ const consistencyParameters = applyDecorators(
 const indexHeader = {
   'X-Config-Index': { description: 'The log index that the response reflects.', schema: { type: 'integer' as const } },
 };
-export const age = {
+export const ageHeader = {
   'X-Config-Age': {
     description: 'With `consistency=local`: the maximum staleness of the response, in milliseconds.',
     schema: { type: 'integer' as const },
@@ -98,7 +98,7 @@ export function Reads(
       type,
       isArray,
       description: 'OK',
-      headers: { ...indexHeader, ...age, ...(tagged && etagHeader) },
+      headers: { ...indexHeader, ...ageHeader, ...(tagged && etagHeader) },
     }),
     Problems(...commonProblems, ...authProblems, ...readProblems, ...codes),
   );

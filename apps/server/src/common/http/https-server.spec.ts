@@ -2,10 +2,10 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { connect } from 'node:tls';
 import type { ConnectionOptions } from 'node:tls';
-import { anAuthority } from '../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../libs/raft-node/test/a-certificate';
 import { httpsOptions } from './https-server';
 
-const ca = anAuthority('clients');
+const ca = aCertificateAuthority('clients');
 const server = createServer(httpsOptions(ca.issue('127.0.0.1')));
 beforeAll(() => new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve)));
 afterAll(() => new Promise((resolve) => server.close(resolve)));

@@ -22,7 +22,7 @@ interface OpenResponse {
   readonly response: Response;
   readonly startedAt: number;
   /** Whether a `close` listener has been attached to the response. */
-  isAwaited: boolean;
+  hasCloseListener: boolean;
 }
 
 type TrackedResponse = ServerResponse & { [slotKey]?: Slot<OpenResponse> | undefined };
@@ -85,8 +85,8 @@ export class OpenRequests {
    */
   awaitEnd(response: TrackedResponse): void {
     const open = (response[slotKey] ?? this.#add(response)).item;
-    if (open.isAwaited) return;
-    open.isAwaited = true;
+    if (open.hasCloseListener) return;
+    open.hasCloseListener = true;
     if (response.destroyed) return this.#end(response, response.writableFinished);
     // Use `once` so that the listener is removed. If finished responses keep their listener, garbage collection takes
     // 17% of the CPU time instead of 2%.
@@ -127,7 +127,7 @@ export class OpenRequests {
 
   #add(response: TrackedResponse): Slot<OpenResponse> {
     const open = response as Response;
-    const slot = this.#openResponses.add({ response: open, startedAt: performance.now(), isAwaited: false });
+    const slot = this.#openResponses.add({ response: open, startedAt: performance.now(), hasCloseListener: false });
     response[slotKey] = slot;
     if (open.socket === null) this.#queued.add(open);
     if (this.#isStopping) closeAfterResponse(open);

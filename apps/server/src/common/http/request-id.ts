@@ -13,14 +13,14 @@ let counter = randomInt(2 ** 47);
  */
 const newRequestId = (): string => processPrefix + (counter++).toString(16).padStart(12, '0');
 
-export const header = (request: Pick<IncomingMessage, 'headers'>, name: string): string | null => {
+export const readHeader = (request: Pick<IncomingMessage, 'headers'>, name: string): string | null => {
   const value = request.headers[name];
   return typeof value === 'string' ? value : null;
 };
 
 /** Returns the caller's request ID if it is safe for the logs and the audit log, otherwise a new one. */
 export function requestIdOf(request: Pick<IncomingMessage, 'headers'>): string {
-  const provided = header(request, 'x-request-id');
+  const provided = readHeader(request, 'x-request-id');
   return provided !== null && requestIdPattern.test(provided) && !containsCredential(provided)
     ? provided
     : newRequestId();

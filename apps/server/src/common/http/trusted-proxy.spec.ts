@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import express from 'express';
 import type { Request } from 'express';
 import { parseTrustProxy } from '../settings/trust-proxy';
-import { clientAddresses } from './trusted-proxy';
+import { createClientAddressResolver } from './trusted-proxy';
 
 const requestFrom = (remoteAddress: string | undefined, forwarded?: string) =>
   ({
@@ -11,7 +11,7 @@ const requestFrom = (remoteAddress: string | undefined, forwarded?: string) =>
     headers: forwarded === undefined ? {} : { 'x-forwarded-for': forwarded },
   }) as unknown as IncomingMessage;
 
-describe('clientAddresses', () => {
+describe('createClientAddressResolver', () => {
   it.each([
     ['false', '127.0.0.1', '192.0.2.1', '127.0.0.1'],
     ['1', '127.0.0.1', '192.0.2.1', '192.0.2.1'],
@@ -26,7 +26,7 @@ describe('clientAddresses', () => {
     (setting, remote, forwarded, expected) => {
       const trustProxy = parseTrustProxy(setting) ?? false;
       const request = requestFrom(remote, forwarded);
-      expect(clientAddresses(trustProxy)(request)).toBe(expected);
+      expect(createClientAddressResolver(trustProxy)(request)).toBe(expected);
       if (remote === undefined) return;
       const app = express().set('trust proxy', typeof trustProxy === 'object' ? [...trustProxy] : trustProxy);
       expect((Object.assign(Object.create(app.request), request, { app }) as Request).ip).toBe(expected);

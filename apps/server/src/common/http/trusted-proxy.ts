@@ -13,7 +13,7 @@ function compileTrust(trustProxy: Exclude<TrustProxy, false>): TrustPredicate {
 /**
  * Equivalent to Express's `request.secure`: whether the client used TLS, either to this process or to a trusted proxy.
  */
-export function secureRequests(trustProxy: TrustProxy, isTls: boolean): (request: IncomingMessage) => boolean {
+export function createSecureRequestCheck(trustProxy: TrustProxy, isTls: boolean): (request: IncomingMessage) => boolean {
   if (trustProxy === false) return () => isTls;
   const isTrusted = compileTrust(trustProxy);
   return ({ headers, socket }) => {
@@ -24,7 +24,7 @@ export function secureRequests(trustProxy: TrustProxy, isTls: boolean): (request
 }
 
 /** Equivalent to Express's `request.ip`: the client's address according to TRUST_PROXY. */
-export function clientAddresses(trustProxy: TrustProxy): (request: IncomingMessage) => string {
+export function createClientAddressResolver(trustProxy: TrustProxy): (request: IncomingMessage) => string {
   if (trustProxy === false) return ({ socket }) => socket.remoteAddress ?? '';
   const isTrusted = compileTrust(trustProxy);
   // A closed socket no longer has a remote address.

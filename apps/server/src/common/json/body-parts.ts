@@ -27,7 +27,7 @@ export interface ReadBodyRequest extends ParseLimits {
 }
 
 /** The name of the only nested object that may hold long arrays, as a body may: a change request's `promotion`. */
-export const nestedBody = 'promotion';
+export const nestedBodyField = 'promotion';
 
 const targetPartLength = 32 * 1024;
 /** More fields than any route accepts. */
@@ -52,7 +52,7 @@ function splitFields(body: JsonObject, pointer: string): readonly BodyField[] {
   return fields.map(([name, value]): BodyField => {
     if (name === 'content') return { kind: 'content', name, text: jsonText(value) };
     if (isJsonArray(value)) return { kind: 'list', name, parts: [...listParts(value)] };
-    if (pointer === '' && name === nestedBody && isJsonObject(value))
+    if (pointer === '' && name === nestedBodyField && isJsonObject(value))
       return { kind: 'object', name, fields: splitFields(value, `/${name}`) };
     return { kind: 'value', name, text: jsonText(dropIfOversized(value)) };
   });

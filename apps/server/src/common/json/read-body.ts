@@ -8,7 +8,7 @@ import {
 } from '@config-guardian/values';
 import { ErrorList } from '../problems/input-errors';
 import { Rejected, reject } from '../problems/rejected';
-import { type ReadBodyRequest, nestedBody } from './body-parts';
+import { type ReadBodyRequest, nestedBodyField } from './body-parts';
 import { parseReceived } from './received-json';
 import { appendShortened } from './shortened-pointers';
 
@@ -55,7 +55,7 @@ export function readBody({ bytes, ...limits }: ReadBodyRequest): JsonValue {
 function requireShortLists(body: JsonValue, pointer = ''): void {
   if (!isJsonObject(body)) return;
   for (const [name, value] of Object.entries(body)) {
-    if (pointer === '' && name === nestedBody) requireShortLists(value, `/${name}`);
+    if (pointer === '' && name === nestedBodyField) requireShortLists(value, `/${name}`);
     if (name === 'content' || !isJsonArray(value) || value.length <= maxListItems) continue;
     const message = `has ${value.length} items, but the limit is ${maxListItems}`;
     throw new Rejected('payload-too-large', { errors: [{ pointer: appendShortened(pointer, name), message }] });

@@ -12,7 +12,7 @@ export function appendShortened(pointer: string, token: string | number): string
 
 export interface ValueLocation {
   /** Offset of the value's first character. */
-  readonly at: number;
+  readonly offset: number;
   /** Shortened, as in error messages. */
   readonly pointer: string;
   /** The top-level field or index that contains the value; undefined for the root. */
@@ -46,7 +46,7 @@ export function* findValues(text: string, matches: (offset: number) => boolean):
         offset = end;
         continue;
       }
-      if (matches(offset)) yield { at: offset, pointer: currentPointer(), topLevel: openContainers[0]?.token };
+      if (matches(offset)) yield { offset, pointer: currentPointer(), topLevel: openContainers[0]?.token };
       if (char === '{' || char === '[')
         openContainers.push({ pointer: currentPointer(), isArray: char === '[', token: 0 });
       offset = end - 1;

@@ -48,7 +48,7 @@ export class ErrorList<E extends InputError = InputError> {
   }
 
   /** Returns the errors for a caller that stopped validating because the list is full. The last entry reports that. */
-  toUnfinishedArray(): readonly (E | InputError)[] {
+  toTruncatedArray(): readonly (E | InputError)[] {
     return [...this.#errors.slice(0, maxErrors - 1), stoppedEarlyError];
   }
 }

@@ -1,7 +1,7 @@
 import type { Problem } from './problem';
 
 /** Requests that are too large or too frequent, or whose content cannot be processed. */
-export const unacceptableProblems = {
+export const unprocessableProblems = {
   'payload-too-large': {
     status: 413,
     title: 'Request body too large',

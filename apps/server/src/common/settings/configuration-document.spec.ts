@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { configurationDocument } from './configuration-document';
+import { renderConfigurationDocument } from './configuration-document';
 import { settingDefinitions } from './settings';
 import type { Setting } from './setting';
 
@@ -10,11 +10,11 @@ const allSettings: readonly Setting<unknown>[] = Object.values(settingDefinition
 
 describe('the configuration reference', () => {
   it('is up to date (regenerate with npm run generate -- configuration)', () => {
-    expect(configurationDocument()).toBe(readText('docs/reference/configuration.md'));
+    expect(renderConfigurationDocument()).toBe(readText('docs/reference/configuration.md'));
   });
 
   it('lists every variable exactly once', () => {
-    const documented = [...configurationDocument().matchAll(/^\| `([A-Z_\d]+)` /gm)].map(([, name]) => name);
+    const documented = [...renderConfigurationDocument().matchAll(/^\| `([A-Z_\d]+)` /gm)].map(([, name]) => name);
     expect(documented.sort()).toEqual(allSettings.map(({ name }) => name).sort());
   });
 });

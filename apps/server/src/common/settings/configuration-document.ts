@@ -100,7 +100,7 @@ const sections: Readonly<Record<string, readonly SettingName[]>> = {
 };
 
 /** Renders the configuration reference as Markdown. */
-export function configurationDocument(): string {
+export function renderConfigurationDocument(): string {
   const rendered = Object.entries(sections).map(([title, names]) => renderSection(title, names));
   return [introduction, ...rendered].join('\n');
 }

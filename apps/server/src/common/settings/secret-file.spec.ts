@@ -1,7 +1,7 @@
 import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { secretFile } from './secret-file';
+import { readOrCreateSecret } from './secret-file';
 import { InvalidSettingError } from './setting';
 
 describe('secretFile', () => {
@@ -13,8 +13,8 @@ describe('secretFile', () => {
   const modeOf = (): number => statSync(path).mode & 0o777;
 
   it('creates the file once, readable only by its owner', () => {
-    expect(secretFile(path, 4, () => 'first')).toBe('first');
-    expect(secretFile(path, 4, () => 'second')).toBe('first');
+    expect(readOrCreateSecret(path, 4, () => 'first')).toBe('first');
+    expect(readOrCreateSecret(path, 4, () => 'second')).toBe('first');
     expect(modeOf()).toBe(0o600);
   });
 
@@ -22,7 +22,7 @@ describe('secretFile', () => {
     'rejects an empty or truncated file by name and leaves it unchanged: %j',
     (text) => {
       writeFileSync(path, text, { mode: 0o600 });
-      const readSecret = () => secretFile(path, 32, () => 'n'.repeat(32));
+      const readSecret = () => readOrCreateSecret(path, 32, () => 'n'.repeat(32));
       expect(readSecret).toThrow(InvalidSettingError);
       expect(readSecret).toThrow(path);
       expect(readSecret).toThrow('at least 32 characters');
@@ -33,7 +33,7 @@ describe('secretFile', () => {
   it.each([0o644, 0o640, 0o604])('changes mode %o to 600', (mode) => {
     writeFileSync(path, 'kept');
     chmodSync(path, mode);
-    expect(secretFile(path, 4, () => 'new')).toBe('kept');
+    expect(readOrCreateSecret(path, 4, () => 'new')).toBe('kept');
     expect(modeOf()).toBe(0o600);
   });
 });

@@ -17,7 +17,7 @@ import { InvalidSettingError } from './setting';
  * Reads the secret from a file with mode 0600, creating it atomically and durably on the first call. A secret shorter
  * than `minCharacters` was emptied or truncated, and is rejected because generating a new one would hide the damage.
  */
-export function secretFile(path: string, minCharacters: number, generate: () => string): string {
+export function readOrCreateSecret(path: string, minCharacters: number, generate: () => string): string {
   const existing = readSecret(path, minCharacters);
   if (existing !== undefined) return existing;
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { anAuthority } from '../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../libs/raft-node/test/a-certificate';
 import { parseSettings } from './settings';
 
 describe('a secret from NAME_FILE', () => {
@@ -37,7 +37,7 @@ describe('CORS_ORIGINS', () => {
 
 describe('REDIS_TLS_CA', () => {
   const REDIS_URL = 'rediss://127.0.0.1:6379';
-  const { ca, issue } = anAuthority('redis');
+  const { ca, issue } = aCertificateAuthority('redis');
 
   it('accepts only complete certificates', () => {
     expect(parseSettings({ REDIS_URL, REDIS_TLS_CA: ca }).redisTlsCa).toBe(ca);

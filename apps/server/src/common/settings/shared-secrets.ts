@@ -1,7 +1,7 @@
 import { createHash, createHmac, hkdfSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import type { Settings, JwtSecret } from './settings';
-import { secretFile } from './secret-file';
+import { readOrCreateSecret } from './secret-file';
 
 /** The same minimum as for JWT_SECRETS. */
 const minSecretLength = 32;
@@ -22,7 +22,7 @@ function deriveSecret(clusterSecret: string): JwtSecret {
 function ensureSecret(path: string): JwtSecret {
   return withKeyId(
     'generated',
-    secretFile(path, minSecretLength, () => randomBytes(32).toString('base64url')),
+    readOrCreateSecret(path, minSecretLength, () => randomBytes(32).toString('base64url')),
   );
 }
 

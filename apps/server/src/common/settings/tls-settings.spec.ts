@@ -1,7 +1,7 @@
-import { anAuthority } from '../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../libs/raft-node/test/a-certificate';
 import { parseSettings } from './settings';
 
-const { issue, ca } = anAuthority('clients');
+const { issue, ca } = aCertificateAuthority('clients');
 const [{ cert, key }, other] = [issue('127.0.0.1'), issue('127.0.0.1')];
 const corruptCa = ca.replace(/\n.*\n/, '\nAAAA\n');
 

@@ -1,9 +1,9 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { anAuthority } from '../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../libs/raft-node/test/a-certificate';
 import { parseSettings } from '../settings/settings';
 import { Certificates, requireValidPeerCertificate } from './certificates';
 
-const [peers, others] = [anAuthority('the peers'), anAuthority('others')];
+const [peers, others] = [aCertificateAuthority('the peers'), aCertificateAuthority('others')];
 const host = '127.0.0.1';
 const expired = { until: '20210101000000Z' };
 const notYetValid = { from: '20980101000000Z' };

@@ -1,12 +1,12 @@
 import { mkdtempSync, renameSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { anAuthority } from '../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../libs/raft-node/test/a-certificate';
 import { eventually } from '../../../../../test/support/eventually';
 import type { KeyPair } from './key-pair';
 import { ReloadingKeyPair } from './reloading-key-pair';
 
-const authority = anAuthority('the cluster');
+const authority = aCertificateAuthority('the cluster');
 const host = '127.0.0.1';
 const firstHalf = (text: string): string => text.slice(0, text.length / 2);
 
@@ -63,7 +63,7 @@ describe('ReloadingKeyPair', () => {
   });
 
   it('supports rotating the CA through a bundle of old and new', async () => {
-    const other = anAuthority('the next one');
+    const other = aCertificateAuthority('the next one');
     replaceFile('ca', first.ca + other.ca);
     await keyPair.reload();
     replaceFiles(other.issue(host));
@@ -82,8 +82,8 @@ describe('ReloadingKeyPair', () => {
     ['a key that is only a newline', { key: '\n' }],
     ['half a certificate', { cert: firstHalf(next.cert), key: next.key }],
     ['half a key', { cert: next.cert, key: firstHalf(next.key) }],
-    ['half a CA certificate', { ca: firstHalf(anAuthority('x').ca) }],
-    ['a CA bundle with a truncated certificate', { ca: first.ca + firstHalf(anAuthority('x').ca) }],
+    ['half a CA certificate', { ca: firstHalf(aCertificateAuthority('x').ca) }],
+    ['a CA bundle with a truncated certificate', { ca: first.ca + firstHalf(aCertificateAuthority('x').ca) }],
     ['a truncated chain', { cert: first.cert + firstHalf(authority.ca) }],
     ['data that is not PEM', { cert: '{"no": "certificate"}', key: 'nor key' }],
   ])('keeps the current pair and logs one error when it is replaced by %s', async (_label, pair) => {

@@ -7,7 +7,7 @@ import type { KeyPair } from './key-pair';
 import { expiryOf, findKeyPairProblem, findValidityProblem } from './key-pair';
 import type { Pem } from '../settings/pem';
 
-export type PemParts = { readonly [Part in keyof KeyPair]: Pem };
+export type PemSources = { readonly [Part in keyof KeyPair]: Pem };
 
 export interface ReloadLog {
   info(text: string): void;
@@ -38,7 +38,7 @@ export class ReloadingKeyPair {
 
   constructor(
     private readonly name: string,
-    private readonly sources: PemParts,
+    private readonly sources: PemSources,
     private readonly logger: ReloadLog,
     private readonly missingGraceMs = 5_000,
   ) {

@@ -5,7 +5,7 @@ import type { OptionalNote } from '../../consensus/command-note';
 import { projectRole } from '../../roles/roles.permissions';
 import type { BaseVersionField } from '../config-base.rules';
 import { configDeleted } from '../config.events';
-import { appendRevision, configSubject, requireConfig, requireKnownVersion, withEmergencyNote } from '../config.rules';
+import { appendRevision, configSubject, requireConfig, requireConfigPrecondition, withEmergencyNote } from '../config.rules';
 import { configs, configTombstones } from '../configs.table';
 
 export interface DeleteConfig extends Precondition, OptionalNote, BaseVersionField, EmergencyFields {
@@ -24,7 +24,7 @@ export const deleteConfig = defineCommand<DeleteConfig, ConfigDeletion>({
   apply(state, payload, context) {
     const { projectId, key } = payload;
     const config = requireConfig(state, projectId, key);
-    requireKnownVersion(config, payload);
+    requireConfigPrecondition(config, payload);
     const version = config.version + 1;
     state.of(configs).delete(projectId, key);
     state.of(configTombstones).put({ projectId, key, lastVersion: version, modIndex: context.index });

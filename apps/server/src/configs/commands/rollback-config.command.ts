@@ -10,7 +10,7 @@ import {
   configSummary,
   putNextVersion,
   requireConfig,
-  requireKnownVersion,
+  requireConfigPrecondition,
   withEmergencyNote,
 } from '../config.rules';
 
@@ -29,7 +29,7 @@ export const rollbackConfig = defineCommand<RollbackConfig, ConfigSummary>({
   apply(state, payload, context) {
     const { projectId, key, targetVersion, schemaId } = payload;
     const before = requireConfig(state, projectId, key);
-    requireKnownVersion(before, payload);
+    requireConfigPrecondition(before, payload);
     if (targetVersion > before.version) reject('revision-not-found');
     if (schemaId !== before.schemaId) reject('schema-changed');
     const config = putNextVersion(state, before, payload, context);

@@ -11,7 +11,7 @@ import {
   configSummary,
   putNextVersion,
   requireConfig,
-  requireKnownVersion,
+  requireConfigPrecondition,
   withEmergencyNote,
 } from '../config.rules';
 
@@ -32,7 +32,7 @@ export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
   apply(state, payload, context: AuthorizedContext) {
     const { projectId, key, schemaId, namesSchema } = payload;
     const before = requireConfig(state, projectId, key);
-    requireKnownVersion(before, payload);
+    requireConfigPrecondition(before, payload);
     if (schemaId !== before.schemaId) {
       if (!namesSchema) reject('schema-changed');
       // Expiry runs as the system, so skip the role check: the author may have left.

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { notAfter } from '../../audit/audit-filter.rules';
+import { toUpperBound } from '../../audit/audit-filter.rules';
 import { isTimestampMessage } from '../../audit/is-timestamp';
 import { parseRfc3339 } from '../../audit/rfc3339';
 import type { Deadline } from '../../common/deadline';
@@ -58,7 +58,7 @@ export class PointInTimeResolver {
     const timestamp = parseRfc3339(text) ?? fail(isTimestampMessage);
     const { now } = this.consensus;
     if (timestamp.epochMs > now) fail(`must not be in the future (the current time is ${new Date(now).toISOString()})`);
-    const at = notAfter(timestamp);
+    const at = toUpperBound(timestamp);
     const { appliedIndex } = this.consensus;
     const [row] = await this.history.at(appliedIndex, deadline, (transaction) =>
       transaction.query<{ index: string; deleted: string[] }[]>(pointInTimeSql, [at, projectId, after, maxDeletedKeys]),
@@ -75,7 +75,7 @@ export class PointInTimeResolver {
   indexBefore(text: string, { deadline }: Pick<RequestContext, 'deadline'>): Promise<number> {
     const { epochMs, nanoseconds } = parseRfc3339(text) ?? { epochMs: 0, nanoseconds: 0 };
     const lastEpochMs = nanoseconds > 0 ? epochMs : epochMs - 1;
-    return this.#lastIndexAt(notAfter({ epochMs: lastEpochMs, nanoseconds: 0 }), deadline);
+    return this.#lastIndexAt(toUpperBound({ epochMs: lastEpochMs, nanoseconds: 0 }), deadline);
   }
 
   async #lastIndexAt(at: string, deadline: Deadline): Promise<number> {

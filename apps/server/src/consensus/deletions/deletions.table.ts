@@ -5,6 +5,6 @@ import { DeletionEntity } from './deletion.entity';
 export const deletions = defineTable<DeletionEntity>()({
   name: 'deletions',
   entity: DeletionEntity,
-  firstColumns: ['id', 'kind', 'name', 'withId', 'deletedAt', 'deletedBy', 'restorableUntil', 'modIndex'],
+  originalColumns: ['id', 'kind', 'name', 'withId', 'deletedAt', 'deletedBy', 'restorableUntil', 'modIndex'],
   key: ['id'],
 });

@@ -34,7 +34,7 @@ describe('LogBootstrap without data, peers or a cluster to join', () => {
   let readiness: Readiness;
   const startup = new AbortController();
   const find = () =>
-    new LogBootstrap(one.environment, one.network, readiness, logger).find(join(directory.path, 'log'), startup.signal);
+    new LogBootstrap(one.environment, one.network, readiness, logger).findInitialLog(join(directory.path, 'log'), startup.signal);
 
   beforeEach(async () => {
     one = await aNode('node-1');
@@ -79,7 +79,7 @@ describe('LogBootstrap without data, peers or a cluster to join', () => {
       const connected = new Promise<unknown>((resolve) => one.network.onPeer(resolve));
       two.network.transport?.setPeers(new Map([['node-1', one.address]]));
       await connected;
-      const initialLog = bootstrap.find(join(directory.path, 'log'), startup.signal);
+      const initialLog = bootstrap.findInitialLog(join(directory.path, 'log'), startup.signal);
       await reported;
       startup.abort();
       await expect(initialLog).rejects.toThrow();

@@ -60,7 +60,7 @@ export class LogBootstrap {
    * Returns the initial contents of the log, or undefined if the log already exists. Rejects with FormationError if
    * this node must not join.
    */
-  async find(logDirectory: string, signal: AbortSignal): Promise<InitialLog | undefined> {
+  async findInitialLog(logDirectory: string, signal: AbortSignal): Promise<InitialLog | undefined> {
     const { nodeId, clusterPeers } = this.settings;
     if (logExists(logDirectory)) return undefined;
     const transport = this.network.transport;

@@ -57,7 +57,7 @@ export class PeerNetwork {
     try {
       await this.transport?.start({
         onMessage: (message, from) => this.#logHandlers?.onMessage(message, from),
-        onRequest: (method, body, from) => this.answer(method, body, from),
+        onRequest: (method, body, from) => this.handleRequest(method, body, from),
         onUnreachable: (nodeId) => this.#logHandlers?.onUnreachable(nodeId),
         onPeer: (peer) => this.announcePeer(peer),
         onForeignPeer: (peer) => this.#foreignPeerListener(peer),
@@ -111,10 +111,10 @@ export class PeerNetwork {
     method: string,
     body: unknown,
     timeoutMs: number,
-  ): Promise<{ readonly from: PeerIdentity; readonly answer: Response }> {
+  ): Promise<{ readonly from: PeerIdentity; readonly response: Response }> {
     const pending = this.transport?.requestAt(address, method, encodeJson(body), { timeoutMs });
     const response = (await pending) ?? throwNoPeers();
-    return { from: response.from, answer: decodeJson(response.body) as Response };
+    return { from: response.from, response: decodeJson(response.body) as Response };
   }
 
   stats(): TransportStats | undefined {
@@ -130,7 +130,7 @@ export class PeerNetwork {
     for (const listener of this.#listeners) listener(peer);
   }
 
-  async answer(method: string, body: Uint8Array, from: PeerIdentity): Promise<Uint8Array> {
+  async handleRequest(method: string, body: Uint8Array, from: PeerIdentity): Promise<Uint8Array> {
     const handler = this.#methods.get(method);
     if (handler) return encodeJson((await handler(decodeJson(body), from)) ?? {});
     if (!this.#logHandlers) throw new PeerError('not-ready', `${this.#identity.nodeId} is starting`);

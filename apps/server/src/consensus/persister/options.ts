@@ -30,15 +30,15 @@ export interface PersisterOptions {
    * How long a batch may accumulate. It is sent earlier if a caller is waiting for its rows, or once it has
    * `batchTargetEntries` entries.
    */
-  readonly gatherMs: number;
-  readonly gatherEntries: number;
+  readonly batchDelayMs: number;
+  readonly batchTargetEntries: number;
   /** The maximum time from a commit to the next synchronous commit. */
   readonly syncIntervalMs: number;
   /** Backoff while the database is unavailable. The delay doubles on each attempt, and half of it is random jitter. */
-  readonly firstPauseMs: number;
-  readonly longestPauseMs: number;
+  readonly initialBackoffMs: number;
+  readonly maxBackoffMs: number;
   /** How many times in a row a reachable server may reject the same batch before this node gives up. */
-  readonly maxRefusals: number;
+  readonly maxRejections: number;
   /** How long `stop` may wait for the database. */
   readonly stopTimeoutMs: number;
   /** Called once if the node's state and its database have diverged, or if the database can never store the state. */
@@ -68,12 +68,12 @@ export const persisterDefaults = {
   blockedAfterMs: 1_000,
   maxBatchRows: 4_000,
   maxBatchBytes: 8 * 1024 ** 2,
-  gatherMs: 200,
-  gatherEntries: 1_000,
+  batchDelayMs: 200,
+  batchTargetEntries: 1_000,
   syncIntervalMs: 200,
-  firstPauseMs: 50,
-  longestPauseMs: 5_000,
-  maxRefusals: 30,
+  initialBackoffMs: 50,
+  maxBackoffMs: 5_000,
+  maxRejections: 30,
   stopTimeoutMs: 2_000,
   onBatch: (): void => undefined,
   clock,

@@ -3,7 +3,7 @@ import { layoutOf } from '../../database/table-layout';
 import type { PendingRow } from './queue';
 import { findUnstorableValue } from './storable';
 import { PersisterTable } from './table';
-import type { Applied } from '../state-machine';
+import type { AppliedEntry } from '../state-machine';
 import type { RowChange } from '../state/transaction';
 import type { TableDefinition } from '../state/table-definition';
 
@@ -20,7 +20,7 @@ export class PendingRows {
     );
   }
 
-  of(applied: readonly Applied[]): { readonly rows: readonly PendingRow[]; readonly bytes: number } {
+  of(applied: readonly AppliedEntry[]): { readonly rows: readonly PendingRow[]; readonly bytes: number } {
     const rows = applied.flatMap(({ changes }) => changes.map((change) => this.#toPendingRow(change)));
     return {
       rows,

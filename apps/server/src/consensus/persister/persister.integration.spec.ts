@@ -124,7 +124,7 @@ describe('Persister', () => {
   it('commits synchronously within the interval and reports the durable index', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 30 });
     const index = node.change(baseRows);
-    await eventually(() => node.durable.includes(index));
+    await eventually(() => node.durableIndexes.includes(index));
     expect(node.persister.status()).toMatchObject({
       flushedIndex: index,
       durableIndex: index,
@@ -137,12 +137,12 @@ describe('Persister', () => {
   it('keeps written rows in memory until a synchronous commit', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
     node.change({});
-    await eventually(() => node.durable.length === 1);
+    await eventually(() => node.durableIndexes.length === 1);
     node.change(baseRows);
     await node.flush();
     expect(node.persister.status()).toMatchObject({ durableIndex: 1, flushedIndex: 2, pendingEntries: 1 });
     node.persister.sync();
-    await eventually(() => node.durable.includes(2));
+    await eventually(() => node.durableIndexes.includes(2));
     expect(node.persister.status()).toMatchObject({ durableIndex: 2, pendingEntries: 0 });
     await node.persister.stop();
   });
@@ -173,7 +173,7 @@ describe('Persister', () => {
   });
 
   it('resumes without loss or duplicates when its connection is terminated repeatedly', async () => {
-    const node = await PersistedNode.boot(dataSource, { gatherMs: 0 });
+    const node = await PersistedNode.boot(dataSource, { batchDelayMs: 0 });
     node.change(baseRows);
     for (let n = 0; n < 400; n++) {
       await node.persister.ready();
@@ -224,7 +224,7 @@ describe('Persister', () => {
   it('halts the node when the database has lost rows that are no longer in memory', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 1 });
     const index = node.change(baseRows, {});
-    await eventually(() => node.durable.includes(index));
+    await eventually(() => node.durableIndexes.includes(index));
     await dataSource.query('UPDATE raft_meta SET applied_index = 1');
     await endPersisterSessions();
     expect((await node.fatal).message).toMatch(/rolled back to index 1, below 2.*recovers from its log/s);
@@ -243,7 +243,7 @@ describe('Persister', () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
     const index = node.change(baseRows);
     await node.persister.stop();
-    expect(node.durable.at(-1)).toBe(index);
+    expect(node.durableIndexes.at(-1)).toBe(index);
     const restarted = await PersistedNode.boot(dataSource, {}, node.entries);
     expect(restarted.machine.hash).toBe(node.machine.hash);
     await restarted.persister.stop();

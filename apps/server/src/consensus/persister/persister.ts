@@ -11,7 +11,7 @@ import { PersisterQueue } from './queue';
 import { PersisterRetries } from './retries';
 import { StallTimer } from './stall-timer';
 import { Alarm, ConditionVariable, orTimeout } from './waiters';
-import type { Applied, StatePosition } from '../state-machine';
+import type { AppliedEntry, StatePosition } from '../state-machine';
 import type { RowChange } from '../state/transaction';
 import type { TableDefinition } from '../state/table-definition';
 
@@ -78,7 +78,7 @@ export class Persister {
    * Queues the changes of the next entries. `position` is the state's position after the last entry. Throws without
    * queuing anything if a row can never be stored, in which case the node must halt.
    */
-  enqueue(applied: readonly Applied[], position: StatePosition, membership: string): void {
+  enqueue(applied: readonly AppliedEntry[], position: StatePosition, membership: string): void {
     if (applied.length === 0) return;
     const nextIndex = this.#queue.lastIndex + 1;
     if (applied[0]?.index !== nextIndex || position.index !== nextIndex + applied.length - 1) {
@@ -193,7 +193,7 @@ export class Persister {
   /** Resolves with true once the persister is stopping and everything has been written. */
   async #writeUntilStopped(session: DatabaseSession): Promise<boolean> {
     while (!this.#isAborted) {
-      if (session.lost) throw session.lost;
+      if (session.connectionError) throw session.connectionError;
       await this.#waitForBatch();
       const msUntilSync = this.#msUntilSync();
       const groups = this.#queue.next(this.#batchRowLimit, this.#options.maxBatchBytes);
@@ -219,7 +219,7 @@ export class Persister {
 
   /** Waits for a batch to accumulate, because round trips cost more than rows. */
   async #waitForBatch(): Promise<void> {
-    const { gatherMs, gatherEntries, clock } = this.#options;
+    const { batchDelayMs: gatherMs, batchTargetEntries: gatherEntries, clock } = this.#options;
     const [unsent, pauseMs] = [this.#queue.unsentEntries, this.#batchStartedAtMs + gatherMs - clock.monotonic()];
     if (pauseMs <= 0 || this.#flushWaiters.size > 0 || this.#isSyncRequested || this.#isStopping) return;
     if (unsent > 0 && unsent < gatherEntries) await this.#batchAlarm.sleep(pauseMs);
@@ -232,9 +232,9 @@ export class Persister {
     this.#session = session;
     const index = await readAppliedIndex(session);
     if (index === undefined || index > this.#queue.lastIndex) throw new ForeignWriteError(this.#queue.sentIndex);
-    if (index < this.#queue.floor) {
+    if (index < this.#queue.baseIndex) {
       throw new Error(
-        `the database has rolled back to index ${index}, below ${this.#queue.floor}, the oldest index that this ` +
+        `the database has rolled back to index ${index}, below ${this.#queue.baseIndex}, the oldest index that this ` +
           'node can rewrite from memory: this node will stop, and recovers from its log on restart',
       );
     }
@@ -275,7 +275,7 @@ export class Persister {
   }
 
   get #isConnected(): boolean {
-    return this.#hasResumed && this.#session?.lost === undefined;
+    return this.#hasResumed && this.#session?.connectionError === undefined;
   }
 
   #isFull(fraction = 1): boolean {

@@ -36,7 +36,7 @@ export class PersisterQueue {
     this.#baseIndex = index;
   }
 
-  get floor(): number {
+  get baseIndex(): number {
     return this.#baseIndex;
   }
 

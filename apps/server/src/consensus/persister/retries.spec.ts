@@ -3,7 +3,7 @@ import { PersisterRetries } from './retries';
 
 const withCode = (code: string, message = 'server error'): Error => Object.assign(new Error(message), { code });
 const deadlock = withCode('40P01', 'deadlock detected');
-const { maxRefusals } = persisterDefaults;
+const { maxRejections } = persisterDefaults;
 
 /** Records the same failure `count` times and returns each result's message. */
 const failRepeatedly = (retries: PersisterRetries, error: Error, count: number): (string | undefined)[] =>
@@ -13,8 +13,8 @@ const allRetried = (count: number): undefined[] => Array.from({ length: count },
 describe('PersisterRetries', () => {
   it('gives up after a reachable server rejects a batch 30 times in a row', () => {
     const retries = new PersisterRetries(persisterDefaults);
-    expect(maxRefusals).toBe(30);
-    expect(failRepeatedly(retries, deadlock, maxRefusals - 1)).toEqual(allRetried(maxRefusals - 1));
+    expect(maxRejections).toBe(30);
+    expect(failRepeatedly(retries, deadlock, maxRejections - 1)).toEqual(allRetried(maxRejections - 1));
     const last = retries.recordFailure(deadlock);
     expect(last?.message).toBe('the database rejected the same batch 30 times in a row: deadlock detected');
     expect(last?.cause).toBe(deadlock);
@@ -22,9 +22,9 @@ describe('PersisterRetries', () => {
 
   it('resets the count after a success', () => {
     const retries = new PersisterRetries(persisterDefaults);
-    failRepeatedly(retries, deadlock, maxRefusals - 1);
+    failRepeatedly(retries, deadlock, maxRejections - 1);
     retries.reset();
-    expect(failRepeatedly(retries, deadlock, maxRefusals - 1)).toEqual(allRetried(maxRefusals - 1));
+    expect(failRepeatedly(retries, deadlock, maxRejections - 1)).toEqual(allRetried(maxRejections - 1));
     expect(retries.recordFailure(deadlock)).toBeInstanceOf(Error);
   });
 
@@ -36,9 +36,9 @@ describe('PersisterRetries', () => {
     ['is out of disk space', withCode('53100')],
   ])('retries forever while the database %s, without changing the count', (_what, outage) => {
     const retries = new PersisterRetries(persisterDefaults);
-    failRepeatedly(retries, deadlock, maxRefusals - 1);
-    expect(failRepeatedly(retries, outage, 3 * maxRefusals)).toEqual(allRetried(3 * maxRefusals));
-    expect(retries.recordFailure(deadlock)?.message).toContain(`${maxRefusals} times in a row`);
+    failRepeatedly(retries, deadlock, maxRejections - 1);
+    expect(failRepeatedly(retries, outage, 3 * maxRejections)).toEqual(allRetried(3 * maxRejections));
+    expect(retries.recordFailure(deadlock)?.message).toContain(`${maxRejections} times in a row`);
   });
 
   it('does not retry a permanent error, and leaves values out of its message', () => {

@@ -3,7 +3,7 @@ import { errorText, isServerResponse, isTransient } from '../../database/transie
 import type { PersisterOptions } from './options';
 import { Alarm } from './waiters';
 
-type RetryOptions = Pick<PersisterOptions, 'firstPauseMs' | 'longestPauseMs' | 'maxRefusals' | 'clock' | 'random'>;
+type RetryOptions = Pick<PersisterOptions, 'initialBackoffMs' | 'maxBackoffMs' | 'maxRejections' | 'clock' | 'random'>;
 
 /** The retry policy: wait indefinitely for an unavailable database, but give up on one that keeps rejecting a batch. */
 export class PersisterRetries {
@@ -23,14 +23,14 @@ export class PersisterRetries {
   /** Records a failure. Returns the error to give up with, or undefined if the write should be retried. */
   recordFailure(error: unknown): Error | undefined {
     if (!isTransient(error)) return toPermanentError(error);
-    if (!isServerResponse(error) || ++this.#rejections < this.options.maxRefusals) return undefined;
+    if (!isServerResponse(error) || ++this.#rejections < this.options.maxRejections) return undefined;
     const text = `the database rejected the same batch ${this.#rejections} times in a row: ${errorText(error)}`;
     return new Error(text, { cause: error });
   }
 
   /** Half of the pause is random jitter, so that nodes that lost a database together do not all reconnect at once. */
   async pause(): Promise<void> {
-    const { firstPauseMs, longestPauseMs } = this.options;
+    const { initialBackoffMs: firstPauseMs, maxBackoffMs: longestPauseMs } = this.options;
     this.#backoffMs = Math.min(longestPauseMs, Math.max(firstPauseMs, this.#backoffMs * 2));
     await this.#alarm.sleep(this.#backoffMs * (0.5 + this.options.random() / 2));
   }

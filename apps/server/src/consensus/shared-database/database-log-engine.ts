@@ -1,4 +1,4 @@
-import { LogMoved, openDatabaseLog, replaceDatabaseLog } from '@config-guardian/database-log';
+import { LogHeadMoved, openDatabaseLog, replaceDatabaseLog } from '@config-guardian/database-log';
 import { asCommitted } from '@config-guardian/raft-node';
 import type { LogContinuation } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
@@ -9,9 +9,9 @@ import { reject } from '../../common/problems/rejected';
 import { CommandRegistry } from '../command.registry';
 import { CONSENSUS_OPTIONS } from '../consensus.options';
 import type { ConsensusOptions } from '../consensus.options';
-import type { LogEngine, NodeParts, OpenedNode } from '../log-engine';
+import type { LogEngine, EngineDependencies, OpenedNode } from '../log-engine';
 import { PeerNetwork } from '../peers/peer-network';
-import type { Applied } from '../state-machine';
+import type { AppliedEntry } from '../state-machine';
 import { readClusterId, SharedState } from './shared-state';
 
 /** Returns the same connection settings as the data source's pool. */
@@ -48,23 +48,23 @@ export class DatabaseLogEngine implements LogEngine {
     private readonly logger: PinoLogger,
   ) {}
 
-  async open(dataSource: DataSource, dependencies: NodeParts): Promise<OpenedNode> {
+  async open(dataSource: DataSource, dependencies: EngineDependencies): Promise<OpenedNode> {
     const { onFatal, windowLength } = this.options;
     const { exposedIndex, onBehind, hashCheckpoints, observed } = dependencies;
     this.#resetPool ??= createPoolReset(dataSource);
     const opened: { state?: SharedState } = {};
-    const log = await openDatabaseLog<Applied>({
+    const log = await openDatabaseLog<AppliedEntry>({
       connection: connectionOf(dataSource),
-      clusterOfTables: await readClusterId(dataSource),
+      storedStateClusterId: await readClusterId(dataSource),
       replica: this.network.identity,
       exposedIndex,
       onFatal,
       onBehind,
-      onOtherPrimary: () => {
+      onPrimaryChanged: () => {
         this.#resetPool?.();
         opened.state?.persister.reconnect();
       },
-      answer: (method, body, from) => this.network.answer(method, body, from),
+      handleRequest: (method, body, from) => this.network.handleRequest(method, body, from),
       onPeer: (peer) => this.network.announcePeer(peer),
       onWarning: (message) => this.logger.warn(message),
     });
@@ -95,7 +95,7 @@ export class DatabaseLogEngine implements LogEngine {
     try {
       return await replaceDatabaseLog(connectionOf(dataSource), next, lastIndex, install);
     } catch (error) {
-      if (!(error instanceof LogMoved)) throw error;
+      if (!(error instanceof LogHeadMoved)) throw error;
       return reject('overloaded', {
         detail: `Another replica wrote in the meantime: ${error.message}.`,
         retryAfterSeconds: 1,

@@ -15,8 +15,8 @@ const clusterId = 'cluster';
 
 /** A replica whose log never fails. */
 class Replica {
-  readonly fatal: Error[] = [];
-  readonly behind: string[] = [];
+  readonly fatalErrors: Error[] = [];
+  readonly reloadReasons: string[] = [];
   readonly warnings: string[] = [];
   holdsLease = false;
   state!: SharedState;
@@ -30,8 +30,8 @@ class Replica {
       aRowRegistry(),
       { clusterId },
       {
-        onFatal: (error) => this.fatal.push(error),
-        onBehind: (reason) => this.behind.push(reason),
+        onFatal: (error) => this.fatalErrors.push(error),
+        onBehind: (reason) => this.reloadReasons.push(reason),
         onDurable: () => undefined,
         log: { warn: recordWarning, error: recordWarning },
         hashCheckpoints: new HashCheckpoints(),
@@ -42,7 +42,7 @@ class Replica {
     return this;
   }
 
-  lead(holdsLease: boolean): void {
+  setLease(holdsLease: boolean): void {
     this.holdsLease = holdsLease;
     this.state.persister.wake();
   }
@@ -79,12 +79,12 @@ describe('LeasedPersister', () => {
     const restarted = await new Replica(sources[1] as DataSource).start();
     expect(restarted.state.machine.hash).toBe(one.state.machine.hash);
     await restarted.state.persister.stop();
-    expect([one.fatal, two.fatal, one.behind, two.behind]).toEqual([[], [], [], []]);
+    expect([one.fatalErrors, two.fatalErrors, one.reloadReasons, two.reloadReasons]).toEqual([[], [], [], []]);
   };
 
   it('writes from the lease holder, and other replicas see the progress', async () => {
     const [one, two] = both();
-    one.lead(true);
+    one.setLease(true);
     const batch = entries(3);
     for (const { state } of replicas) state.apply(batch);
     await two.state.waitForFlush(index);
@@ -94,20 +94,20 @@ describe('LeasedPersister', () => {
 
   it('resumes where the previous writer stopped, even in the middle of a group', async () => {
     const [one, two] = both();
-    one.lead(true);
+    one.setLease(true);
     const [first, second, third] = entries(3) as [CommittedEntry, CommittedEntry, CommittedEntry];
     one.state.apply([first]);
     one.state.apply([second]);
     await one.state.waitForFlush(second.index);
-    one.lead(false);
+    one.setLease(false);
     two.state.apply([first, second, third]);
-    two.lead(true);
+    two.setLease(true);
     one.state.apply([third]);
     await expectConsistent();
   });
 
   it('writes everything exactly once when two replicas believe that they hold the lease', async () => {
-    for (const replica of replicas) replica.lead(true);
+    for (const replica of replicas) replica.setLease(true);
     for (let round = 0; round < 40; round += 1) {
       const batch = entries(1 + (round % 5));
       for (const { state } of replicas) state.apply(batch);
@@ -118,7 +118,7 @@ describe('LeasedPersister', () => {
 
   it('reconnects and continues after the primary changes', async () => {
     const [one, two] = both();
-    one.lead(true);
+    one.setLease(true);
     for (let round = 0; round < 5; round += 1) {
       const batch = entries(2);
       for (const { state } of replicas) state.apply(batch);
@@ -140,15 +140,15 @@ describe('LeasedPersister', () => {
 
   it('reloads the state if the tables lack rows that the writer no longer has', async () => {
     const [one] = both();
-    one.lead(true);
+    one.setLease(true);
     const batch = entries(2);
     for (const { state } of replicas) state.apply(batch);
     await one.state.waitForFlush(index);
     await eventually('durable entries are released', () => one.state.persister.status().pendingEntries === 0);
-    one.lead(false);
+    one.setLease(false);
     await sources[1]?.query('UPDATE raft_meta SET applied_index = applied_index - 1');
-    one.lead(true);
-    await eventually('the replica notices', () => one.behind[0]);
-    expect(one.behind).toEqual([expect.stringMatching(/^the tables have rolled back to index \d+, below \d+$/)]);
+    one.setLease(true);
+    await eventually('the replica notices', () => one.reloadReasons[0]);
+    expect(one.reloadReasons).toEqual([expect.stringMatching(/^the tables have rolled back to index \d+, below \d+$/)]);
   });
 });

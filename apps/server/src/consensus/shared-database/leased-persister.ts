@@ -10,7 +10,7 @@ import { persisterDefaults } from '../persister/options';
 import { PendingRows } from '../persister/pending';
 import { Persister } from '../persister/persister';
 import { Alarm, ConditionVariable } from '../persister/waiters';
-import type { Applied, StatePosition } from '../state-machine';
+import type { AppliedEntry, StatePosition } from '../state-machine';
 import type { RowChange } from '../state/transaction';
 import type { TableDefinition } from '../state/table-definition';
 
@@ -27,7 +27,7 @@ export interface LeasedPersisterOptions extends Pick<
 
 /** Entries that were applied together, and the state's position after them. */
 interface AppliedGroup {
-  readonly applied: readonly Applied[];
+  readonly applied: readonly AppliedEntry[];
   readonly position: StatePosition;
   readonly membership: string;
   readonly bytes: number;
@@ -81,7 +81,7 @@ export class LeasedPersister {
     this.#loop = this.#run();
   }
 
-  enqueue(applied: readonly Applied[], position: StatePosition, membership: string): void {
+  enqueue(applied: readonly AppliedEntry[], position: StatePosition, membership: string): void {
     if (applied.length === 0) return;
     // An active writer measures the size and rejects unstorable rows, so neither is repeated here.
     const bytes = this.#writer ? 0 : this.#rows.of(applied).bytes;
@@ -193,7 +193,7 @@ export class LeasedPersister {
     };
     const writer = new Persister(this.dataSource, this.tables, {
       windowLength: this.options.windowLength,
-      gatherMs: batchDelayMs,
+      batchDelayMs,
       log: this.options.log,
       onDurable: (durable) => this.#updatePosition(durable, true),
       onBatch: (batch) => {
@@ -256,7 +256,7 @@ export class LeasedPersister {
   }
 
   async #connect(): Promise<DatabaseSession> {
-    if (this.#session && !this.#session.lost) return this.#session;
+    if (this.#session && !this.#session.connectionError) return this.#session;
     this.#session = await DatabaseSession.open(this.dataSource, 'config-guardian tables');
     return this.#session;
   }

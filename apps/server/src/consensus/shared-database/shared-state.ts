@@ -10,7 +10,7 @@ import type { NodeObservation } from '../node-observation';
 import { ForeignWriteError } from '../persister/batch';
 import type { NodeIdentity } from '../persister/meta';
 import { restoreState } from '../restore-state';
-import type { Applied, StateMachine } from '../state-machine';
+import type { AppliedEntry, StateMachine } from '../state-machine';
 import { readMeta } from '../stored-rows';
 import { LeasedPersister } from './leased-persister';
 import type { LeasedPersisterOptions } from './leased-persister';
@@ -29,7 +29,7 @@ export interface SharedStateOptions extends Omit<LeasedPersisterOptions, 'window
 }
 
 /** A replica's in-memory state, together with the tables that it shares with the other replicas. */
-export class SharedState implements LogConsumer<Applied> {
+export class SharedState implements LogConsumer<AppliedEntry> {
   readonly persister: LeasedPersister;
 
   private constructor(
@@ -78,7 +78,7 @@ export class SharedState implements LogConsumer<Applied> {
     return this.machine.membership;
   }
 
-  apply(entries: readonly CommittedEntry[]): readonly Applied[] {
+  apply(entries: readonly CommittedEntry[]): readonly AppliedEntry[] {
     const { machine, persister, options } = this;
     const results = entries.map((entry) => {
       const applied = machine.apply(entry);

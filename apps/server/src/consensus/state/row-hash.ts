@@ -13,7 +13,7 @@ const minCachedChars = 4096;
 export class RowHash {
   #sum = 0n;
   readonly #largeRowHashes = new WeakMap<object, bigint>();
-  readonly #columns = new Map<string, { readonly first: readonly string[]; readonly later: readonly string[] }>();
+  readonly #columns = new Map<string, { readonly original: readonly string[]; readonly added: readonly string[] }>();
 
   get value(): string {
     return this.#sum.toString(16).padStart(32, '0');
@@ -34,14 +34,14 @@ export class RowHash {
     if (cached !== undefined) return cached;
     let columns = this.#columns.get(table.name);
     if (!columns) {
-      const { first: original, later: added } = shapeOf(table);
-      this.#columns.set(table.name, (columns = { first: [...original].sort(), later: added }));
+      const { originalColumns: original, addedColumns: added } = shapeOf(table);
+      this.#columns.set(table.name, (columns = { original: [...original].sort(), added }));
     }
     const record = row as Readonly<Record<string, unknown>>;
     const values: unknown[] = [table.name];
-    for (const column of columns.first) values.push(record[column]);
-    if (columns.later.length > 0) {
-      const populated = columns.later.filter((column) => record[column] !== undefined && record[column] !== null);
+    for (const column of columns.original) values.push(record[column]);
+    if (columns.added.length > 0) {
+      const populated = columns.added.filter((column) => record[column] !== undefined && record[column] !== null);
       if (populated.length > 0) values.push(Object.fromEntries(populated.map((column) => [column, record[column]])));
     }
     const text = JSON.stringify(values);

@@ -10,7 +10,7 @@ type Table = TableDefinition<object, string>;
 
 /** Returns the table's violations of the rules in CONTRIBUTING.md for adding columns. */
 function findViolations(table: Table): readonly string[] {
-  const { first, later } = shapeOf(table);
+  const { originalColumns: first, addedColumns: later } = shapeOf(table);
   return [
     ...later.filter((name) => !isNullable(table.entity, name)).map((name) => `${table.name}.${name} is not nullable`),
     ...first.filter((name) => !columnOf(table.entity, name)).map((name) => `${table.name}.${name} is missing`),
@@ -35,7 +35,7 @@ describe('table column rules', () => {
   it('are met by every current table', () => {
     const current = createRegistry().tables.filter(({ kind }) => kind === 'current');
     expect(current.flatMap(findViolations)).toEqual([]);
-    expect(current.filter(({ firstColumns }) => !firstColumns)).toEqual([]);
+    expect(current.filter(({ originalColumns: originalColumns }) => !originalColumns)).toEqual([]);
   });
 
   it('detect an added column that is not nullable, which the compiler also rejects', () => {
@@ -43,7 +43,7 @@ describe('table column rules', () => {
     Column({ type: 'text' })(TeamProject.prototype, 'team');
     const definition = {
       name: 'projects',
-      firstColumns: projects.firstColumns as readonly (keyof ProjectEntity)[],
+      originalColumns: projects.originalColumns as readonly (keyof ProjectEntity)[],
       key: ['id'],
     } as const;
     const loose = defineTable<LooseProject>()({ ...definition, entity: LooseProject });

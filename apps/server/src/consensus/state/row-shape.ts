@@ -1,33 +1,33 @@
 import { getMetadataArgsStorage } from 'typeorm';
 import type { EntityClass, TableDefinition } from './table-definition';
 
-type Table = Pick<TableDefinition<object, string>, 'entity' | 'firstColumns'>;
+type Table = Pick<TableDefinition<object, string>, 'entity' | 'originalColumns'>;
 
 /** The properties that a row can have. */
 export interface RowShape {
   /** The table's original columns, which every row has. */
-  readonly first: readonly string[];
+  readonly originalColumns: readonly string[];
   /** Columns added in later releases, sorted by name. A row has such a property only if it has a value. */
-  readonly later: readonly string[];
+  readonly addedColumns: readonly string[];
   /**
    * A template with every original column set to null. V8 turns an object into a hash table if many properties are
    * added one at a time.
    */
-  readonly empty: object;
+  readonly template: object;
 }
 
 const shapes = new Map<EntityClass<object>, RowShape>();
 
-export function shapeOf({ entity, firstColumns }: Table): RowShape {
+export function shapeOf({ entity, originalColumns: originalColumns }: Table): RowShape {
   let shape = shapes.get(entity);
   if (!shape) {
     const columns = [...listColumns(entity)];
-    const originalNames = firstColumns ?? columns;
+    const originalNames = originalColumns ?? columns;
     const addedColumns = columns.filter((column) => !originalNames.includes(column)).sort();
     const template = JSON.parse(
       JSON.stringify(Object.fromEntries(originalNames.map((column) => [column, null]))),
     ) as object;
-    shapes.set(entity, (shape = { first: originalNames, later: addedColumns, empty: template }));
+    shapes.set(entity, (shape = { originalColumns: originalNames, addedColumns, template }));
   }
   return shape;
 }
@@ -47,7 +47,7 @@ function* listColumns(entity: EntityClass<object>): Generator<string> {
  * or alongside a build that does not know the newer columns.
  */
 export function shapeRow<Row extends object>(table: Table, row: Row): Row {
-  const { first: originalNames, later: addedColumns, empty: template } = shapeOf(table);
+  const { originalColumns: originalNames, addedColumns, template } = shapeOf(table);
   const values = row as Readonly<Record<string, unknown>>;
   const result: Record<string, unknown> = { ...template };
   for (const column of originalNames) result[column] = values[column];

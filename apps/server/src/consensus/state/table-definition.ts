@@ -16,7 +16,7 @@ export interface TableDefinition<Row extends object = object, Indexes extends st
   readonly name: string;
   readonly entity: EntityClass<Row>;
   /** Only for `current` tables; see `defineTable`. */
-  readonly firstColumns?: readonly string[];
+  readonly originalColumns?: readonly string[];
   readonly kind: 'current' | 'history';
   readonly key: readonly string[];
   readonly unique: Readonly<Record<string, readonly string[]>>;
@@ -48,7 +48,7 @@ export function defineTable<Row extends VersionedRow>() {
      * must agree on both. Do not list a column that is added later. Make it nullable and optional (`team?: string`), so
      * that it appears in a row, and affects a hash or a result, only when it has a value.
      */
-    firstColumns: readonly Original[];
+    originalColumns: readonly Original[];
     key: readonly (keyof Row & string)[];
     /** Unique column combinations. Rows with a null in any of the columns are exempt. */
     unique?: Readonly<Record<string, readonly (keyof Row & string)[]>>;

@@ -13,7 +13,7 @@ interface Book extends VersionedRow {
 const books = defineTable<Book>()({
   name: 'books',
   entity: class {} as never,
-  firstColumns: ['shelf', 'title', 'owner', 'isbn', 'modIndex'],
+  originalColumns: ['shelf', 'title', 'owner', 'isbn', 'modIndex'],
   key: ['shelf', 'title'],
   unique: { isbn: ['isbn'] },
   indexes: { byShelf: ['shelf'], byOwner: ['owner'] },

@@ -4,6 +4,6 @@ import { FormerClusterEntity } from './former-cluster.entity';
 export const formerClusters = defineTable<FormerClusterEntity>()({
   name: 'former_clusters',
   entity: FormerClusterEntity,
-  firstColumns: ['clusterId', 'succession', 'lastIndex', 'nextIndex', ...stamps],
+  originalColumns: ['clusterId', 'succession', 'lastIndex', 'nextIndex', ...stamps],
   key: ['clusterId'],
 });

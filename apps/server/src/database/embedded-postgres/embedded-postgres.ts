@@ -13,7 +13,7 @@ import type { EmbeddedPostgresLog } from './server-log';
 import { serverSettings } from './server-settings';
 import { socketDirectory, socketPort } from './socket-directory';
 import { SupervisedServer } from './supervised-server';
-import { restoreReplaced, removeReplaced, upgradeCluster } from './upgrade-cluster';
+import { restoreOldCluster, removeOldCluster, upgradeCluster } from './upgrade-cluster';
 import type { CopyDatabase } from './upgrade-cluster';
 
 export interface EmbeddedPostgresOptions {
@@ -89,7 +89,7 @@ async function startLocked(
   unlock: () => void,
 ): Promise<EmbeddedPostgres> {
   const cluster = join(directory, 'cluster');
-  await restoreReplaced(directory, cluster);
+  await restoreOldCluster(directory, cluster);
   const server = await findRunnableServer(directory, cluster, installedDirectory);
   const socket = await socketDirectory(directory, server.account);
   const clusterOptions = { sync: settings?.fsync !== 'off', signal };
@@ -110,7 +110,7 @@ async function startLocked(
   try {
     await supervised.start();
     await ensureDatabase(connectionOptions);
-    await removeReplaced(directory);
+    await removeOldCluster(directory);
     await removeOlderCopies(directory, server.binaries).catch((error: unknown) =>
       log('warn', `failed to remove old PostgreSQL binaries in ${directory}: ${String(error)}`),
     );

@@ -98,7 +98,7 @@ const copyPrefix = 'binaries-';
  * Copies the binaries for a server account that cannot run the installed ones. The copy is made atomically, once per
  * build.
  */
-export async function privateCopy(installedDirectory: string, parent: string): Promise<PostgresBinaries> {
+export async function copyBinaries(installedDirectory: string, parent: string): Promise<PostgresBinaries> {
   const buildHash = createHash('sha256').update(await readFile(binariesIn(installedDirectory).postgres));
   const directory = join(parent, `${copyPrefix}${buildHash.digest('hex').slice(0, 12)}`);
   if (!(await isPresent(directory))) {

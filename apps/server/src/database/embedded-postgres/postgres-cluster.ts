@@ -48,7 +48,7 @@ async function removeStagingDirectories(directory: string): Promise<void> {
 }
 
 /** Returns the PostgreSQL major version that created the data directory, or undefined if there is none. */
-export async function clusterVersion(cluster: string): Promise<string | undefined> {
+export async function readMajorVersion(cluster: string): Promise<string | undefined> {
   try {
     return (await readFile(join(cluster, 'PG_VERSION'), 'utf8')).trim();
   } catch (error) {
@@ -58,7 +58,7 @@ export async function clusterVersion(cluster: string): Promise<string | undefine
 }
 
 async function isCluster(cluster: string): Promise<boolean> {
-  const version = await clusterVersion(cluster);
+  const version = await readMajorVersion(cluster);
   if (version === majorVersion) return true;
   if (version !== undefined) {
     throw new EmbeddedPostgresError(

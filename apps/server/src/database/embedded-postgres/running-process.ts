@@ -11,7 +11,7 @@ export interface RunningProcess {
 
 const isLinux = process.platform === 'linux';
 
-export function runningProcess(processId: number): RunningProcess | undefined {
+export function inspectProcess(processId: number): RunningProcess | undefined {
   try {
     return isLinux ? readFromProc(processId) : readFromPs(processId);
   } catch {
@@ -49,7 +49,7 @@ export function postgresProcessesOf(cluster: string, postmaster: number | undefi
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
-    .filter((processId) => isPostgresIn(processId, cluster) && runningProcess(processId)?.zombie === false);
+    .filter((processId) => isPostgresIn(processId, cluster) && inspectProcess(processId)?.zombie === false);
 }
 
 function isPostgresIn(processId: number, cluster: string): boolean {
@@ -64,7 +64,7 @@ function isPostgresIn(processId: number, cluster: string): boolean {
 }
 
 function runsOnCluster(processId: number, cluster: string): boolean {
-  if (runningProcess(processId)?.zombie !== false) return false;
+  if (inspectProcess(processId)?.zombie !== false) return false;
   try {
     const command = execFileSync('ps', ['-ww', '-o', 'command=', '-p', String(processId)], { encoding: 'utf8' });
     return command.includes(cluster);

@@ -4,7 +4,7 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { EmbeddedPostgresError, errorCode, messageOf, externalDatabaseHint } from './embedded-postgres.error';
-import { binariesIn, isNpmPackage, linkLibraries, privateCopy } from './postgres-binaries';
+import { binariesIn, isNpmPackage, linkLibraries, copyBinaries } from './postgres-binaries';
 import type { PostgresBinaries } from './postgres-binaries';
 
 /**
@@ -55,7 +55,7 @@ export async function findRunnableServer(
   const isLinked = !isPackage || (await linkLibraries(installedDirectory));
   const runnable =
     (isLinked ? await tryAll(binariesIn(installedDirectory)) : undefined) ??
-    (isPackage ? await tryAll(await privateCopy(installedDirectory, directory)) : undefined);
+    (isPackage ? await tryAll(await copyBinaries(installedDirectory, directory)) : undefined);
   if (runnable !== undefined) return runnable;
   throw new EmbeddedPostgresError(
     'cannot-execute',

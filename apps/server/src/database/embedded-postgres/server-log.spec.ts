@@ -22,7 +22,7 @@ describe('ServerLog', () => {
     writeSync(descriptor, 'the last line\n');
     const kept = statSync(log.path).size + statSync(`${log.path}.1`).size;
     expect(kept).toBeLessThan(20 * megabyte.length);
-    expect(await log.since(before)).toBe('the last line');
+    expect(await log.readFrom(before)).toBe('the last line');
     closeSync(descriptor);
     log.close();
   });

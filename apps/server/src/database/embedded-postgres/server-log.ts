@@ -41,7 +41,7 @@ export class ServerLog {
     return sizeOf(this.path);
   }
 
-  async since(offset: number): Promise<string> {
+  async readFrom(offset: number): Promise<string> {
     return (await readFile(this.path)).subarray(offset).toString('utf8').trim();
   }
 

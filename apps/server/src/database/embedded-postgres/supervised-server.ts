@@ -117,7 +117,7 @@ export class SupervisedServer {
       const postmaster = Postmaster.spawn(this.server, this.cluster, this.settings, this.serverLog);
       this.current = postmaster;
       if (await this.becomesReady(postmaster)) return postmaster;
-      const output = await this.serverLog.since(logOffset);
+      const output = await this.serverLog.readFrom(logOffset);
       if (!stillInUsePattern.test(output) || attempt === maxInUseAttempts)
         throw startFailure(await postmaster.exited, output);
       await wait(250, undefined, { signal });

@@ -6,7 +6,7 @@ import type { EmbeddedPostgresLog } from './server-log';
 import type { ServerAccount } from './server-account';
 import { findRunnableServer, claimDirectory } from './server-account';
 import { binariesOfMajor } from './postgres-binaries';
-import { clusterVersion, runInitdb, majorVersion, superuser, syncDirectory } from './postgres-cluster';
+import { readMajorVersion, runInitdb, majorVersion, superuser, syncDirectory } from './postgres-cluster';
 import type { ClusterOptions } from './postgres-cluster';
 import type { ConnectionOptions } from './postgres-database';
 import { ensureDatabase } from './postgres-database';
@@ -42,7 +42,7 @@ export async function upgradeCluster(
   options: UpgradeOptions,
 ): Promise<void> {
   await removeStagingDirectories(directory, options.log, options.signal);
-  const version = await clusterVersion(cluster);
+  const version = await readMajorVersion(cluster);
   if (version === undefined || Number(version) >= Number(majorVersion)) return;
   const oldServer = await findOldServer(directory, cluster, version, server.account);
   const staging = join(directory, `${stagingPrefix}${process.pid}-${Date.now()}`);
@@ -67,7 +67,7 @@ export async function upgradeCluster(
 }
 
 /** Removes the old cluster. Call this only when the new one has started. */
-export async function removeReplaced(directory: string): Promise<void> {
+export async function removeOldCluster(directory: string): Promise<void> {
   for (const name of await readdir(directory)) {
     if (!name.startsWith(replacedPrefix)) continue;
     // Rename it first, so that a later start cannot mistake a half-removed directory for a cluster.
@@ -78,9 +78,9 @@ export async function removeReplaced(directory: string): Promise<void> {
 }
 
 /** Restores the old cluster if a start was killed between the two renames. */
-export async function restoreReplaced(directory: string, cluster: string): Promise<void> {
+export async function restoreOldCluster(directory: string, cluster: string): Promise<void> {
   const oldCluster = (await readdir(directory)).find((name) => name.startsWith(replacedPrefix));
-  if (oldCluster !== undefined && (await clusterVersion(cluster)) === undefined)
+  if (oldCluster !== undefined && (await readMajorVersion(cluster)) === undefined)
     await rename(join(directory, oldCluster), cluster);
 }
 

@@ -30,6 +30,6 @@ describe('acceptedCodings', () => {
   ])('parses %j as %j (accepts uncompressed: %s)', (header, preferred, acceptsIdentity) => {
     // The second call is served from the cache.
     for (const accepted of [acceptedCodings(header), acceptedCodings(header)])
-      expect([accepted.preferred, accepted.takesPlain]).toEqual([preferred, acceptsIdentity]);
+      expect([accepted.preferred, accepted.acceptsIdentity]).toEqual([preferred, acceptsIdentity]);
   });
 });

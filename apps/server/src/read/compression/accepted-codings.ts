@@ -9,10 +9,10 @@ export interface AcceptedCodings {
   /** The codings that the client ranks at least as high as no compression, best first. */
   readonly preferred: readonly Coding[];
   /** Whether the client accepts an uncompressed body. */
-  readonly takesPlain: boolean;
+  readonly acceptsIdentity: boolean;
 }
 
-const identityOnly: AcceptedCodings = { preferred: [], takesPlain: true };
+const identityOnly: AcceptedCodings = { preferred: [], acceptsIdentity: true };
 
 /** Clients send the same few header values over and over. */
 const cache = new LRUCache<string, AcceptedCodings>({ max: 200 });
@@ -41,5 +41,5 @@ function parse(header: string): AcceptedCodings {
   const identityWeight = weights.get('identity') ?? wildcard;
   const weightOf = (coding: Coding): number => weights.get(coding) ?? wildcard ?? 0;
   const preferred = codings.filter((coding) => weightOf(coding) > 0 && weightOf(coding) >= (identityWeight ?? 0));
-  return { preferred: preferred.sort((a, b) => weightOf(b) - weightOf(a)), takesPlain: identityWeight !== 0 };
+  return { preferred: preferred.sort((a, b) => weightOf(b) - weightOf(a)), acceptsIdentity: identityWeight !== 0 };
 }

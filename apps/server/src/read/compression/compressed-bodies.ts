@@ -33,7 +33,7 @@ export class CompressedBodies {
    * starts compressing it in the background. While the compressor is busy, that is left to a later request, so that no
    * work queues up.
    */
-  ready(preferred: readonly Coding[]): Coding | undefined {
+  findReadyCoding(preferred: readonly Coding[]): Coding | undefined {
     const [best] = preferred;
     if (best === undefined) return undefined;
     if (!this.#bodies.has(best) && !this.#inProgress.has(best) && !this.compressor.isBusy)

@@ -5,10 +5,10 @@ import type { ReadApp } from '../../../../../test/support/read-app';
 import { aReadApp } from '../../../../../test/support/read-app';
 import type { MachineWithLog } from '../../../../../test/support/state-machine';
 import { updateConfig } from '../../configs/commands/update-config.command';
-import { mintApiKey } from '../../projects/api-key';
+import { generateApiKey } from '../../projects/api-key';
 import { createProject } from '../../projects/commands/create-project.command';
 
-const { apiKey, hash, hint } = mintApiKey('shop');
+const { apiKey, hash, hint } = generateApiKey('shop');
 
 describe('read API compression', () => {
   let machine: MachineWithLog;

@@ -27,7 +27,7 @@ const toRepresentation = ({ etag, body }: CachedResponse, coding: Coding | null,
  */
 export function readyRepresentation(
   response: CachedResponse,
-  { preferred, takesPlain }: AcceptedCodings,
+  { preferred, acceptsIdentity: takesPlain }: AcceptedCodings,
 ): SentRepresentation | undefined {
   if (takesPlain && (preferred.length === 0 || response.body.length < minCompressedBytes))
     return toRepresentation(response, null);
@@ -36,7 +36,7 @@ export function readyRepresentation(
   // 12.4.1).
   if (best === undefined) return toRepresentation(response, null);
   const coding = takesPlain
-    ? response.compressed.ready(preferred)
+    ? response.compressed.findReadyCoding(preferred)
     : preferred.find((candidate) => response.compressed.get(candidate));
   if (coding !== undefined) return toRepresentation(response, coding, response.compressed.get(coding));
   return takesPlain ? toRepresentation(response, null) : undefined;

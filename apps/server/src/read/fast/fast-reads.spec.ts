@@ -28,12 +28,12 @@ function fastReads(body: Buffer): FastReads {
     cachedProject: () => undefined,
     config: () => ({ key: 'app', version: 1, modIndex: 7, content: '{}' }),
   };
-  const compressed = { ready: () => undefined } as Partial<CompressedBodies> as CompressedBodies;
+  const compressed = { findReadyCoding: () => undefined } as Partial<CompressedBodies> as CompressedBodies;
   return new FastReads(
     source,
     { config: () => ({ etag: '"7"', body, compressed }) },
-    { onAnswer: () => undefined },
-    { countNow: () => [] },
+    { onResponse: () => undefined },
+    { tryCount: () => [] },
     fastReadSettings(parseSettings({})),
   );
 }
@@ -41,7 +41,7 @@ function fastReads(body: Buffer): FastReads {
 describe('a client that does not read its response', () => {
   it('is disconnected, while other clients are served', async () => {
     const body = Buffer.alloc(16 * 1024 ** 2, 'x');
-    const server = createServer(fastReads(body).before(() => undefined, 2_000)).listen(0, '127.0.0.1');
+    const server = createServer(fastReads(body).wrap(() => undefined, 2_000)).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
     const request = `GET /v1/read/${apiKey}/app HTTP/1.1\r\nHost: x\r\n\r\n`;
@@ -70,7 +70,7 @@ describe('completion of a fast read', () => {
     requests.onEnded((_response, { isComplete }) => ends.push(isComplete));
     server.on(
       'request',
-      fastReads(Buffer.from('{}')).before(
+      fastReads(Buffer.from('{}')).wrap(
         requests.track(() => undefined),
         2_000,
         requests,
@@ -97,7 +97,7 @@ describe('completion of a fast read', () => {
       response.on('newListener', (event: string | symbol) => listenedTo.push(event)),
     );
     const route = requests.track(() => undefined);
-    server.on('request', fastReads(Buffer.from('{}')).before(route, 2_000, requests));
+    server.on('request', fastReads(Buffer.from('{}')).wrap(route, 2_000, requests));
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const { port } = server.address() as AddressInfo;
     try {
@@ -113,7 +113,7 @@ describe('completion of a fast read', () => {
 describe('a request with two Host headers', () => {
   it('falls through to the routes, which reject it', async () => {
     const route = (_request: unknown, response: ServerResponse): void => void response.writeHead(400).end();
-    const server = createServer(fastReads(Buffer.from('{}')).before(route, 2_000)).listen(0, '127.0.0.1');
+    const server = createServer(fastReads(Buffer.from('{}')).wrap(route, 2_000)).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
     const readWithHosts = (...hosts: string[]) =>

@@ -29,7 +29,7 @@ export interface ServedRead {
 
 /** Counts successful reads, and logs some of them. */
 export interface ReadRecorder {
-  onAnswer(request: IncomingMessage, response: ServerResponse, read: ServedRead): void;
+  onResponse(request: IncomingMessage, response: ServerResponse, read: ServedRead): void;
 }
 
 /** Counts reads against the rate limit of their API key. */
@@ -38,7 +38,7 @@ export interface ReadLimiter {
    * Counts the read and returns the rate limit headers. If the read might exceed the limit, returns undefined without
    * counting it, and the route decides.
    */
-  countNow(apiKey: string): readonly (readonly [name: string, value: string])[] | undefined;
+  tryCount(apiKey: string): readonly (readonly [name: string, value: string])[] | undefined;
 }
 
 /** Notified when a response has been handed to the kernel, or when it will finish later. */
@@ -95,7 +95,7 @@ export class FastReads {
    * Returns a handler that tries the fast path first and passes all other requests to `fallback`. The fallback reports
    * the completion of its requests itself.
    */
-  before(fallback: Handler, slowReaderTimeoutMs: number, completions = this.#completions): Handler {
+  wrap(fallback: Handler, slowReaderTimeoutMs: number, completions = this.#completions): Handler {
     this.#fallback = fallback;
     this.#slowReaderTimeoutMs = slowReaderTimeoutMs;
     this.#completions = completions;
@@ -106,7 +106,7 @@ export class FastReads {
 
   #tryHandle(request: IncomingMessage, response: ServerResponse): boolean {
     const parsed = parseRead(request);
-    if (parsed === undefined || !this.#plainRequests.has(request) || !this.source.isServing) return false;
+    if (parsed === undefined || !this.#plainRequests.isPlain(request) || !this.source.isServing) return false;
     const read = { request, response, parsed, startedAt: performance.now() };
     if (parsed.target.level === 'linearizable') this.#awaitingConfirmation.add(read);
     else if (!this.source.wasConfirmed) return false;
@@ -127,7 +127,7 @@ export class FastReads {
     const projectId = this.source.isServing ? this.source.projectOfHash(keyHash) : undefined;
     const cached = projectId === undefined ? undefined : this.#findResponse(projectId, target, request);
     const representation = cached && readyRepresentation(cached, acceptedCodings(request.headers['accept-encoding']));
-    const limitHeaders = representation && this.limit.countNow(target.apiKey);
+    const limitHeaders = representation && this.limit.tryCount(target.apiKey);
     if (projectId === undefined || !cached || !representation || !limitHeaders)
       return this.#fallback(request, response);
     (request as RoutedRequest).route = target.route;
@@ -150,7 +150,7 @@ export class FastReads {
     const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : representation.body;
     this.#writerFor(request).write(response, matchedEtag === undefined ? 200 : 304, headers, body);
     tracing()?.recordForResponse(response, 'read barrier', read.startedAt, { 'config_guardian.level': target.level });
-    this.recorder.onAnswer(request, response, { requestId, projectId, startedAt: read.startedAt });
+    this.recorder.onResponse(request, response, { requestId, projectId, startedAt: read.startedAt });
     // The kernel has accepted most responses in full by now.
     if (response.writableLength === 0) return this.#completions.end(response);
     this.#completions.awaitEnd(response);

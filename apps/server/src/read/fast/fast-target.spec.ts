@@ -1,9 +1,9 @@
 import type { IncomingMessage } from 'node:http';
-import { fastTarget } from './fast-target';
+import { parseFastTarget } from './fast-target';
 
 const apiKey = `cfg_${'a'.repeat(43)}`;
 const targetOf = (url: string, headers: object = {}, method = 'GET') =>
-  fastTarget({ method, url, headers } as unknown as IncomingMessage);
+  parseFastTarget({ method, url, headers } as unknown as IncomingMessage);
 
 describe('parseFastTarget', () => {
   const plain = { apiKey, key: 'app', level: 'linearizable', representation: 'plain', minIndex: 0 };

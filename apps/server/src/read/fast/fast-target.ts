@@ -21,8 +21,8 @@ export interface FastTarget {
 const urlPattern = /^\/v1\/read(?:\/([\w.-]+))?(?:\/([\w.-]+))?(?:\?(.*))?$/;
 const minIndexPattern = /^(?:(.+)&)?minIndex=(\d{1,16})(?:&(.+))?$/;
 const routes = {
-  twoParts: { path: '/v1/read/:apiKey/:key' },
-  onePart: { path: '/v1/read/:apiKeyOrKey' },
+  twoSegments: { path: '/v1/read/:apiKey/:key' },
+  oneSegment: { path: '/v1/read/:apiKeyOrKey' },
   none: { path: '/v1/read' },
 } as const;
 
@@ -45,7 +45,7 @@ const queries: ReadonlyMap<string | undefined, ReadOptions> = new Map([
  * Parses a read that the fast path handles. Returns undefined for any other request, valid or not, which is left to
  * the Express routes.
  */
-export function fastTarget({ method, url = '', headers }: IncomingMessage): FastTarget | undefined {
+export function parseFastTarget({ method, url = '', headers }: IncomingMessage): FastTarget | undefined {
   if (method !== 'GET' && method !== 'HEAD') return undefined;
   const [match, first, second, query] = urlPattern.exec(url) ?? [];
   const options = match === undefined ? undefined : parseQuery(query);
@@ -70,9 +70,9 @@ function parsePath(
 ): Pick<FastTarget, 'apiKey' | 'key' | 'route'> | undefined {
   const target = findTarget(header, first, second);
   if (typeof target === 'string') return undefined;
-  if (second !== undefined) return { ...target, route: routes.twoParts };
+  if (second !== undefined) return { ...target, route: routes.twoSegments };
   if (first === undefined) return { ...target, route: routes.none };
   // A segment that does not look like an API key is a config key.
   if (header === undefined && !isApiKey(first)) return undefined;
-  return { ...target, route: routes.onePart };
+  return { ...target, route: routes.oneSegment };
 }

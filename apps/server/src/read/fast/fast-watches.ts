@@ -62,7 +62,7 @@ export class FastWatches {
   }
 
   /** Returns a handler that tries the fast path first and passes all other requests to `fallback`. */
-  before(fallback: Handler, slowReaderTimeoutMs: number): Handler {
+  wrap(fallback: Handler, slowReaderTimeoutMs: number): Handler {
     this.#fallback = fallback;
     this.#slowReaderTimeoutMs = slowReaderTimeoutMs;
     return (request, response) => {
@@ -78,7 +78,7 @@ export class FastWatches {
     if (match === undefined || (keys !== undefined && !keyListPattern.test(keys))) return undefined;
     const target = findWatchTarget(request.headers['x-api-key'], pathApiKey);
     if (typeof target === 'string') return undefined;
-    if (!this.#plainRequests.has(request) || !this.source.isServing) return undefined;
+    if (!this.#plainRequests.isPlain(request) || !this.source.isServing) return undefined;
     const route = pathApiKey === undefined ? byHeader : byPath;
     return { request, response, apiKey: target.apiKey, keys, route, startedAt: performance.now() };
   }
@@ -88,7 +88,7 @@ export class FastWatches {
     const { request, response, apiKey, keys } = watch;
     if (response.destroyed) return;
     const projectId = this.source.isServing ? this.source.projectOf(apiKey) : undefined;
-    const limitHeaders = projectId === undefined ? undefined : this.limit.countNow(apiKey);
+    const limitHeaders = projectId === undefined ? undefined : this.limit.tryCount(apiKey);
     if (projectId === undefined || limitHeaders === undefined) return this.#fallback(request, response);
     const requestId = requestIdOf(request);
     const headers: (readonly [string, string])[] = [

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Readiness } from '../../common/readiness';
 import { configs } from '../../configs/configs.table';
 import { ConsensusNode } from '../../consensus/consensus-node';
-import { observedRound } from '../../consensus/observed-barrier';
+import { observeRound } from '../../consensus/observed-barrier';
 import { ApiKeys } from '../../projects/api-keys';
 import type { CachedResponse, ServedConfig } from '../response-cache';
 import { ReadService } from '../read.service';
@@ -45,7 +45,7 @@ export class NodeReadSource implements ReadSource {
   }
 
   confirm(): Promise<unknown> {
-    return observedRound(this.node.observed, this.node.barrier.confirm());
+    return observeRound(this.node.observed, this.node.barrier.confirm());
   }
 
   catchUp(): Promise<unknown> {

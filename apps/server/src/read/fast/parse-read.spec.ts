@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { hashApiKey } from '../../projects/api-key';
-import { fastTarget } from './fast-target';
+import { parseFastTarget } from './fast-target';
 import { parseRead } from './parse-read';
 
 const [firstKey, secondKey] = [`cfg_${'a'.repeat(43)}`, `cfg_${'b'.repeat(43)}`];
@@ -21,7 +21,7 @@ it('parses each request on a connection independently of the previous one', () =
   ] as const;
   for (const [url, headers, apiKey] of requests) {
     const request = requestOn(socket, url, headers);
-    expect(parseRead(request)).toMatchObject({ target: fastTarget(request), keyHash: hashApiKey(apiKey) });
+    expect(parseRead(request)).toMatchObject({ target: parseFastTarget(request), keyHash: hashApiKey(apiKey) });
   }
 });
 

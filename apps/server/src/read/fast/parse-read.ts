@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { hashApiKey, hasApiKeyLength } from '../../projects/api-key';
 import type { FastTarget } from './fast-target';
-import { fastTarget } from './fast-target';
+import { parseFastTarget } from './fast-target';
 
 /** The target of a fast read, and the hash used to look up its API key. */
 export interface ParsedRead {
@@ -30,7 +30,7 @@ export function parseRead(request: IncomingMessage): ParsedRead | undefined {
   const cached = socket[lastRead];
   const header = headers['x-api-key'];
   if (cached !== undefined && cached.url === url && cached.header === header && method === 'GET') return cached;
-  const target = fastTarget(request);
+  const target = parseFastTarget(request);
   if (target === undefined || !hasApiKeyLength(target.apiKey)) return undefined;
   const keyHash = cached?.target.apiKey === target.apiKey ? cached.keyHash : hashApiKey(target.apiKey);
   const read: CachedRead = { target, keyHash, url, header };

@@ -31,14 +31,14 @@ describe('a proxied request', () => {
     const requests = plainRequestsWith({ TRUST_PROXY: trustProxy });
     expect(requests.isSecure(proxied(proto))).toBe(isSecure);
     expect(headerNames(requests, proxied(proto)).includes(hsts)).toBe(isSecure);
-    expect(requests.has(proxied(proto))).toBe(true);
+    expect(requests.isPlain(proxied(proto))).toBe(true);
   });
 
   it('falls through to the routes, which reject it, if HTTPS is required but was not used', () => {
     const requests = plainRequestsWith({ TRUST_PROXY: 'loopback', REQUIRE_HTTPS: 'true' });
-    expect(requests.has(proxied('https'))).toBe(true);
-    expect(requests.has(proxied('http'))).toBe(false);
-    expect(requests.has(proxied(undefined))).toBe(false);
-    expect(requests.has(proxied('https', '192.0.2.1'))).toBe(false);
+    expect(requests.isPlain(proxied('https'))).toBe(true);
+    expect(requests.isPlain(proxied('http'))).toBe(false);
+    expect(requests.isPlain(proxied(undefined))).toBe(false);
+    expect(requests.isPlain(proxied('https', '192.0.2.1'))).toBe(false);
   });
 });

@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Settings } from '../../common/settings/settings';
 import { corsHeadersByOrigin, variesByOrigin } from '../../common/http/cors';
 import { hasValidHost } from '../../common/http/host-header';
-import { secureRequests } from '../../common/http/trusted-proxy';
+import { createSecureRequestCheck } from '../../common/http/trusted-proxy';
 import { headersOverTls, plainHeaders } from '../../common/http/middleware/security-headers.middleware';
 
 /** The settings that determine which requests can be served before Express. */
@@ -36,7 +36,7 @@ export class PlainRequests {
 
   constructor(private readonly settings: FastReadSettings) {
     const { trustProxy, corsOrigins, isTls } = settings;
-    this.isSecure = secureRequests(trustProxy, isTls);
+    this.isSecure = createSecureRequestCheck(trustProxy, isTls);
     this.vary = variesByOrigin(corsOrigins) ? 'Origin, X-API-Key' : 'X-API-Key';
     this.#headers = new Map(
       [...corsHeadersByOrigin(corsOrigins)].map(([origin, headers]) => [
@@ -47,7 +47,7 @@ export class PlainRequests {
   }
 
   /** Whether the request needs no middleware: it has no body, has a valid Host header, and uses HTTPS if required. */
-  has(request: IncomingMessage): boolean {
+  isPlain(request: IncomingMessage): boolean {
     const { headers } = request;
     if (headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined) return false;
     return hasValidHost(request) && (!this.settings.requireHttps || this.isSecure(request));

@@ -18,7 +18,7 @@ export class SampledReads implements ReadRecorder {
 
   constructor(private readonly logger: PinoLogger) {}
 
-  onAnswer({ method, url, headers }: IncomingMessage, response: ServerResponse, read: ServedRead): void {
+  onResponse({ method, url, headers }: IncomingMessage, response: ServerResponse, read: ServedRead): void {
     if (this.#count++ % sampledOneOf !== 0) return;
     const { statusCode } = response;
     const trace = tracing()?.of(response);

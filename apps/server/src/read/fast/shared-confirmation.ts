@@ -8,7 +8,7 @@ export const confirmationTimeoutMs = 500;
 /** The requests waiting for the same round. */
 interface Round<Waiter> {
   readonly promise: Promise<unknown>;
-  readonly waiting: Waiter[];
+  readonly waiters: Waiter[];
 }
 
 export interface SharedConfirmationOptions<Waiter> {
@@ -28,8 +28,8 @@ export class SharedConfirmation<Waiter> {
 
   add(newWaiter: Waiter): void {
     const promise = this.options.confirm();
-    if (this.#currentRound?.promise === promise) return void this.#currentRound.waiting.push(newWaiter);
-    const round: Round<Waiter> = { promise, waiting: [newWaiter] };
+    if (this.#currentRound?.promise === promise) return void this.#currentRound.waiters.push(newWaiter);
+    const round: Round<Waiter> = { promise, waiters: [newWaiter] };
     this.#currentRound = round;
     let isSettled = false;
     const settle = (notify: (waiter: Waiter) => void) => (): void => {
@@ -37,7 +37,7 @@ export class SharedConfirmation<Waiter> {
       isSettled = true;
       clearTimeout(timer);
       if (this.#currentRound === round) this.#currentRound = undefined;
-      for (const waiter of round.waiting) notify(waiter);
+      for (const waiter of round.waiters) notify(waiter);
     };
     const timer = setTimeout(settle(this.options.onFailed), this.options.timeoutMs);
     promise.then(settle(this.options.onConfirmed), settle(this.options.onFailed));

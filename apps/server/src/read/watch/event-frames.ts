@@ -73,12 +73,12 @@ export function* resyncFrames(index: number, project: Iterable<Buffer | string>)
 }
 
 /** The first frame of a stream. It sets the client's reconnect delay and starting position. */
-export const greeting = (position: number, retryMs: number): string =>
+export const openingFrame = (position: number, retryMs: number): string =>
   `: watching\nretry: ${retryMs}\n${position < 0 ? '' : `id: ${position}\n`}\n`;
 
 /**
  * A keep-alive comment, the age of this node's state in milliseconds, and the position up to which there are no further
  * events. EventSource ignores the age.
  */
-export const heartbeat = (position: number, ageMs: number): string =>
+export const heartbeatFrame = (position: number, ageMs: number): string =>
   `: still here\n${Number.isFinite(ageMs) ? `age: ${Math.ceil(ageMs)}\n` : ''}id: ${position}\n\n`;

@@ -10,7 +10,7 @@ describe('a long poll', () => {
 
   function startPoll(row: { modIndex: number }) {
     const consensus = { state: { of: () => ({ get: () => row }) } } as unknown as Dependencies[0];
-    const watchers = { add: () => () => undefined, refusal: () => undefined } as Partial<
+    const watchers = { add: () => () => undefined, checkAccess: () => undefined } as Partial<
       Dependencies[1]
     > as Dependencies[1];
     const apiKeys = { projectOf: () => 'project-1' } as unknown as Dependencies[2];

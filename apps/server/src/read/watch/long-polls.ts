@@ -8,7 +8,7 @@ import { Rejected } from '../../common/problems/rejected';
 import { configs, configTombstones } from '../../configs/configs.table';
 import { ConsensusService } from '../../consensus/consensus.service';
 import { ApiKeys } from '../../projects/api-keys';
-import type { Wait } from './wait.rules';
+import type { LongPollOptions } from './wait.rules';
 import { Watchers, apiKeyCredential } from './watchers';
 
 export interface LongPollTarget {
@@ -37,7 +37,7 @@ export class LongPolls {
     request: ContextRequest,
     response: Response,
     { apiKey, key }: LongPollTarget,
-    { afterIndex, waitMs }: Wait,
+    { afterIndex, waitMs }: LongPollOptions,
     respond: Respond,
   ): void | Promise<void> {
     const projectId = this.apiKeys.projectOf(apiKey);
@@ -50,11 +50,11 @@ export class LongPolls {
       kind: 'poll',
       credential,
       wake: () => this.#lastChangeIndex(projectId, key) > afterIndex && settle(() => respond(false)),
-      beat: () => undefined,
+      sendHeartbeat: () => undefined,
       end,
     });
     const timer = setTimeout(() => {
-      const rejection = this.watchers.refusal(credential);
+      const rejection = this.watchers.checkAccess(credential);
       if (rejection) end(rejection);
       // The config may have changed without this poll having been woken yet.
       else settle(() => respond(this.#lastChangeIndex(projectId, key) <= afterIndex));

@@ -1,4 +1,4 @@
-import { appliedOf, positionOf, scopeOf } from './stream-position.rules';
+import { parseAppliedIndex, parsePosition, scopeOf } from './stream-position.rules';
 
 const keys = (...names: string[]) => new Set(names);
 
@@ -21,11 +21,11 @@ describe('parsePosition', () => {
     ['is -1 for an index that is not a safe integer', '9999999999999999', -1],
     ['is -1 for a non-numeric ID', 'latest', -1],
     ['is -1 for two IDs', ['42', '43'], -1],
-  ])('%s', (_label, lastEventId, position) => expect(positionOf(lastEventId, keysScope)).toBe(position));
+  ])('%s', (_label, lastEventId, position) => expect(parsePosition(lastEventId, keysScope)).toBe(position));
 
   it('does not depend on the order of the keys', () => {
     expect(scopeOf('staging', keys('b', 'a'))).toBe(keysScope);
-    expect(positionOf(`42-${keysScope}`, projectScope)).toBe(-1);
+    expect(parsePosition(`42-${keysScope}`, projectScope)).toBe(-1);
   });
 });
 
@@ -37,5 +37,5 @@ describe('parseAppliedIndex', () => {
     ['43', 42],
     ['all', 42],
     [['1', '2'], 42],
-  ])('parses %j as %i for a client at position 42', (header, applied) => expect(appliedOf(header, 42)).toBe(applied));
+  ])('parses %j as %i for a client at position 42', (header, applied) => expect(parseAppliedIndex(header, 42)).toBe(applied));
 });

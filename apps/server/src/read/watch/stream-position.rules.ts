@@ -19,7 +19,7 @@ const covers = (clientScope: string, streamScope: string): boolean =>
  * Returns the log index up to which the client has applied all changes, from X-Config-Applied. Without the header, the
  * client is assumed to have applied everything it received.
  */
-export const appliedOf = (header: string | readonly string[] | undefined, receivedIndex: number): number =>
+export const parseAppliedIndex = (header: string | readonly string[] | undefined, receivedIndex: number): number =>
   typeof header === 'string' && indexPattern.test(header) ? Math.min(Number(header), receivedIndex) : receivedIndex;
 
 /**
@@ -28,7 +28,7 @@ export const appliedOf = (header: string | readonly string[] | undefined, receiv
  * from now on. Returns -1, meaning a full resync, if the client has nothing, has a different scope, or sent an invalid
  * index.
  */
-export function positionOf(lastEventId: string | readonly string[] | undefined, scope: string): number | undefined {
+export function parsePosition(lastEventId: string | readonly string[] | undefined, scope: string): number | undefined {
   if (lastEventId === undefined || lastEventId === '') return undefined;
   const [id = '', ...clientScopes] = String(lastEventId).split(/-(.*)/s, 2);
   const index =

@@ -2,7 +2,7 @@ import { reject } from '../../common/problems/rejected';
 import { parseDuration } from '../../common/settings/units';
 
 /** The parameters of a long poll, which waits for a change after an index. */
-export interface Wait {
+export interface LongPollOptions {
   readonly afterIndex: number;
   readonly waitMs: number;
 }
@@ -12,7 +12,7 @@ const defaultWaitMs = 30_000;
 export const maxWaitMs = 300_000;
 
 /** Parses the long polling parameters. Returns undefined for a read that does not wait. */
-export function parseWait(query: { readonly waitIndex?: string; readonly wait?: string }): Wait | undefined {
+export function parseWait(query: { readonly waitIndex?: string; readonly wait?: string }): LongPollOptions | undefined {
   const { waitIndex, wait } = query;
   if (waitIndex === undefined) {
     if (wait !== undefined)

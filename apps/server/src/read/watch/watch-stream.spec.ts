@@ -44,8 +44,8 @@ function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
     applied: 0,
     confirm: () => Promise.resolve(),
     isAuthorized: true,
-    cutOffs: 0,
-    project: (): readonly string[] => ['{"index":1,"items":[', ']}'],
+    slowClientCloses: 0,
+    projectChunks: (): readonly string[] => ['{"index":1,"items":[', ']}'],
   };
   const client = new Client();
   const stream = new WatchStream(
@@ -58,9 +58,9 @@ function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
         await node.confirm();
         return index > node.applied;
       },
-      project: () => node.project(),
+      projectChunks: () => node.project(),
       isAuthorized: () => node.isAuthorized,
-      onCutOff: () => (node.cutOffs += 1),
+      onSlowClientClosed: () => (node.slowClientCloses += 1),
     },
     client as unknown as ServerResponse,
     { projectId: 'p', apiKeyHash: 'hash' },
@@ -87,7 +87,7 @@ describe('WatchStream', () => {
       'id: 1\nevent: changes\ndata: [{"key":"a","version":1,"content":1},{"key":"b","version":1,"content":1}]\n\n',
       'id: 2\nevent: change\ndata: {"key":"a","version":2,"content":1}\n\n',
     ]);
-    stream.beat();
+    stream.sendHeartbeat();
     expect(client.sent.at(-1)).toBe(': still here\nage: 13\nid: 3\n\n');
   });
 
@@ -124,7 +124,7 @@ describe('WatchStream', () => {
     for (let index = 1; index <= 9; index += 1) change(index);
     stream.begin();
     expect(ids()).toEqual([1, 2]);
-    stream.beat();
+    stream.sendHeartbeat();
     change(10);
     stream.wake();
     expect(ids()).toEqual([1, 2]);
@@ -139,7 +139,7 @@ describe('WatchStream', () => {
     for (let index = 1; index <= 4; index += 1) change(index);
     node.confirm = () => new Promise(() => undefined);
     stream.begin();
-    stream.beat();
+    stream.sendHeartbeat();
     expect(client.sent.join('')).not.toMatch(/^id: [1-4]$/m);
     for (let index = 5; index <= 6; index += 1) change(index);
     stream.wake();
@@ -179,7 +179,7 @@ describe('WatchStream', () => {
     await turn();
     expect(ids()).toEqual([]);
     node.confirm = () => Promise.resolve();
-    stream.beat();
+    stream.sendHeartbeat();
     await turn();
     expect(ids()).toEqual([4]);
   });
@@ -216,7 +216,7 @@ describe('WatchStream', () => {
       stream.wake();
       expect([index, client.destroyed]).toEqual([index, index >= 8]);
     }
-    expect(node.cutOffs).toBe(1);
+    expect(node.slowClientCloses).toBe(1);
   });
 
   it('does not count unwatched changes against a slow client', () => {
@@ -244,7 +244,7 @@ describe('WatchStream', () => {
     stream.end();
     change(1);
     stream.wake();
-    stream.beat();
+    stream.sendHeartbeat();
     expect(client.sent).toHaveLength(2);
   });
 });

@@ -2,7 +2,7 @@ import { Rejected } from '../../common/problems/rejected';
 import type { ServerResponse } from 'node:http';
 import type { ChangeRing, BufferedChanges } from './change-ring';
 import type { EventFrames, WatchedKeys } from './event-frames';
-import { greeting, heartbeat, resyncFrames } from './event-frames';
+import { openingFrame, heartbeatFrame, resyncFrames } from './event-frames';
 import type { WatchCredential, Watcher } from './watchers';
 
 /** Dependencies shared by all streams on a node. */
@@ -15,11 +15,11 @@ export interface StreamSource {
   /** Whether this index is ahead of every node. Rejects if that cannot be determined right now. */
   readonly isAheadOfAll: (index: number) => Promise<boolean>;
   /** Returns all watched configs in chunks. Rejects if the encryption key for one of their secrets is missing. */
-  readonly project: (projectId: string, keys: WatchedKeys) => Iterable<Buffer | string>;
+  readonly projectChunks: (projectId: string, keys: WatchedKeys) => Iterable<Buffer | string>;
   /** Whether the credential still allows reading. */
   readonly isAuthorized: (credential: WatchCredential) => boolean;
   /** Called when a stream is closed because its client stopped reading. */
-  readonly onCutOff: () => void;
+  readonly onSlowClientClosed: () => void;
 }
 
 /** Maximum backlog for a slow client. Beyond it the stream is closed, and the client catches up when it reconnects. */
@@ -75,8 +75,8 @@ export class WatchStream implements Watcher {
   }
 
   begin(): void {
-    this.#write(greeting(this.position, retryMs));
-    this.beat();
+    this.#write(openingFrame(this.position, retryMs));
+    this.sendHeartbeat();
   }
 
   wake(): void {
@@ -94,10 +94,10 @@ export class WatchStream implements Watcher {
     }
   }
 
-  beat(): void {
+  sendHeartbeat(): void {
     this.#checkPosition();
     this.wake();
-    if (!this.#isBlocked && !this.#isClosed) this.#write(heartbeat(this.position, this.source.stateAgeMs()));
+    if (!this.#isBlocked && !this.#isClosed) this.#write(heartbeatFrame(this.position, this.source.stateAgeMs()));
   }
 
   end(): void {
@@ -152,7 +152,7 @@ export class WatchStream implements Watcher {
   #beginResync(): Buffer | string | undefined {
     this.position = this.source.appliedIndex();
     [this.#sentIndex, this.#acknowledgedIndex] = [this.position, -1];
-    this.#resync = resyncFrames(this.position, this.source.project(this.credential.projectId, this.keys));
+    this.#resync = resyncFrames(this.position, this.source.projectChunks(this.credential.projectId, this.keys));
     return this.#nextFrame();
   }
 
@@ -182,7 +182,7 @@ export class WatchStream implements Watcher {
         if (this.keys === null || this.keys.has(key)) this.#unsentBytes += key.length + (content?.length ?? 0);
     }
     if (this.#unsentBytes <= maxUnsentBytes) return;
-    this.source.onCutOff();
+    this.source.onSlowClientClosed();
     this.response.destroy();
   }
 }

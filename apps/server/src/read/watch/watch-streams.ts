@@ -6,7 +6,7 @@ import { ReadService } from '../read.service';
 import { ChangeRing } from './change-ring';
 import type { Audience, WatchedKeys } from './event-frames';
 import { EventFrames } from './event-frames';
-import { appliedOf, positionOf, scopeOf } from './stream-position.rules';
+import { parseAppliedIndex, parsePosition, scopeOf } from './stream-position.rules';
 import { StreamSockets } from './stream-sockets';
 import type { StreamSource } from './watch-stream';
 import { WatchStream } from './watch-stream';
@@ -56,10 +56,10 @@ export class WatchStreams {
       appliedIndex: () => consensus.appliedIndex,
       stateAgeMs: () => consensus.stateAgeMs,
       isAheadOfAll: (index: number) => consensus.isAheadOfAll(index),
-      isAuthorized: (credential: WatchCredential) => watchers.refusal(credential) === undefined,
-      onCutOff: () => watchers.cutOff(),
+      isAuthorized: (credential: WatchCredential) => watchers.checkAccess(credential) === undefined,
+      onSlowClientClosed: () => watchers.countSlowClientClose(),
       frames: new EventFrames(audience),
-      project: (projectId, keys) => reads.projectChunks(projectId, keys, audience),
+      projectChunks: (projectId, keys) => reads.projectChunks(projectId, keys, audience),
     });
     this.#sources = { services: sourceFor('services'), users: sourceFor('users') };
   }
@@ -76,9 +76,9 @@ export class WatchStreams {
     const watched = this.#keysOf(keys);
     const scope = scopeOf(credential.projectId, watched);
     const { 'last-event-id': lastEventId, 'x-config-applied': appliedHeader } = response.req.headers;
-    const resumeIndex = positionOf(lastEventId, scope);
+    const resumeIndex = parsePosition(lastEventId, scope);
     const position = resumeIndex ?? this.consensus.appliedIndex;
-    const appliedIndex = resumeIndex === undefined ? undefined : appliedOf(appliedHeader, resumeIndex);
+    const appliedIndex = resumeIndex === undefined ? undefined : parseAppliedIndex(appliedHeader, resumeIndex);
     const audience = 'apiKeyHash' in credential ? 'services' : 'users';
     if (audience === 'services') this.reads.requireSecrets(credential.projectId, watched);
     const stream = new WatchStream(this.#sources[audience], response, credential, watched, position, appliedIndex);

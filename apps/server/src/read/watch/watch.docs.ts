@@ -1,6 +1,6 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiHeader, ApiOperation, ApiResponse } from '@nestjs/swagger';
-import { age } from '../../common/http/api-docs';
+import { ageHeader } from '../../common/http/api-docs';
 import { Problems } from '../../common/http/problem-docs';
 import type { ProblemCode } from '../../common/problems/problems';
 
@@ -69,7 +69,7 @@ function EventStreamResponse(...codes: readonly ProblemCode[]) {
             'and send both in Last-Event-ID.',
           schema: { type: 'string' as const },
         },
-        ...age,
+        ...ageHeader,
       },
       content: { 'text/event-stream': { schema: { type: 'string' }, example: example.join('\n') } },
     }),

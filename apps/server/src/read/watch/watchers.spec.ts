@@ -21,7 +21,7 @@ function setUp() {
 
 function aWatcher(projectId = 'p') {
   const watcher = { kind: 'stream', credential: { projectId, apiKeyHash: 'hash' } } as const;
-  return { ...watcher, wake: jest.fn(), beat: jest.fn(), end: jest.fn() } satisfies Watcher;
+  return { ...watcher, wake: jest.fn(), sendHeartbeat: jest.fn(), end: jest.fn() } satisfies Watcher;
 }
 
 const publishChange = (events: DomainEvents, projectId: string): void =>

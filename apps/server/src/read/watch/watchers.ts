@@ -39,7 +39,7 @@ export interface Watcher {
   /** Signals that the project may have changed. Spurious calls are possible. */
   wake(): unknown;
   /** Sends a heartbeat. */
-  beat(): void;
+  sendHeartbeat(): void;
   /** Ends the watcher on this node. */
   end(cause: Rejected): void;
 }
@@ -85,11 +85,11 @@ export class Watchers implements OnModuleDestroy {
   }
 
   /** The number of streams that were closed because their clients stopped reading. */
-  get cutOffs(): number {
+  get slowClientCloses(): number {
     return this.#slowClientCloses;
   }
 
-  cutOff(): void {
+  countSlowClientClose(): void {
     this.#slowClientCloses += 1;
   }
 
@@ -119,7 +119,7 @@ export class Watchers implements OnModuleDestroy {
   }
 
   /** Returns the reason why the credential can no longer watch, or undefined if it still can. */
-  refusal(credential: WatchCredential): Rejected | undefined {
+  checkAccess(credential: WatchCredential): Rejected | undefined {
     if (this.readiness.reason !== null)
       return new Rejected('not-ready', { detail: this.readiness.reason, retryAfterSeconds: 1 });
     if ('checkAccess' in credential) return credential.checkAccess();
@@ -159,7 +159,7 @@ export class Watchers implements OnModuleDestroy {
     for (const watcher of this.#toWake) {
       if (woken++ === maxWakesPerTurn) break;
       this.#toWake.delete(watcher);
-      const cause = this.refusal(watcher.credential);
+      const cause = this.checkAccess(watcher.credential);
       if (cause) watcher.end(cause);
       else watcher.wake();
     }
@@ -170,9 +170,9 @@ export class Watchers implements OnModuleDestroy {
     const { reason } = this.readiness;
     if (reason !== null) return this.#endAll(new Rejected('not-ready', { detail: reason, retryAfterSeconds: 1 }));
     for (const watcher of this.#heartbeatSlots[this.#tickCount++ % ticksPerHeartbeat] ?? []) {
-      const cause = this.refusal(watcher.credential);
+      const cause = this.checkAccess(watcher.credential);
       if (cause) watcher.end(cause);
-      else watcher.beat();
+      else watcher.sendHeartbeat();
     }
   }
 

@@ -34,7 +34,7 @@ export class ConnectionHandoff {
   }
 
   /** Called when the worker confirms receipt. Closes only the node's handle: the worker keeps its own. */
-  onTaken(id: number): void {
+  onReceived(id: number): void {
     if (id === this.#id) this.end();
   }
 

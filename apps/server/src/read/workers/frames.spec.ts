@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { frame, FrameReader } from './frames';
+import { encodeFrame, FrameReader } from './frames';
 
 describe('FrameReader', () => {
   it('delivers every message once, complete and in order, however the bytes are split', () => {
@@ -9,7 +9,7 @@ describe('FrameReader', () => {
         fc.array(message),
         fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }),
         (messages, chunkSizes) => {
-          const bytes = Buffer.concat(messages.map(frame));
+          const bytes = Buffer.concat(messages.map(encodeFrame));
           const received: unknown[] = [];
           const reader = new FrameReader((decoded) => received.push(decoded));
           for (let offset = 0, n = 0; offset < bytes.length; n++) {

@@ -3,7 +3,7 @@ import { deserialize, serialize } from 'node:v8';
 const prefixBytes = 4;
 
 /** Encodes a message for the channel between the node and a read worker: a length prefix, then the body. */
-export function frame(message: unknown): Buffer {
+export function encodeFrame(message: unknown): Buffer {
   const body = serialize(message);
   const bytes = Buffer.allocUnsafe(prefixBytes + body.length);
   bytes.writeUInt32BE(body.length);

@@ -44,7 +44,7 @@ export interface WorkerSettings extends FastReadSettings {
  * Messages from the node to a worker, delivered in order. A confirmation is sent after all the changes it covers, so a
  * worker that has the confirmation also has the changes.
  */
-export type FromNode =
+export type NodeMessage =
   | { readonly type: 'settings'; readonly settings: WorkerSettings }
   /** Starts a full sync. All earlier state is discarded, and nothing is served until `filled`. */
   | { readonly type: 'begin' }
@@ -69,7 +69,7 @@ export type FromNode =
   | { readonly type: 'stop' };
 
 /** Messages from a worker to the node. */
-export type FromWorker =
+export type WorkerMessage =
   /** Requests a read barrier. `question` is a request ID, which the node returns in its reply. */
   | { readonly type: 'confirm'; readonly question: number; readonly level: ReadLevel }
   | { readonly type: 'counts'; readonly counts: ReadCounts }

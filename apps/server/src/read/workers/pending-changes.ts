@@ -1,6 +1,6 @@
 import { configs } from '../../configs/configs.table';
 import type { ConfigEntity } from '../../configs/config.entity';
-import type { Applied } from '../../consensus/state-machine';
+import type { AppliedEntry } from '../../consensus/state-machine';
 import type { ApiKeyEntity } from '../../projects/api-key.entity';
 import { apiKeys } from '../../projects/projects.table';
 import type { ServedConfig } from '../response-cache';
@@ -36,7 +36,7 @@ export class PendingChanges {
 
   constructor(private readonly servedConfigs: ServedConfigs) {}
 
-  add({ changes }: Pick<Applied, 'changes'>): void {
+  add({ changes }: Pick<AppliedEntry, 'changes'>): void {
     for (const { table, key, before, after } of changes) {
       if (table.name === configs.name) this.#configs.set(key, this.#stateOf(before, after));
       else if (table.name === apiKeys.name) {

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { setImmediate as turn } from 'node:timers/promises';
 import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
-import { FedWorkers, keys, testApiKeys } from '../../../../../test/support/fed-workers';
+import { ReadFeedFixture, keys, testApiKeys } from '../../../../../test/support/fed-workers';
 import type { MachineWithLog } from '../../../../../test/support/state-machine';
 import { createConfig } from '../../configs/commands/create-config.command';
 import { deleteConfig } from '../../configs/commands/delete-config.command';
 import { updateConfig } from '../../configs/commands/update-config.command';
-import type { Applied } from '../../consensus/state-machine';
+import type { AppliedEntry } from '../../consensus/state-machine';
 import { hashApiKey } from '../../projects/api-key';
 import { deleteProject } from '../../projects/commands/delete-project.command';
 import { regenerateApiKey } from '../../projects/commands/regenerate-api-key.command';
@@ -18,7 +18,7 @@ import type { Replica } from './replica';
 const filler = 'x'.repeat(130_000);
 
 /** Applies one of several kinds of write. Some of them are rejected, as in production. */
-function write(machine: MachineWithLog, kind: number, n: number): Applied {
+function write(machine: MachineWithLog, kind: number, n: number): AppliedEntry {
   const key = keys[n % keys.length] ?? 'a';
   const target = { projectId: 'p1', key };
   const content = { content: `"${filler}${n}"`, schemaId: 's', closure: [{ schemaId: 's', version: 1 }] };
@@ -70,7 +70,7 @@ async function runSteps(steps: readonly Step[]): Promise<void> {
   const machine = aConfigMachine();
   addSchema(machine, 's');
   addConfig(machine, 'p1', 'a', 's');
-  const workers = new FedWorkers(machine);
+  const workers = new ReadFeedFixture(machine);
   workers.join();
   const confirmations: Promise<void>[] = [];
   const apply = (batch: Batch): void =>
@@ -83,7 +83,7 @@ async function runSteps(steps: readonly Step[]): Promise<void> {
     );
   const confirm = (replica: Replica, batch: Batch): void => {
     const pending = { replica, minIndex: workers.applied };
-    workers.questions.add(pending);
+    workers.pendingBarriers.add(pending);
     workers.beforeConfirmed.push(() => apply(batch));
     const confirmed = replica.confirm().then(() => {
       workers.check(replica);
@@ -125,7 +125,7 @@ async function runSteps(steps: readonly Step[]): Promise<void> {
 async function catchUp(batches: readonly Batch[]): Promise<void> {
   const machine = aConfigMachine();
   addSchema(machine, 's');
-  const workers = new FedWorkers(machine);
+  const workers = new ReadFeedFixture(machine);
   workers.join();
   workers.join();
   for (let n = 0; n < 100 && workers.replicas.some(({ isServing }) => !isServing); n++) await turn();
@@ -161,7 +161,7 @@ describe('ReadFeed', () => {
     const machine = aConfigMachine();
     addSchema(machine, 's');
     addConfig(machine, 'p1', 'a', 's');
-    const workers = new FedWorkers(machine);
+    const workers = new ReadFeedFixture(machine);
     workers.join();
     // A config and an API key change just as the workers die, and again while there are none.
     workers.apply([() => write(machine, 1, 0), () => write(machine, 3, 0)]);
@@ -177,16 +177,16 @@ describe('ReadFeed', () => {
   });
 
   it('immediately declines confirmations while the node is not ready', async () => {
-    const workers = new FedWorkers(aConfigMachine());
+    const workers = new ReadFeedFixture(aConfigMachine());
     workers.join();
     const [replica] = workers.replicas as [Replica];
     for (let n = 0; n < 100 && !replica.isServing; n++) await turn();
     expect(replica.isServing).toBe(true);
-    workers.gate.wait('for the test');
+    workers.readiness.wait('for the test');
     await expect(replica.confirm()).rejects.toThrow('could not confirm');
     for (let n = 0; n < 10 && replica.isServing; n++) await turn();
     expect(replica.isServing).toBe(false);
-    workers.gate.open();
+    workers.readiness.open();
     for (let n = 0; n < 10 && !replica.isServing; n++) await turn();
     expect(replica.isServing).toBe(true);
     workers.close();
@@ -198,10 +198,10 @@ it('keeps the batches of a full sync small even if secrets expand the configs', 
   addSchema(machine, 's');
   for (const key of keys) addConfig(machine, 'p1', key, 's');
   const tryResolve = (row: object) => ({ ...row, content: `"${filler}${filler}"` });
-  const workers = new FedWorkers(machine, { tryResolve } as unknown as ServedConfigs);
+  const workers = new ReadFeedFixture(machine, { tryResolve } as unknown as ServedConfigs);
   workers.join();
   while (!workers.replicas[0]?.isServing) await turn();
   expect(workers.replicas[0].config('p1', 'd')?.content).toContain(filler);
-  expect(workers.sentTogether.filter((count) => count > 0)).toEqual(keys.map(() => 1));
+  expect(workers.configsPerMessage.filter((count) => count > 0)).toEqual(keys.map(() => 1));
   workers.close();
 });

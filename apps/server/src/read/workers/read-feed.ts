@@ -6,8 +6,8 @@ import type { ConfigEntity } from '../../configs/config.entity';
 import { configs } from '../../configs/configs.table';
 import { ConsensusNode } from '../../consensus/consensus-node';
 import { DomainEvents } from '../../consensus/domain-events';
-import { observedRound } from '../../consensus/observed-barrier';
-import type { Applied } from '../../consensus/state-machine';
+import { observeRound } from '../../consensus/observed-barrier';
+import type { AppliedEntry } from '../../consensus/state-machine';
 import type { StateView } from '../../consensus/state/state';
 import { encodeKey } from '../../consensus/state/table-definition';
 import { TableWalk } from '../../consensus/state/table-walk';
@@ -15,8 +15,8 @@ import type { ApiKeyEntity } from '../../projects/api-key.entity';
 import { projectDeleted, projectRestored } from '../../projects/project.events';
 import { apiKeys } from '../../projects/projects.table';
 import { ServedConfigs } from '../served-configs';
-import { frame } from './frames';
-import type { ConfigState, Freshness, FromNode } from './messages';
+import { encodeFrame } from './frames';
+import type { ConfigState, Freshness, NodeMessage } from './messages';
 import { monotonicMs } from './messages';
 import type { ServedRows } from './pending-changes';
 import { PendingChanges, toServedConfig } from './pending-changes';
@@ -91,7 +91,7 @@ export class ReadFeed implements OnModuleDestroy {
       channel.send({ type: 'confirmed', question: requestId, ...this.#freshness });
     };
     if (level === 'local') sendConfirmed();
-    else observedRound(this.node.observed, this.node.barrier.confirm()).then(sendConfirmed, sendUnconfirmed);
+    else observeRound(this.node.observed, this.node.barrier.confirm()).then(sendConfirmed, sendUnconfirmed);
   }
 
   get #freshness(): Freshness {
@@ -109,7 +109,7 @@ export class ReadFeed implements OnModuleDestroy {
    * makes workers forward its reads. Workers that started after the deletion never received those rows, so restoring a
    * project syncs all workers again.
    */
-  #handleProjectEvents(events: Applied['events']): void {
+  #handleProjectEvents(events: AppliedEntry['events']): void {
     for (const { type, payload } of events) {
       if (type !== projectDeleted.type) continue;
       const { projectId } = payload as ReturnType<typeof projectDeleted>['payload'];
@@ -147,8 +147,8 @@ export class ReadFeed implements OnModuleDestroy {
     this.#send({ type: 'fresh', ...this.#freshness });
   }
 
-  #send(message: FromNode): void {
-    const bytes = frame(message);
+  #send(message: NodeMessage): void {
+    const bytes = encodeFrame(message);
     for (const channel of this.#channels) channel.sendFrame(bytes);
   }
 

@@ -20,9 +20,9 @@ import type { ReadLimiter, ServedRead, ReadRecorder } from '../fast/fast-reads';
 import { FastReads } from '../fast/fast-reads';
 import { sampledOneOf } from '../fast/sampled-reads';
 import { ResponseCache } from '../response-cache';
-import { frame, FrameReader } from './frames';
+import { encodeFrame, FrameReader } from './frames';
 import type { HandoffMessage } from './connection-handoff';
-import type { FromNode, FromWorker, WorkerSettings } from './messages';
+import type { NodeMessage, WorkerMessage, WorkerSettings } from './messages';
 import { NodeProxy } from './node-proxy';
 import { WorkerCounts } from './read-counts';
 import { Replica } from './replica';
@@ -33,10 +33,10 @@ const countsIntervalMs = 500;
 const drainTimeoutMs = 200;
 
 const channel = new Socket({ fd: channelFd, readable: true, writable: true });
-const sendToNode = (message: FromWorker): boolean => channel.write(frame(message));
+const sendToNode = (message: WorkerMessage): boolean => channel.write(encodeFrame(message));
 const log = { info: (line: object, message: string) => void sendToNode({ type: 'log', line, message }) };
 
-const noLimit: ReadLimiter = { countNow: () => [] };
+const noLimit: ReadLimiter = { tryCount: () => [] };
 const replica = new Replica((requestId, level) => void sendToNode({ type: 'confirm', question: requestId, level }));
 const counts = new WorkerCounts();
 let connections = 0;
@@ -47,7 +47,7 @@ let requests: OpenRequests | undefined;
 class WorkerReadRecorder implements ReadRecorder {
   #count = 0;
 
-  onAnswer(request: IncomingMessage, { statusCode }: ServerResponse, read: ServedRead): void {
+  onResponse(request: IncomingMessage, { statusCode }: ServerResponse, read: ServedRead): void {
     const { method = '', url, route } = request as IncomingMessage & { readonly route?: { readonly path: string } };
     const seconds = (performance.now() - read.startedAt) / 1000;
     counts.add({ method, route: route?.path ?? 'none', status: String(statusCode) }, seconds);
@@ -87,7 +87,7 @@ function serve({
   server.on(problemSentEvent, (code: string) => void sendToNode({ type: 'problem', code }));
   server.prependListener('request', closeAfterAmbiguousBody);
   setServerTimeouts(server, keepAliveMs);
-  const handle = limitsReads ? forward : reads.before(forward, slowReaderTimeoutMs, openRequests);
+  const handle = limitsReads ? forward : reads.wrap(forward, slowReaderTimeoutMs, openRequests);
   server.on('request', (request: IncomingMessage, response: ServerResponse) =>
     tracesReads && isSampled(request) ? forward(request, response) : handle(request, response),
   );
@@ -138,7 +138,7 @@ async function close(server: Server, requests: OpenRequests): Promise<void> {
 }
 
 const reader = new FrameReader((received) => {
-  const message = received as FromNode;
+  const message = received as NodeMessage;
   replica.receive(message);
   if (message.type === 'settings') serve(message.settings);
   else if (message.type === 'key-pair' && server) setCertificate(server, message.keyPair);

@@ -15,7 +15,7 @@ import { Certificates } from '../../common/tls/certificates';
 import { fastReadSettings } from '../fast/plain-requests';
 import { readForwardedAddresses } from './caller-address';
 import { ConnectionBalancer } from './connection-balancer';
-import type { FromNode, FromWorker } from './messages';
+import type { NodeMessage, WorkerMessage } from './messages';
 import { tracesTarget } from '../../common/settings/otlp-target';
 import type { ReadCounts } from './read-counts';
 import { ReadFeed } from './read-feed';
@@ -122,7 +122,7 @@ export class ReadWorkers implements OnModuleDestroy {
     const { readWorkers, maxContentBytes, rateLimitRead, rateLimitAddress } = this.settings;
     let startCount = 0;
     return new Promise((resolve) => {
-      const settings = (): FromNode => ({
+      const settings = (): NodeMessage => ({
         type: 'settings',
         settings: {
           ...fastReadSettings(this.settings),
@@ -146,7 +146,7 @@ export class ReadWorkers implements OnModuleDestroy {
           this.#applyConnectionLimits(connection);
           if (!connection.destroyed) adoptConnection(server, connection, returned);
         },
-        onFree: () => {
+        onAvailable: () => {
           resolve();
           this.#balancer.assign();
         },
@@ -158,7 +158,7 @@ export class ReadWorkers implements OnModuleDestroy {
     });
   }
 
-  #onMessage(channel: WorkerChannel, message: FromWorker, server: Server): void {
+  #onMessage(channel: WorkerChannel, message: WorkerMessage, server: Server): void {
     switch (message.type) {
       case 'confirm':
         return this.feed.confirm(channel, message.question, message.level);

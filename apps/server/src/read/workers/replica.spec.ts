@@ -1,12 +1,12 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { hashApiKey } from '../../projects/api-key';
-import type { FromNode } from './messages';
+import type { NodeMessage } from './messages';
 import { Replica } from './replica';
 
 const apiKey = `cfg_${'a'.repeat(43)}`;
 const config = { key: 'app', version: 1, modIndex: 5, content: '1' };
-const fresh: FromNode = { type: 'fresh', isServing: true, confirmedAt: 100 };
-const state: FromNode = {
+const fresh: NodeMessage = { type: 'fresh', isServing: true, confirmedAt: 100 };
+const state: NodeMessage = {
   type: 'changes',
   index: 5,
   firstOwnIndex: 1,

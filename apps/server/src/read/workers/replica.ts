@@ -3,7 +3,7 @@ import type { ReadLevel } from '../../common/http/request-context';
 import { hashApiKey, hasApiKeyLength } from '../../projects/api-key';
 import type { ReadSource } from '../fast/read-source';
 import type { ServedConfig } from '../response-cache';
-import type { Freshness, FromNode } from './messages';
+import type { Freshness, NodeMessage } from './messages';
 import { monotonicMs } from './messages';
 
 interface PendingConfirmation {
@@ -98,7 +98,7 @@ export class Replica implements ReadSource {
     return (this.#batchedRequests[level] = confirmed);
   }
 
-  receive(message: FromNode): void {
+  receive(message: NodeMessage): void {
     switch (message.type) {
       case 'begin':
         this.#isSynced = false;
@@ -124,7 +124,7 @@ export class Replica implements ReadSource {
     }
   }
 
-  #applyChanges({ index, firstOwnIndex, configs, apiKeys }: FromNode & { readonly type: 'changes' }): void {
+  #applyChanges({ index, firstOwnIndex, configs, apiKeys }: NodeMessage & { readonly type: 'changes' }): void {
     for (const [projectId, key, config] of configs) {
       const rowKey = encodeKey([projectId, key]);
       if (config === null) this.#configs.delete(rowKey);

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { KeyPair } from '../../common/tls/key-pair';
 import type { Backend } from './connection-balancer';
 import { ConnectionHandoff } from './connection-handoff';
-import type { FromNode, FromWorker } from './messages';
+import type { NodeMessage, WorkerMessage } from './messages';
 import type { ReturnedRequest } from './returned-connection';
 import { WorkerChannel } from './worker-channel';
 import { forkWorker } from './worker-process';
@@ -14,14 +14,14 @@ const silenceTimeoutSeconds = 15;
 const maxStartupSeconds = 240;
 
 export interface SupervisorOptions {
-  readonly settings: () => FromNode;
+  readonly settings: () => NodeMessage;
   readonly maxUnsentBytes: number;
   readonly onStart: (channel: WorkerChannel) => void;
-  readonly onMessage: (channel: WorkerChannel, message: FromWorker) => void;
+  readonly onMessage: (channel: WorkerChannel, message: WorkerMessage) => void;
   /** Called when the worker hands a connection back to the node. */
   readonly onReturn: (connection: Socket, returned: ReturnedRequest) => void;
   /** Called when the worker can accept a connection. */
-  readonly onFree: () => void;
+  readonly onAvailable: () => void;
   /** Whether any worker of the node is alive. */
   readonly isAnyAlive: () => boolean;
   /** `channel` is undefined if the process could not be started. */
@@ -86,7 +86,7 @@ export class SupervisedWorker implements Backend {
     const startedAt = performance.now();
     const channel: WorkerChannel = new WorkerChannel(socket, {
       maxUnsentBytes: this.options.maxUnsentBytes,
-      onBehind: () => this.kill('its message backlog is too large'),
+      onBacklogExceeded: () => this.kill('its message backlog is too large'),
       onMessage: (message) => {
         this.#silentSeconds = 0;
         this.#timeoutSeconds = silenceTimeoutSeconds;
@@ -127,11 +127,11 @@ export class SupervisedWorker implements Backend {
     this.#worker?.kill('SIGKILL');
   }
 
-  #onMessage(channel: WorkerChannel, message: FromWorker): void {
+  #onMessage(channel: WorkerChannel, message: WorkerMessage): void {
     if (message.type !== 'taken' && message.type !== 'listening') return this.options.onMessage(channel, message);
-    if (message.type === 'taken') this.#handoff?.onTaken(message.connection);
+    if (message.type === 'taken') this.#handoff?.onReceived(message.connection);
     else this.#isListening = true;
-    this.options.onFree();
+    this.options.onAvailable();
   }
 
   #checkLiveness(): void {

@@ -9,7 +9,7 @@ describe('WorkerChannel', () => {
     const stalledSocket = new Duplex({ write: () => undefined, read: () => undefined });
     const channel = new WorkerChannel(stalledSocket as unknown as Socket, {
       onMessage: () => undefined,
-      onBehind: () => (isBehind = true),
+      onBacklogExceeded: () => (isBehind = true),
       maxUnsentBytes: 1_000,
     });
     for (let n = 0; n < 10; n++) channel.sendFrame(Buffer.alloc(90));

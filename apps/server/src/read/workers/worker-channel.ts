@@ -1,11 +1,11 @@
 import type { Socket } from 'node:net';
-import { frame, FrameReader } from './frames';
-import type { FromNode, FromWorker } from './messages';
+import { encodeFrame, FrameReader } from './frames';
+import type { NodeMessage, WorkerMessage } from './messages';
 
 export interface ChannelOptions {
-  readonly onMessage: (message: FromWorker) => void;
+  readonly onMessage: (message: WorkerMessage) => void;
   /** Called when the worker's backlog exceeds `maxUnsentBytes`. */
-  readonly onBehind: () => void;
+  readonly onBacklogExceeded: () => void;
   readonly maxUnsentBytes?: number;
 }
 
@@ -20,14 +20,14 @@ export class WorkerChannel {
     private readonly socket: Socket,
     private readonly options: ChannelOptions,
   ) {
-    const reader = new FrameReader((message) => options.onMessage(message as FromWorker));
+    const reader = new FrameReader((message) => options.onMessage(message as WorkerMessage));
     socket.on('data', (chunk: Buffer) => reader.push(chunk));
     // An error means that the worker has exited, which is handled elsewhere.
     socket.on('error', () => undefined);
   }
 
-  send(message: FromNode): void {
-    this.sendFrame(frame(message));
+  send(message: NodeMessage): void {
+    this.sendFrame(encodeFrame(message));
   }
 
   /**
@@ -44,7 +44,7 @@ export class WorkerChannel {
       });
     }
     this.socket.write(bytes);
-    if (this.socket.writableLength > (this.options.maxUnsentBytes ?? defaultMaxUnsentBytes)) this.options.onBehind();
+    if (this.socket.writableLength > (this.options.maxUnsentBytes ?? defaultMaxUnsentBytes)) this.options.onBacklogExceeded();
   }
 
   /**

@@ -9,7 +9,7 @@ import { alternativeKeywords } from './alternative-keywords';
 import { explainAjvErrors } from './ajv-errors';
 import { formatCheck, formatNames } from './formats';
 import { isMultipleOf } from './exact-numbers';
-import { compilePattern, hasUniqueItems, isWithin, numberKeywords, oneOfKeys } from './keyword-semantics';
+import { compilePattern, hasUniqueItems, createLimitCheck, numberKeywords, createEnumCheck } from './keyword-semantics';
 import type { LinkedResource } from './linked-schema';
 import type { Draft, ValidationResult } from './validation.types';
 
@@ -50,14 +50,14 @@ export const uniqueItemsKeyword: FuncKeywordDefinition = {
 
 const customKeywords: readonly KeywordDefinition[] = [
   ...alternativeKeywords,
-  { keyword: 'enum', compile: (keys: string[]) => oneOfKeys(keys) },
-  { keyword: 'const', compile: (key: string) => oneOfKeys([key]) },
+  { keyword: 'enum', compile: (keys: string[]) => createEnumCheck(keys) },
+  { keyword: 'const', compile: (key: string) => createEnumCheck([key]) },
   { keyword: 'multipleOf', type: 'number', compile: (divisor: number | string) => isMultipleOf(divisor) },
   ...(Object.keys(numberKeywords) as (keyof typeof numberKeywords)[]).map((keyword): FuncKeywordDefinition => ({
     keyword,
     type: 'number',
     compile: (limit: number | string | boolean, parent: Readonly<Record<string, unknown>>) =>
-      isWithin(keyword, limit, parent[numberKeywords[keyword].exclusive ?? ''] === true),
+      createLimitCheck(keyword, limit, parent[numberKeywords[keyword].exclusive ?? ''] === true),
   })),
   uniqueItemsKeyword,
 ];

@@ -2,7 +2,7 @@ import type { ErrorObject } from 'ajv';
 import { isJsonObject, setOwnField } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { distinctErrors } from './distinct-errors';
-import { explain } from './explain-error';
+import { explainFailure } from './explain-error';
 import type { ValidationError } from './validation.types';
 
 /** Ajv reports these keywords in addition to the errors of their subschemas, so they are redundant. */
@@ -21,7 +21,7 @@ function explainOne(error: ErrorObject): ValidationError[] {
   const parent = error.parentSchema as JsonValue | undefined;
   const { propertyName } = error;
   const isFalseSchema = error.keyword === 'false schema';
-  return explain({
+  return explainFailure({
     pointer: error.instancePath,
     keyword: isFalseSchema && propertyName !== undefined ? 'propertyNames' : error.keyword,
     schema: isFalseSchema || !isJsonObject(parent) ? undefined : withFailedKeyword(parent, error),

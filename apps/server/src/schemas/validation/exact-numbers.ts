@@ -36,7 +36,7 @@ export function resetStandIns(): void {
 export function parseForEngine(text: string): JsonValue {
   const inexact: NumberRange[] = [];
   for (const span of findRawNumbers(text)) {
-    const token = text.slice(span.at, span.end);
+    const token = text.slice(span.start, span.end);
     if (!isExactNumber(token) || isOutOfRange(Number(token))) inexact.push(span);
   }
   if (inexact.length === 0) return JSON.parse(text) as JsonValue;

@@ -29,7 +29,7 @@ const maxValueLength = 80;
 const maxListedValues = 20;
 
 /** Converts a failure to readable errors, with a separate error for each missing or unexpected field. */
-export function explain(failure: Failure): ValidationError[] {
+export function explainFailure(failure: Failure): ValidationError[] {
   // Truncate first, because every error repeats the pointer.
   return toErrors({ ...failure, pointer: failure.pointer.slice(0, maxQuotedLength + 1) }).map(shortenError);
 }

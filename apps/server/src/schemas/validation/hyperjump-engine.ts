@@ -13,7 +13,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { distinctErrors } from './distinct-errors';
 import type { Validate } from './ajv-engine';
 import { dialectOf } from './dialect';
-import { explain } from './explain-error';
+import { explainFailure } from './explain-error';
 import { addCustomKeywords } from './hyperjump-keywords';
 import type { LinkedResource } from './linked-schema';
 import type { ValidationError } from './validation.types';
@@ -77,15 +77,15 @@ function explainUnit(
   const { tokens, isName } = parseLocation(unit.instanceLocation);
   const parent = tokens.slice(0, -1);
   const name = tokens.at(-1) ?? '';
-  if (isName) return explain({ pointer: pointerOf(parent), keyword, schema, value: name, fieldName: name });
+  if (isName) return explainFailure({ pointer: pointerOf(parent), keyword, schema, value: name, fieldName: name });
   if (!unit.keyword.endsWith('/evaluation/validate'))
-    return explain({ pointer: pointerOf(tokens), keyword, schema, value: valueOrNull(content, tokens) });
+    return explainFailure({ pointer: pointerOf(tokens), keyword, schema, value: valueOrNull(content, tokens) });
   // The schema `false` failed. The keyword that contains it gives a better message.
   if (restKeywords.has(keyword) || (keyword === 'items' && schema && Object.hasOwn(schema, 'prefixItems')))
-    return explain({ pointer: pointerOf(parent), keyword, schema, value: valueOrNull(content, parent) });
+    return explainFailure({ pointer: pointerOf(parent), keyword, schema, value: valueOrNull(content, parent) });
   const isUnevaluated = keyword === 'unevaluatedProperties' || keyword === 'unevaluatedItems';
   const failedKeyword = isUnevaluated ? { keyword, schema } : { keyword: 'false schema', schema: undefined };
-  return explain({ pointer: pointerOf(tokens), ...failedKeyword, value: valueOrNull(content, tokens) });
+  return explainFailure({ pointer: pointerOf(tokens), ...failedKeyword, value: valueOrNull(content, tokens) });
 }
 
 /**

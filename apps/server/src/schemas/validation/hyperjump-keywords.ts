@@ -6,7 +6,7 @@ import type { JsonNode } from '@hyperjump/json-schema/instance/experimental';
 import type { JsonValue } from '@config-guardian/values';
 import { formatCheck } from './formats';
 import { isMultipleOf } from './exact-numbers';
-import { compilePattern, hasUniqueItems, isWithin, numberKeywords, oneOfKeys } from './keyword-semantics';
+import { compilePattern, hasUniqueItems, createLimitCheck, numberKeywords, createEnumCheck } from './keyword-semantics';
 
 const keywordId = (name: string): string => `https://json-schema.org/keyword/${name}`;
 const formatIds = [
@@ -38,8 +38,8 @@ function simpleKeyword(
 
 /** Replaces some of the library's keywords with the implementations in `keyword-semantics.ts`. */
 export function addCustomKeywords(): void {
-  addKeyword(simpleKeyword('enum', (keys) => oneOfKeys(keys as string[])));
-  addKeyword(simpleKeyword('const', (key) => oneOfKeys([key as string])));
+  addKeyword(simpleKeyword('enum', (keys) => createEnumCheck(keys as string[])));
+  addKeyword(simpleKeyword('const', (key) => createEnumCheck([key as string])));
   addKeyword(
     simpleKeyword('multipleOf', (limit) => {
       const check = isMultipleOf(limit as number | string);
@@ -81,7 +81,7 @@ function numberKeyword(name: string, keyword: keyof typeof numberKeywords): Keyw
       const { exclusive } = numberKeywords[keyword];
       const siblings = Browser.value(parent as never) as Readonly<Record<string, JsonValue>>;
       const limit = Browser.value(schema as never) as number | string | boolean;
-      return Promise.resolve(isWithin(keyword, limit, exclusive !== undefined && siblings[exclusive] === true));
+      return Promise.resolve(createLimitCheck(keyword, limit, exclusive !== undefined && siblings[exclusive] === true));
     },
     interpret: (check, instance) => Instance.typeOf(instance) !== 'number' || check(Instance.value(instance)),
   };

@@ -14,7 +14,7 @@ import { equalityKey } from './json-equality';
  * Returns the check for `enum` or `const`. Their values are passed as equality keys (see `equalityKey`), so that no
  * engine looks for `$id` or `$ref` in them.
  */
-export function oneOfKeys(keys: readonly string[]): (value: JsonValue) => boolean {
+export function createEnumCheck(keys: readonly string[]): (value: JsonValue) => boolean {
   const accepted = new Set(keys);
   return (value) => accepted.has(equalityKey(value));
 }
@@ -39,7 +39,7 @@ export const numberKeywords = {
 export const comparesNumbers = (keyword: string): boolean =>
   keyword === 'multipleOf' || Object.hasOwn(numberKeywords, keyword);
 
-export function isWithin(
+export function createLimitCheck(
   keyword: keyof typeof numberKeywords,
   limit: number | string | boolean,
   isExclusive: boolean,

@@ -117,7 +117,7 @@ export class LinkedSchemaWriter {
     }
   }
 
-  private writeReference({ keyword, dynamic }: SchemaReference, referred: SchemaNode): [string, string] {
+  private writeReference({ keyword, isDynamic: dynamic }: SchemaReference, referred: SchemaNode): [string, string] {
     const target = dynamic ? referred : resolveAlias(referred);
     const uri = this.uriOf(target.resource);
     if (dynamic) return keyword === '$recursiveRef' ? [keyword, '#'] : [keyword, `${uri}#${target.dynamicAnchor}`];

@@ -20,9 +20,9 @@ export interface LinkedSchema extends SchemaAnalysis {
   /** The root resource comes first. */
   readonly resources: readonly LinkedResource[];
   /** The `$id`s of the stored schemas that the root references directly. */
-  readonly direct: readonly string[];
+  readonly directReferences: readonly string[];
   /** All stored schemas that the root references, transitively. */
-  readonly reached: readonly SchemaSource[];
+  readonly closure: readonly SchemaSource[];
   readonly warnings: readonly SchemaWarning[];
 }
 
@@ -50,7 +50,7 @@ export class MissingSchemas extends Error {
 export function linkSchema({ text, sources, isTrusted }: LinkRequest): LinkedSchema {
   const linker = new SchemaLinker(new Map(sources.map((source) => [source.uri, source])), isTrusted);
   const document = linker.link(parseForEngine(text));
-  if (linker.missing.size > 0) throw new MissingSchemas([...linker.missing], linker.errors);
+  if (linker.missingUris.size > 0) throw new MissingSchemas([...linker.missingUris], linker.errors);
   if (linker.errors.length > 0) rejectSchema(linker.errors);
   const root = document.nodes.get('');
   if (!root) throw new Error('the schema has no root');
@@ -65,8 +65,8 @@ export function linkSchema({ text, sources, isTrusted }: LinkRequest): LinkedSch
     draft: root.resource.dialect.draft,
     schemaUri: schemaUriOf(document),
     resources: new LinkedSchemaWriter(linker.resources).write(),
-    direct: [...linker.direct].sort(),
-    reached: [...linker.reached.values()],
+    directReferences: [...linker.directReferences].sort(),
+    closure: [...linker.closure.values()],
     warnings: isTrusted ? [] : schemaWarnings(document.nodes.values()),
   };
 }

@@ -51,7 +51,7 @@ export interface SchemaReference {
   readonly value: string;
   target: SchemaNode | undefined;
   /** Whether there are several candidate targets, so that the dynamic scope decides. */
-  dynamic: boolean;
+  isDynamic: boolean;
 }
 
 /** Keywords whose subschemas apply to the same value as the parent schema. */

@@ -13,11 +13,11 @@ import type { SchemaSource, StoredSchemas, ValidationError } from './validation.
  */
 export class SchemaLinker {
   /** All stored schemas that the root references, transitively, keyed by URI. */
-  readonly reached = new Map<string, SchemaSource>();
+  readonly closure = new Map<string, SchemaSource>();
   /** The URIs of the stored schemas that the root references directly. */
-  readonly direct = new Set<string>();
+  readonly directReferences = new Set<string>();
   /** Referenced URIs that match no stored schema. */
-  readonly missing = new Set<string>();
+  readonly missingUris = new Set<string>();
   private readonly documentsByUri = new Map<string, SchemaDocument | undefined>();
   private readonly reader: SchemaReader;
 
@@ -82,11 +82,11 @@ export class SchemaLinker {
 
   private load(uri: string, from: SchemaDocument): SchemaDocument | undefined {
     const source = this.stored.get(uri);
-    if (source !== undefined && from.name === null) this.direct.add(uri);
+    if (source !== undefined && from.name === null) this.directReferences.add(uri);
     if (this.documentsByUri.has(uri)) return this.documentsByUri.get(uri);
-    if (source !== undefined) this.reached.set(uri, source);
+    if (source !== undefined) this.closure.set(uri, source);
     const text = source?.text ?? metaSchemaText(uri);
-    if (text === undefined) this.missing.add(uri);
+    if (text === undefined) this.missingUris.add(uri);
     const document =
       text === undefined ? undefined : this.reader.readDocument(parseForEngine(text), source?.key ?? uri, uri);
     this.documentsByUri.set(uri, document);
@@ -124,9 +124,9 @@ export class SchemaLinker {
         for (const reference of references) {
           const { keyword, target, value } = reference;
           if (keyword === '$recursiveRef')
-            reference.dynamic = recursiveAnchorCount > 1 && target?.resource.isRecursiveAnchor === true;
+            reference.isDynamic = recursiveAnchorCount > 1 && target?.resource.isRecursiveAnchor === true;
           const name = keyword === '$dynamicRef' ? target?.dynamicAnchor : undefined;
-          if (name !== undefined && value.endsWith(`#${name}`)) reference.dynamic = countAnchors(name) > 1;
+          if (name !== undefined && value.endsWith(`#${name}`)) reference.isDynamic = countAnchors(name) > 1;
         }
       }
     }

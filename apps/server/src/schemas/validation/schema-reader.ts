@@ -269,7 +269,7 @@ export class SchemaReader {
     for (const keyword of keywords as SchemaReference['keyword'][]) {
       const reference = getOwnField(value, keyword);
       if (typeof reference !== 'string') continue;
-      const entry: SchemaReference = { from: node, keyword, value: reference, target: undefined, dynamic: false };
+      const entry: SchemaReference = { from: node, keyword, value: reference, target: undefined, isDynamic: false };
       node.references.push(entry);
       this.references.push(entry);
     }

@@ -57,8 +57,8 @@ async function inspect({ text, sources }: InspectRequest): Promise<ValidationRep
     kind: 'inspected',
     draft: linked.draft,
     schemaUri: linked.schemaUri,
-    references: linked.direct,
-    closure: linked.reached,
+    references: linked.directReferences,
+    closure: linked.closure,
     warnings: linked.warnings,
   };
 }

@@ -2,7 +2,7 @@ import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { canonicalText, isJsonArray, isJsonObject } from '@config-guardian/values';
 import { Pick } from '../../../../../test/properties/pick';
 import { cases } from '../../../../../test/support/cases';
-import { Judge } from '../../../../../test/support/schemas-to-try';
+import { ContentValidator } from '../../../../../test/support/schemas-to-try';
 import { Rejected } from '../../common/problems/rejected';
 import type { Draft } from './validation.types';
 import { isWiderSchema } from './wider-schema';
@@ -133,7 +133,7 @@ function mutate(pick: Pick, value: JsonValue): JsonValue {
 }
 
 it('never reports a schema as wider if it rejects a value that the original accepts', async () => {
-  const judge = new Judge();
+  const judge = new ContentValidator();
   const verdictsOf = async (schema: JsonValue): Promise<readonly boolean[] | undefined> => {
     try {
       return (await judge.errorsIn(canonicalText(schema), values)).map((errors) => errors.length === 0);

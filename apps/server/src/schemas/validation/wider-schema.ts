@@ -4,7 +4,7 @@ import type { Dialect } from './dialect';
 import { dialectOf } from './dialect';
 import type { Draft } from './validation.types';
 
-export interface DraftedSchema {
+export interface SchemaWithDraft {
   readonly draft: Draft;
   readonly content: JsonValue;
 }
@@ -16,10 +16,10 @@ export interface DraftedSchema {
  * relaxing its target relaxes the whole schema, so not under `not`, `oneOf`, `if` and similar keywords. Comparing a
  * schema with itself checks that all of its references are in such positions.
  */
-export function isWiderSchema(before: DraftedSchema, after: DraftedSchema): boolean {
+export function isWiderSchema(before: SchemaWithDraft, after: SchemaWithDraft): boolean {
   if (before.draft !== after.draft || dependsOnContext(before.content) || dependsOnContext(after.content)) return false;
   const dialect = dialectOf(before.draft);
-  const idOf = ({ content }: DraftedSchema): JsonValue | undefined =>
+  const idOf = ({ content }: SchemaWithDraft): JsonValue | undefined =>
     isJsonObject(content) ? getOwnField(content, dialect.idKeyword) : undefined;
   return isSame(idOf(before), idOf(after)) && isWider(before.content, after.content, dialect);
 }

@@ -44,7 +44,7 @@ export function resolveReferences(content: string, valueOf: (name: string) => st
   return parts.join('');
 }
 
-export interface ReferenceLocation extends Omit<ValueLocation, 'at'> {
+export interface ReferenceLocation extends Omit<ValueLocation, 'offset'> {
   readonly name: string;
 }
 

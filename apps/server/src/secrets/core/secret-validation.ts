@@ -34,7 +34,7 @@ export class SecretValidation {
     missingSecretErrors.addAll(this.#missingSecretErrors(projectId, content, names));
     if (!missingSecretErrors.isEmpty) {
       const errors = missingSecretErrors.isFull
-        ? missingSecretErrors.toUnfinishedArray()
+        ? missingSecretErrors.toTruncatedArray()
         : missingSecretErrors.toArray();
       reject('content-invalid', { detail: describeErrors(errors), errors });
     }

@@ -137,7 +137,7 @@ export class SecretValues {
    * Resolves references, substituting an empty string for each secret that this node cannot decrypt. `undecryptable`
    * lists those secrets.
    */
-  resolvePartially(row: ConfigWithSecrets): { readonly content: string; readonly lost: ReadonlySet<string> } {
+  resolvePartially(row: ConfigWithSecrets): { readonly content: string; readonly undecryptable: ReadonlySet<string> } {
     const versions = secretVersionsOf(row);
     const undecryptable = new Set<string>();
     const content = resolveReferences(row.content, (name) => {
@@ -145,7 +145,7 @@ export class SecretValues {
       if (value === undefined) undecryptable.add(name);
       return value ?? '';
     });
-    return { content, lost: undecryptable };
+    return { content, undecryptable };
   }
 
   #findVersion(projectId: string, name: string, version: number): SecretEntity {

@@ -7,7 +7,7 @@ import { SecretEntity } from './secret.entity';
 export const secrets = defineTable<SecretEntity>()({
   name: 'secrets',
   entity: SecretEntity,
-  firstColumns: ['projectId', 'name', 'version', 'sealed', ...stamps],
+  originalColumns: ['projectId', 'name', 'version', 'sealed', ...stamps],
   key: ['projectId', 'name'],
   indexes: { byProject: ['projectId'] },
 });

@@ -188,7 +188,7 @@ export class SsoSignInService {
 
   #storeCookie(response: Response, name: string, value: object, purpose: string, seconds = attemptTtlSeconds): void {
     const stored = { value, endsAt: Date.now() + seconds * 1000 };
-    this.#setCookie(response, name, this.ssoService.sealing.encrypt(JSON.stringify(stored), purpose), seconds);
+    this.#setCookie(response, name, this.ssoService.cipher.encrypt(JSON.stringify(stored), purpose), seconds);
   }
 
   #clearCookie(response: Response, name: string): void {
@@ -210,7 +210,7 @@ export class SsoSignInService {
     const pairs = (request.headers.cookie ?? '').split(';').map((pair) => pair.trim());
     const pairPrefix = `${this.#cookiePrefix}${name}=`;
     const ciphertext = pairs.find((pair) => pair.startsWith(pairPrefix))?.slice(pairPrefix.length);
-    const text = ciphertext === undefined ? undefined : this.ssoService.sealing.decrypt(ciphertext, purpose);
+    const text = ciphertext === undefined ? undefined : this.ssoService.cipher.decrypt(ciphertext, purpose);
     if (text === undefined) return undefined;
     const { value, endsAt } = JSON.parse(text) as ExpiringValue<Value>;
     return endsAt > Date.now() ? value : undefined;

@@ -5,7 +5,7 @@ import type { WebhookDeliveryEntity } from '../webhook-delivery.entity';
 import { deliveryRequested } from '../webhook.events';
 import {
   deliveriesOf,
-  isWaiting,
+  isPending,
   maxPendingDeliveries,
   requireEnabled,
   requireWebhook,
@@ -29,7 +29,7 @@ export const redeliverWebhook = defineCommand<RedeliverWebhook, WebhookDeliveryE
     requireEnabled(state, requireWebhook(state, projectId, webhookId));
     const deliveries = state.of(webhookDeliveries);
     const current = deliveries.get(webhookId, String(index)) ?? reject('delivery-not-found');
-    if (!isWaiting(current) && deliveriesOf(state, webhookId).filter(isWaiting).length >= maxPendingDeliveries)
+    if (!isPending(current) && deliveriesOf(state, webhookId).filter(isPending).length >= maxPendingDeliveries)
       reject('webhook-busy', `${maxPendingDeliveries} deliveries wait for another attempt.`);
     const delivery = deliveries.put({ ...current, attempts: 0, nextAttemptAt: at, modIndex });
     state.emit(deliveryRequested({ webhookId, index }));

@@ -6,7 +6,7 @@ import { stampChange } from '../../consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';
 import { webhookRestored } from '../webhook.events';
 import type { WebhookRow } from '../webhook.rules';
-import { deliveriesOf, isWaiting, requireBelowWebhookLimit, webhookSubject } from '../webhook.rules';
+import { deliveriesOf, isPending, requireBelowWebhookLimit, webhookSubject } from '../webhook.rules';
 import { webhookDeliveries, webhookSenders, webhooks } from '../webhooks.table';
 
 export interface RestoreWebhook {
@@ -33,7 +33,7 @@ export const restoreWebhook = defineCommand<RestoreWebhook, WebhookRow>({
     const sender = state.of(webhookSenders).get(webhookId);
     if (sender) state.of(webhookSenders).put({ ...sender, position: index, failingSince: null, modIndex: index });
     for (const delivery of deliveriesOf(state, webhookId))
-      if (isWaiting(delivery)) state.of(webhookDeliveries).delete(webhookId, String(delivery.index));
+      if (isPending(delivery)) state.of(webhookDeliveries).delete(webhookId, String(delivery.index));
     state.emit(webhookRestored({ webhookId }));
     return state.of(webhooks).put({ ...row, ...stampChange(context) });
   },

@@ -5,7 +5,7 @@ import type { WebhookDeliveryEntity } from '../webhook-delivery.entity';
 import { deliveryRequested } from '../webhook.events';
 import {
   deliveriesOf,
-  isWaiting,
+  isPending,
   maxPendingDeliveries,
   requireEnabled,
   requireWebhook,
@@ -26,7 +26,7 @@ export const testWebhook = defineCommand<TestWebhook, WebhookDeliveryEntity>({
   requires: projectRole('admin'),
   apply(state, { projectId, webhookId }, { index, at }) {
     requireEnabled(state, requireWebhook(state, projectId, webhookId));
-    if (deliveriesOf(state, webhookId).filter(isWaiting).length >= maxPendingDeliveries)
+    if (deliveriesOf(state, webhookId).filter(isPending).length >= maxPendingDeliveries)
       reject(
         'webhook-busy',
         `${maxPendingDeliveries} deliveries wait for another attempt. Send one of them again instead.`,

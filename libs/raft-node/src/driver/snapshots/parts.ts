@@ -20,7 +20,7 @@ export interface HistoryRequest {
 }
 
 /** How a transfer ended. `stale` means that the receiver no longer needed the snapshot. */
-export type Outcome = 'installed' | 'stale' | 'failed';
+export type SnapshotOutcome = 'installed' | 'stale' | 'failed';
 
 /** The number of file bytes per response. */
 export const CHUNK_BYTES = 256 << 10;

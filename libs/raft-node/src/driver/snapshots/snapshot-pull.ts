@@ -15,7 +15,7 @@ export interface SnapshotPullOptions {
   readonly directory: string;
   /** The database is durable up to this index, so only the history after it is requested. */
   readonly after: number;
-  readonly link: Pick<Transport, 'request'>;
+  readonly transport: Pick<Transport, 'request'>;
   readonly clock: Clock;
 }
 
@@ -122,7 +122,7 @@ export class SnapshotPull {
 
   /** Retries until there is a response, because connections can break and the sender may restart. */
   private async request(method: string, request: object): Promise<ReturnType<typeof decodePart>> {
-    const { link: transport, clock, manifest } = this.options;
+    const { transport, clock, manifest } = this.options;
     const body = Buffer.from(JSON.stringify(request));
     const startedAt = clock.monotonic();
     for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS)) {

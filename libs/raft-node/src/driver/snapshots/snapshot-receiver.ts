@@ -6,13 +6,13 @@ import type { LogConsumer } from '../../replicated-log';
 import type { Transport } from '../../transport/transport';
 import type { Manifest } from './manifest';
 import { decodeManifest } from './manifest';
-import type { Outcome } from './parts';
+import type { SnapshotOutcome } from './parts';
 import { SnapshotPull } from './snapshot-pull';
 
 export interface SnapshotReceiverOptions {
   readonly directory: string;
   readonly consumer: Pick<LogConsumer<unknown>, 'appliedIndex' | 'ready' | 'snapshots'>;
-  readonly link: Pick<Transport, 'request'>;
+  readonly transport: Pick<Transport, 'request'>;
   readonly clock: Clock;
   /** Returns the index up to which the database would survive a crash. */
   readonly durableIndex: () => number;
@@ -109,9 +109,9 @@ export class SnapshotReceiver {
   }
 
   private async pull(manifest: Manifest, message: SnapshotMessage): Promise<void> {
-    const { directory: parent, consumer, link: transport, clock, durableIndex, warn } = this.options;
+    const { directory: parent, consumer, transport, clock, durableIndex, warn } = this.options;
     const directory = join(parent, `in-${manifest.id}`);
-    const pull = new SnapshotPull({ manifest, directory, after: durableIndex(), link: transport, clock });
+    const pull = new SnapshotPull({ manifest, directory, after: durableIndex(), transport, clock });
     const incoming: IncomingSnapshot = { manifest, directory, pull, message, state: 'pulling' };
     this.incoming = incoming;
     try {
@@ -152,20 +152,20 @@ export class SnapshotReceiver {
       this.finish(incoming, 'stale');
   }
 
-  private finish(incoming: IncomingSnapshot, outcome: Outcome): void {
+  private finish(incoming: IncomingSnapshot, outcome: SnapshotOutcome): void {
     this.incoming = undefined;
     this.reportOutcome(incoming.manifest, outcome);
     void removeDownloadsExcept(this.options.directory, undefined).catch(() => undefined);
   }
 
-  private reportOutcome(manifest: Manifest, outcome: Outcome): void {
+  private reportOutcome(manifest: Manifest, outcome: SnapshotOutcome): void {
     this.request(manifest, 'snapshot/done', { outcome });
   }
 
   /** If this request is lost, the sender eventually times the transfer out. */
   private request({ nodeId, id }: Manifest, method: string, fields: object): void {
     const body = Buffer.from(JSON.stringify({ id, ...fields }));
-    this.options.link.request(nodeId, method, body, { timeoutMs: KEEPALIVE_MS, lane: 'bulk' }).catch(() => undefined);
+    this.options.transport.request(nodeId, method, body, { timeoutMs: KEEPALIVE_MS, lane: 'bulk' }).catch(() => undefined);
   }
 }
 

@@ -8,7 +8,7 @@ import type { StateSnapshots } from '../../state-snapshots';
 import { PeerError } from '../../transport/transport';
 import { encodeManifest } from './manifest';
 import type { ManifestFile } from './manifest';
-import type { ChunkRequest, HistoryRequest, Outcome } from './parts';
+import type { ChunkRequest, HistoryRequest, SnapshotOutcome } from './parts';
 import { CHUNK_BYTES, encodePart, sha256Of } from './parts';
 
 export interface SnapshotSenderOptions {
@@ -90,7 +90,7 @@ export class SnapshotSender {
 
   async serve(method: string, body: Uint8Array, from: MemberId): Promise<Uint8Array> {
     const request = JSON.parse(Buffer.from(body).toString()) as { readonly id: string };
-    if (method === 'snapshot/done') return this.handleDone(from, request as { id: string; outcome: Outcome });
+    if (method === 'snapshot/done') return this.handleDone(from, request as { id: string; outcome: SnapshotOutcome });
     const { prepared } = this;
     if (prepared === undefined || prepared.id !== request.id) {
       throw new PeerError('snapshot-gone', 'This snapshot is no longer available.');
@@ -159,7 +159,7 @@ export class SnapshotSender {
     }
   }
 
-  private handleDone(from: MemberId, { id, outcome }: { readonly id: string; readonly outcome: Outcome }): Uint8Array {
+  private handleDone(from: MemberId, { id, outcome }: { readonly id: string; readonly outcome: SnapshotOutcome }): Uint8Array {
     const receiver = this.receivers.get(from);
     if (receiver?.id !== id) return emptyResponse;
     this.receivers.delete(from);

@@ -16,7 +16,7 @@ export interface SnapshotTransfersOptions {
   readonly loop: CoreLoop;
   readonly cache: LogCache;
   readonly consumer: LogConsumer<unknown>;
-  readonly link: Pick<Transport, 'send' | 'request'> | undefined;
+  readonly transport: Pick<Transport, 'send' | 'request'> | undefined;
   readonly clock: Clock;
   readonly durableIndex: () => number;
   readonly warn: (message: string) => void;
@@ -28,7 +28,7 @@ export class SnapshotTransfers {
   private readonly receiver: SnapshotReceiver | undefined;
 
   constructor(private readonly options: SnapshotTransfersOptions) {
-    const { directory, consumer, link: transport, node, cache, loop, clock, warn, nodeId, durableIndex } = options;
+    const { directory, consumer, transport, node, cache, loop, clock, warn, nodeId, durableIndex } = options;
     const { snapshots } = consumer;
     if (directory === undefined || snapshots === undefined || transport === undefined) return;
     this.sender = new SnapshotSender({
@@ -44,7 +44,7 @@ export class SnapshotTransfers {
     this.receiver = new SnapshotReceiver({
       directory,
       consumer,
-      link: transport,
+      transport,
       clock,
       durableIndex,
       warn,
@@ -70,7 +70,7 @@ export class SnapshotTransfers {
   }
 
   send(message: SnapshotMessage): void {
-    this.options.link?.send(message);
+    this.options.transport?.send(message);
     if (this.sender === undefined) this.report(message.to, 'failed', message.snapshot.index);
     else this.sender.onSent(message);
   }

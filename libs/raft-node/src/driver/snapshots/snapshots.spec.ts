@@ -114,13 +114,13 @@ describe('a member that needs compacted entries', () => {
     cluster.network.shouldDrop = () => false;
     const leader = snapshotsOf.get(cluster.leader!)!;
     const [snapshotsTaken, before, chunks] = [
-      leader.taken,
+      leader.snapshotsTaken,
       leader.historyRequests.length,
       cluster.network.sent['snapshot/chunk'],
     ];
     await laggard.restart();
     await untilCaughtUp(cluster, laggard);
-    expect(leader.taken).toBe(snapshotsTaken);
+    expect(leader.snapshotsTaken).toBe(snapshotsTaken);
     expect(leader.historyRequests[before]).not.toBeNull();
     expect(cluster.network.sent['snapshot/chunk']).toBe(chunks);
     expect(snapshots.installs).toHaveLength(1);
@@ -156,7 +156,7 @@ describe('a member that needs compacted entries', () => {
     truncateSync(join(leader.snapshotsDirectory, snapshotFiles(leader)[0]!, 'ballast'), 10);
     cluster.network.shouldDrop = () => false;
     await untilCaughtUp(cluster, laggard);
-    expect([snapshots.installs.length, snapshotsOf.get(leader)!.taken]).toEqual([1, 2]);
+    expect([snapshots.installs.length, snapshotsOf.get(leader)!.snapshotsTaken]).toEqual([1, 2]);
     expect(leader.warnings).toEqual([expect.stringMatching(/is corrupt on this node's disk/)]);
   });
 
@@ -176,13 +176,13 @@ describe('a member that needs compacted entries', () => {
   it('installs the snapshot only once its database accepts writes again', async () => {
     const { cluster, laggard, snapshots } = await aClusterWithLaggard();
     const restarted = laggard.restart();
-    laggard.consumer.close();
+    laggard.consumer.pause();
     await restarted;
     await cluster.clock.advance(100_000);
-    expect([snapshots.installs, laggard.fatal]).toEqual([[], []]);
-    laggard.consumer.reopen();
+    expect([snapshots.installs, laggard.fatalErrors]).toEqual([[], []]);
+    laggard.consumer.resume();
     await untilCaughtUp(cluster, laggard);
-    expect([snapshots.installs.length, snapshotsOf.get(cluster.leader!)!.taken]).toEqual([1, 1]);
+    expect([snapshots.installs.length, snapshotsOf.get(cluster.leader!)!.snapshotsTaken]).toEqual([1, 1]);
   });
 
   it("downloads the next leader's snapshot if the leader fails mid-transfer", async () => {
@@ -204,7 +204,7 @@ describe('a member that needs compacted entries', () => {
     );
     await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
-    expect(snapshotsOf.get(cluster.leader!)!.taken).toBe(1);
+    expect(snapshotsOf.get(cluster.leader!)!.snapshotsTaken).toBe(1);
   });
 
   it('ignores a snapshot that its log has already passed', async () => {
@@ -222,7 +222,7 @@ describe('a member that needs compacted entries', () => {
     await write(cluster, 2);
     await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
-    expect(laggard.fatal).toEqual([]);
+    expect(laggard.fatalErrors).toEqual([]);
   });
 
   it.each(['before', 'after'] as const)('recovers from a crash %s the database has the snapshot', async (timing) => {
@@ -245,7 +245,7 @@ describe('a member that needs compacted entries', () => {
     expect(laggard.log.status().firstIndex).toBe(timing === 'before' ? 1 : 43);
     await untilCaughtUp(cluster, laggard);
     expect(snapshots.installs).toHaveLength(1);
-    expect(laggard.fatal).toEqual([]);
+    expect(laggard.fatalErrors).toEqual([]);
   });
 
   it('catches up after the leader crashes while taking a snapshot', async () => {

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
-import { anAuthority } from '../../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../../libs/raft-node/test/a-certificate';
 import { certificateEmails } from './request-gates.middleware';
 
-const ca = anAuthority('people');
+const ca = aCertificateAuthority('people');
 const issueCertificate = (name: string) => new X509Certificate(ca.issue(name).cert);
 
 it("finds email addresses in a certificate's subject and alternative names", () => {

@@ -7,7 +7,7 @@ import { sendProblem } from '../problem-details.filter';
 import type { ContextRequest, RequestContext } from '../request-context';
 import { RequestFingerprinter } from '../request-fingerprint';
 import { hasValidHost } from '../host-header';
-import { header, requestIdOf } from '../request-id';
+import { readHeader, requestIdOf } from '../request-id';
 import { hasNoPath } from '../unreadable-requests';
 
 const traceparentPattern = /^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/;
@@ -21,15 +21,15 @@ export function contextMiddleware(
   return (request: Request, response: Response, next: NextFunction) => {
     const requestId = requestIdOf(request);
     response.setHeader('X-Request-Id', requestId);
-    const trace = header(request, 'traceparent');
-    const idempotencyKey = supportsIdempotencyKey(request) ? header(request, 'idempotency-key') : null;
+    const trace = readHeader(request, 'traceparent');
+    const idempotencyKey = supportsIdempotencyKey(request) ? readHeader(request, 'idempotency-key') : null;
     const context: RequestContext = {
       requestId,
       trace: trace !== null && traceparentPattern.test(trace) ? trace : null,
       deadline: Deadline.after(requestTimeoutMs),
       idempotencyKey,
-      ifMatch: header(request, 'if-match'),
-      ifNoneMatch: header(request, 'if-none-match'),
+      ifMatch: readHeader(request, 'if-match'),
+      ifNoneMatch: readHeader(request, 'if-none-match'),
       // Set when the body has been read.
       fingerprint: '',
       fingerprinter,

@@ -5,7 +5,7 @@ import type { Server } from 'node:http';
 import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
-import { slowReaders } from './slow-readers.middleware';
+import { slowReaderTimeout } from './slow-readers.middleware';
 
 const idleMs = 700;
 const large = Buffer.alloc(32 * 1024 ** 2, 'x');
@@ -14,7 +14,7 @@ let server: Server;
 
 beforeAll(async () => {
   const app = express()
-    .use(slowReaders(idleMs))
+    .use(slowReaderTimeout(idleMs))
     .get('/large', (_request, response) => void response.send(large))
     .get('/late', (_request, response) => void wait(3 * idleMs).then(() => response.send('here')));
   server = createServer(app).listen(0, '127.0.0.1');
@@ -54,7 +54,7 @@ async function readSlowly(): Promise<{ received: number; durationMs: number; max
   return { received, durationMs: lastDataAt - startedAt, maxPauseMs };
 }
 
-describe('slowReaders', () => {
+describe('slowReaderTimeout', () => {
   it('closes the connection of a client that does not read its response', async () => {
     const { client, serverSocket } = await sendRequest('/large');
     await once(serverSocket, 'close');
