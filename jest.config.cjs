@@ -43,7 +43,7 @@ const shared = {
   // A shared id gives all projects one transform cache.
   id: 'config-guardian',
   testEnvironment: 'node',
-  setupFiles: ['<rootDir>/test/support/quick-passwords.cjs'],
+  setupFiles: ['<rootDir>/test/support/low-bcrypt-cost.cjs'],
   transform: { '^.+\\.ts$': swc, '^.+\\.tsx$': swcForReact, '^.+\\.m?js$': swc },
   transformIgnorePatterns: [`/node_modules/(?!(${esmOnly.join('|')})/)`, '<rootDir>/dist/'],
   // Built packages have the same names as their sources.

@@ -2777,7 +2777,7 @@ metadata:
     helm.sh/chart: config-guardian-0.4.0
 spec:
   # A cluster is identified by its namespace and service labels. The chart wraps these rules in a PrometheusRule, and
-  # docker-compose.yml mounts them directly. npm test -- test/rules tests them with promtool.
+  # docker-compose.yml mounts them directly. npm test -- test/alert-rules tests them with promtool.
   groups:
     - name: config-guardian.records
       rules:

@@ -122,7 +122,10 @@ export const operators = {
       panels: [
         graph('CPU', 'percentunit', { expr: rate(processMetric('process_cpu_seconds_total')), legend: '{{instance}}' }),
         graph('Memory', 'bytes', { expr: processMetric('process_resident_memory_bytes'), legend: '{{instance}}' }),
-        graph('Event loop lag (p99)', 's', { expr: processMetric('nodejs_eventloop_lag_p99_seconds'), legend: '{{instance}}' }),
+        graph('Event loop lag (p99)', 's', {
+          expr: processMetric('nodejs_eventloop_lag_p99_seconds'),
+          legend: '{{instance}}',
+        }),
         graph('Garbage collection', 'percentunit', {
           expr: `sum by (instance, kind) (${rate(processMetric('nodejs_gc_duration_seconds_sum'))})`,
           legend: '{{instance}} {{kind}}',

@@ -1,4 +1,13 @@
-import { errorRatio, graph, rate, recordingRule, requestDurationMetric, series, latencyQuantile, stat } from './selectors.mjs';
+import {
+  errorRatio,
+  graph,
+  rate,
+  recordingRule,
+  requestDurationMetric,
+  series,
+  latencyQuantile,
+  stat,
+} from './selectors.mjs';
 
 const readMatchers = 'method="GET",route=~"/v1/read[^?]*"';
 const writeMatchers = 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"';

@@ -4,7 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
 import { eventually } from '../support/eventually';
 import { fastDirectory } from '../support/postgres-directory';
-import { writeMutatedBuild } from './builds/planted';
+import { writeMutatedBuild } from './builds/build-mutations';
 import { createProject } from './clients/workload';
 import { Nemesis } from './nemesis/nemesis';
 import { schedule, formatScheduledFault } from './nemesis/schedule';

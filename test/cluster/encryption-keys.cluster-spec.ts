@@ -9,7 +9,7 @@ import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
-import { SecretProject, untilKeyCheck } from './secrets/key-probes';
+import { SecretProject, untilKeyCheck } from './secrets/secret-project';
 
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 const [a, b, mistyped] = [key('a'), key('b'), `${key('a')}x`];

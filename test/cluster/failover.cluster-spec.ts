@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Random } from '../sim/random';
-import { cpuStallTimeMs } from '../support/stalled';
+import { cpuStallTimeMs } from '../support/cpu-pressure';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import type { RetryingWriter } from './clients/retrying-writer';
 import { createProject } from './clients/workload';

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Tap } from '../../libs/raft-node/test/a-tap';
+import { Tap } from '../../libs/raft-node/test/tap';
 import { Random } from '../sim/random';
 import { eventually } from '../support/eventually';
 import type { RetryingWriter } from './clients/retrying-writer';

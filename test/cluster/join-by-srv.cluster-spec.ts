@@ -1,7 +1,7 @@
 import { eventually } from '../support/eventually';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
-import { SrvServer } from './names/srv-server';
+import { SrvServer } from './dns/srv-server';
 import { withCluster } from './processes/cluster-of-processes';
 
 const name = '_raft._tcp.config.test';

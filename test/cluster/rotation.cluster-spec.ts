@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { trust } from './clients/request';
 import { RetryingReader } from './clients/retrying-reader';
@@ -93,7 +93,9 @@ describe('three nodes with HTTPS, mutual TLS and one PostgreSQL each', () => {
       );
       const [first, second] = cluster.nodes;
       await timed('database role', () => rotation.rotateDatabaseRole(first!, databases.get(first!.id)!, password));
-      await timed('database password', () => rotation.rotateDatabasePassword(second!, databases.get(second!.id)!, password));
+      await timed('database password', () =>
+        rotation.rotateDatabasePassword(second!, databases.get(second!.id)!, password),
+      );
 
       await Promise.all(readers.map((reader) => reader.stop()));
       expect(readers.flatMap(({ failures }) => failures)).toEqual([]);

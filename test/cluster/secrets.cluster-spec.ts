@@ -10,7 +10,7 @@ import { SecretFiles } from './processes/secret-files';
 import { countWorkerReads } from './processes/worker-reads';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { readModes } from './secrets/secret-reader';
-import { SecretWorkload } from './secrets/shop';
+import { SecretWorkload } from './secrets/secret-workload';
 
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 const lengthMs = Number(process.env['CLUSTER_SECONDS'] ?? 30) * 1_000;
@@ -94,7 +94,9 @@ it('SECRETS_KEYS can be rotated while services read, and clients fail over from 
       const failures = [...(await shop.stop())];
       await Promise.all(readers.map((reader) => reader.stop()));
       failures.push(...readers.flatMap((reader) => reader.failures));
-      expect([...failures, ...(await shop.findViolations(readers.flatMap(({ observations: seen }) => seen)))]).toEqual([]);
+      expect([...failures, ...(await shop.findViolations(readers.flatMap(({ observations: seen }) => seen)))]).toEqual(
+        [],
+      );
       console.log(
         `slowest read during nine restarts: ${Math.round(Math.max(...readers.map(({ slowestMs }) => slowestMs)))} ms`,
       );

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { recordedUsers } from '../released/people';
+import { recordedUsers } from '../released/recorded-users';
 import { Release } from '../released/release';
 import { eventually } from '../support/eventually';
 import { itUnless } from '../support/skip-reasons';

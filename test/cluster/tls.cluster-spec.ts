@@ -1,4 +1,4 @@
-import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { eventually } from '../support/eventually';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';

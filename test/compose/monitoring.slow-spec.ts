@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { alerts } from '../rules/rules';
+import { alerts } from '../alert-rules/rules';
 import { describeUnless, requiredInCi, itUnless, withoutTools } from '../support/skip-reasons';
 import { readYaml, root } from './compose';
 

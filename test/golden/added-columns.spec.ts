@@ -35,7 +35,9 @@ describe('a build with an additional column on configs, projects and users', () 
   it('fails the replay if the column is added to originalColumns', () => {
     jest.isolateModules(() => {
       const table = jest.requireActual<typeof ConfigsTable>('../../apps/server/src/configs/configs.table').configs;
-      Object.assign(table, { originalColumns: [...(table.originalColumns ?? []), 'team'] } satisfies Partial<typeof table>);
+      Object.assign(table, { originalColumns: [...(table.originalColumns ?? []), 'team'] } satisfies Partial<
+        typeof table
+      >);
       const isolated = jest.requireActual<typeof GoldenLog>('./golden-log');
       expect(isolated.replayGolden(lines).differences).not.toEqual([]);
     });

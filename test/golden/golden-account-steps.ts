@@ -1,7 +1,7 @@
 import { changeGroups } from '../../apps/server/src/sso/commands/change-groups.command';
 import { grantLogin } from '../../apps/server/src/cli-login/commands/grant-login.command';
 import { linkAccount } from '../../apps/server/src/sso/commands/link-account.command';
-import { setAccountName } from '../../apps/server/src/sso/commands/name-account.command';
+import { setAccountName } from '../../apps/server/src/sso/commands/set-account-name.command';
 import { refuseAccount } from '../../apps/server/src/sso/commands/refuse-account.command';
 import { renewAccount } from '../../apps/server/src/sso/commands/renew-account.command';
 import type { SignIn } from '../../apps/server/src/sso/commands/sign-in.command';

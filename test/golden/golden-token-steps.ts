@@ -4,7 +4,7 @@ import { createConfig } from '../../apps/server/src/configs/commands/create-conf
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
-import { recordTokenUse } from '../../apps/server/src/tokens/commands/note-token-use.command';
+import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
 import { revokeToken } from '../../apps/server/src/tokens/commands/revoke-token.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { agentOptions } from '../../apps/cli/src/agent/settings/agent-options';
 import { agentExamples, objectsIn, root } from './chart';
-import { validateObject } from './exact-types';
+import { validateObject } from './object-validation';
 
 interface Pod {
   readonly shareProcessNamespace?: boolean;

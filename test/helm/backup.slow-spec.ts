@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { objectsIn, root, onlyOfKind } from './chart';
-import { unknownFields, validateObject } from './exact-types';
+import { unknownFields, validateObject } from './object-validation';
 
 const objects = objectsIn(join(root, 'helm', 'examples', 'backup.yaml'));
 

@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import type { KubernetesObject, PodSetSpec } from './chart';
 import { agentExamples, chart, isShared, objectsOf, podSetsOf, podsOf, valueSets, onlyOfKind, valuesOf } from './chart';
-import { unknownFields, validateObject } from './exact-types';
+import { unknownFields, validateObject } from './object-validation';
 import { clusterDomain, configOf, podEnvironment } from './settings';
 
 const validateValues = new Ajv({ strict: true, allowUnionTypes: true }).compile(

@@ -1,4 +1,4 @@
-import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import type { Container, KubernetesObject } from './chart';
 import { onlyOfKind } from './chart';
 

@@ -83,9 +83,7 @@ async function run(log: LogCluster, addresses: Readonly<Record<string, string>>)
   const degraded = await measurePacedWrites(wait(PACED_MS));
   print(`Two up: ${formatTimings(degraded)}`);
   const commitAtRestart = (await log.position(leader)).commit;
-  const during = await measurePacedWrites(
-    restartAndCatchUp(log, { leader, stopped, addresses, commitAtRestart }),
-  );
+  const during = await measurePacedWrites(restartAndCatchUp(log, { leader, stopped, addresses, commitAtRestart }));
   print(
     `During catch-up: ${formatTimings(during)}; p99 is ${(during.p99 / before.p99).toFixed(2)} times the baseline ` +
       '(target: at most 2.00)',

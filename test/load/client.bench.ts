@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { clientConfigCount, flagServer } from './client-flag-server';
-import type { ClientFigures, ClientName } from './client-subject';
+import type { ClientFigures, ClientName } from './client-probe';
 import { printTable } from './load-run';
 
 /**

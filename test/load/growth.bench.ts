@@ -148,7 +148,11 @@ async function costsAt(configs: number, redisUrl: string | undefined): Promise<C
 }
 
 /** Builds a table row, and checks whether the cost grows faster than allowed. */
-function compareCosts(name: string, few: Cost, many: Cost): { readonly cells: string[]; readonly growsTooFast: boolean } {
+function compareCosts(
+  name: string,
+  few: Cost,
+  many: Cost,
+): { readonly cells: string[]; readonly growsTooFast: boolean } {
   const growth = many.ms / few.ms;
   const dataGrowth = sizes[1] / sizes[0];
   const allowed = many.scans === undefined ? Math.max(1, many.bytes / Math.max(1, few.bytes)) : dataGrowth;

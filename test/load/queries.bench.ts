@@ -7,7 +7,7 @@ import { Client } from 'pg';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 import { NodeProcess } from '../support/node-process';
 import { cpuTime } from './cpu-time';
-import { loadOrSeed } from './filled-once';
+import { loadOrSeed } from './cached-seed';
 import { password } from './http-target';
 import { printTable, quantilesOf } from './load-run';
 import type { QueryKind } from './query-kinds';

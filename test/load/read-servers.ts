@@ -210,11 +210,17 @@ export const serverGroups: readonly {
   readonly names: readonly string[];
   readonly start: (directory: string) => Promise<ReadServers>;
 }[] = [
-  { names: [loadNames.raw, loadNames.bare, loadNames.linearizable, loadNames.secret, loadNames.local, 'open loop'], start: startOneNode },
+  {
+    names: [loadNames.raw, loadNames.bare, loadNames.linearizable, loadNames.secret, loadNames.local, 'open loop'],
+    start: startOneNode,
+  },
   { names: [loadNames.limited], start: startWithRateLimit },
   { names: [loadNames.page], start: startWithCors },
   { names: [loadNames.workers, loadNames.workersLocal], start: startWithWorkers },
-  { names: [loadNames.leader, loadNames.leaderLocal, loadNames.follower, loadNames.followerLocal], start: startThreeNodes },
+  {
+    names: [loadNames.leader, loadNames.leaderLocal, loadNames.follower, loadNames.followerLocal],
+    start: startThreeNodes,
+  },
   ...(EtcdCluster.isInstalled()
     ? [
         { names: etcdNames('etcd, one'), start: (directory: string) => startEtcd(1, directory) },

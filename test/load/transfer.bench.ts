@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { forceGc, forcedGcOptions, residentKb } from '../support/forced-gc';
 import { NodeProcess } from '../support/node-process';
-import { HealthProbe } from './health-watch';
+import { HealthProbe } from './health-probe';
 import { password } from './http-target';
 import { LargeProject } from './large-project';
 import { printTable } from './load-run';

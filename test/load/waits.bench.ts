@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
-import { HealthProbe } from './health-watch';
+import { HealthProbe } from './health-probe';
 import { password } from './http-target';
 import { LargeProject } from './large-project';
 import { printTable } from './load-run';
-import { measureLargeRequests } from './two-dimensions';
+import { measureLargeRequests } from './large-request-latency';
 
 /**
  * Measures how long the largest possible requests block other requests: the slowest response from /health, which does

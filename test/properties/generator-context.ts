@@ -11,7 +11,7 @@ import { schemaReferences, schemas } from '../../apps/server/src/schemas/schemas
 import { refreshFamilies } from '../../apps/server/src/users/refresh-families.table';
 import { users } from '../../apps/server/src/users/users.table';
 import type { Pick } from './pick';
-import { json, noise, text } from './texts';
+import { json, noise, text } from './random-strings';
 
 type GeneratedIds = Map<string, string[]>;
 interface ConfigRef {

@@ -2,11 +2,11 @@ import 'reflect-metadata';
 import { ProposingNode } from '../support/proposing-node';
 import type { Reason } from './protection-checker';
 import { ProtectionChecker } from './protection-checker';
-import { generators } from './attempts';
+import { generators } from './command-generators';
 import { Pick } from './pick';
 import { setUpProtectedProject } from './protected-project';
 import { emptyTally, RandomRun } from './random-run';
-import { frequentChangeRequestGenerators, changeRequestGenerators } from './request-attempts';
+import { frequentChangeRequestGenerators, changeRequestGenerators } from './change-request-generators';
 
 /** All commands, weighted towards those that publish a change request or try to bypass one. */
 const choices = [

@@ -4,11 +4,11 @@ import { commandName } from '../../apps/server/src/consensus/command';
 import { tokens } from '../../apps/server/src/tokens/tokens.table';
 import { users } from '../../apps/server/src/users/users.table';
 import type { Attempt, ProposingNode } from '../support/proposing-node';
-import type { ProposalGenerator, Proposal } from './attempt';
-import { swapUniqueValues, generators, weightedGenerators } from './attempts';
+import type { ProposalGenerator, Proposal } from './proposal-generator';
+import { swapUniqueValues, generators, weightedGenerators } from './command-generators';
 import { Pick } from './pick';
 import { GeneratorContext } from './generator-context';
-import { isUnstorable } from './texts';
+import { isUnstorable } from './random-strings';
 
 /** A group of commands that are proposed before any of them is applied. */
 export interface Burst {
@@ -86,9 +86,7 @@ export class RandomRun {
     );
     // Retry only recent commands. Once an outcome has left the deduplication window, a retry is prepared again with new
     // IDs, so it is not a duplicate.
-    const recent = this.#history.filter(
-      ({ proposedAtIndex }) => proposedAtIndex > index - machine.window.length / 2,
-    );
+    const recent = this.#history.filter(({ proposedAtIndex }) => proposedAtIndex > index - machine.window.length / 2);
     if (recent.length > 0 && pick.chance(0.08)) {
       const retry = pick.of(recent);
       return [pick.chance(0.8) ? retry : { ...retry, fingerprint: 'another request' }];

@@ -17,7 +17,7 @@ import {
   setRequired,
 } from '../../apps/console/src/schema-table/rule-edits';
 import { cases } from '../support/cases';
-import { schemaStoreSchemas } from '../support/schemas-to-try';
+import { schemaStoreSchemas } from '../support/sample-schemas';
 
 /** A table row and its parent group. */
 interface Row extends ChildRule {
@@ -46,7 +46,8 @@ function editsOf({ rule, name, group, isRequired }: Row): readonly Edit[] {
     })),
   ];
   const inner = childRulesOf(rule).flatMap((each) => each.name ?? []);
-  if (rule.kind === 'group') edits.push({ change: addRule(rule.constraintsPath, unusedName(inner)), within: rule.constraintsPath });
+  if (rule.kind === 'group')
+    edits.push({ change: addRule(rule.constraintsPath, unusedName(inner)), within: rule.constraintsPath });
   if (inner.length > 1) edits.push({ change: moveRule(rule.constraintsPath, [0, 1]), within: rule.constraintsPath });
   if (!group || name === undefined) return edits;
   const changes = [

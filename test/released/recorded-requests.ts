@@ -1,12 +1,12 @@
 import { waitTimeoutMs } from '../support/eventually';
-import type { RecordedUser } from './people';
-import { logIn, recordedUsers } from './people';
-import type { Scenario } from './story';
-import type { PendingChange } from './story/change-requests';
-import { changeRequestStates } from './story/change-requests';
-import type { ScenarioApiKey } from './story/basics';
-import type { SsoCredentials } from './story/sso';
-import type { SeededWebhook } from './story/webhooks';
+import type { RecordedUser } from './recorded-users';
+import { logIn, recordedUsers } from './recorded-users';
+import type { Scenario } from './scenario';
+import type { PendingChange } from './scenario/change-requests';
+import { changeRequestStates } from './scenario/change-requests';
+import type { ScenarioApiKey } from './scenario/basics';
+import type { SsoCredentials } from './scenario/sso';
+import type { SeededWebhook } from './scenario/webhooks';
 
 /** A read-only request that was recorded against a release, and is replayed against every later build. */
 export interface RecordedRequest {

@@ -5,10 +5,10 @@ import { decompress, unpackDirectory } from './archive';
 import { responseDifferences } from './compare-responses';
 import type { RecordedResponse, RecordedExchange, Recording, Tokens } from './recorded-requests';
 import { sendRequest, logInAll } from './recorded-requests';
-import { logIn, recordedUsers } from './people';
-import type { PendingChange } from './story/change-requests';
-import type { SsoCredentials } from './story/sso';
-import type { SeededWebhook } from './story/webhooks';
+import { logIn, recordedUsers } from './recorded-users';
+import type { PendingChange } from './scenario/change-requests';
+import type { SsoCredentials } from './scenario/sso';
+import type { SeededWebhook } from './scenario/webhooks';
 
 /** The number of requests replayed concurrently. */
 const concurrency = 4;

@@ -10,9 +10,9 @@ import { currentCommands } from './current-commands';
 import type { RecordedExchange, Recording, Tokens } from './recorded-requests';
 import { sendRequest, logInAll, requestsFor } from './recorded-requests';
 import { variablesAt } from './release';
-import { runScenario } from './story';
-import type { Scenario } from './story';
-import { scenarioSecretsKeys } from './story/secrets';
+import { runScenario } from './scenario';
+import type { Scenario } from './scenario';
+import { scenarioSecretsKeys } from './scenario/secrets';
 
 /** `npm run released -- VERSION` records this build's data and responses in `test/released/VERSION`. */
 const [version = ''] = process.argv.slice(2);

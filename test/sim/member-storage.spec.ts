@@ -3,7 +3,7 @@ import type { Configuration, Entry, Snapshot } from '@config-guardian/raft';
 import { SimulatedDisk } from '../../libs/raft-node/src/disk/simulated-disk';
 import { fromLogEntry, toLogEntry } from '../../libs/raft-node/src/entry-codec';
 import { WriteAheadLog } from '../../libs/raft-node/src/wal/write-ahead-log';
-import { DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS } from '../../libs/raft-node/test/a-log';
+import { DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS } from '../../libs/raft-node/test/wal-fixtures';
 import { logStorageContract } from '../../libs/raft/test/log-storage.contract';
 import { MemberStorage } from './member-storage';
 import type { AppliedState } from './member-storage';

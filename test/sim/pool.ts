@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Mutant } from './mutants';
-import type { SimulationOptions } from './node/scene';
+import type { SimulationOptions } from './node/simulation-context';
 import type { NodeOutcome } from './node/simulation';
 import type { Outcome } from './simulation';
 import type { WorldOptions } from './world';
@@ -12,7 +12,10 @@ import type { WorldOptions } from './world';
  */
 interface Programs {
   readonly './simulation.ts': { readonly options: Omit<WorldOptions, 'trace'>; readonly outcome: Outcome };
-  readonly './node/simulation.ts': { readonly options: Omit<SimulationOptions, 'trace'>; readonly outcome: NodeOutcome };
+  readonly './node/simulation.ts': {
+    readonly options: Omit<SimulationOptions, 'trace'>;
+    readonly outcome: NodeOutcome;
+  };
 }
 
 /** A worker thread that runs seeds one after another. It has its own module cache, so a mutant does not leak out. */

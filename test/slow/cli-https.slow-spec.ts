@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { CommandLine, waitForExit, like } from '../support/command-line';
 import { eventually } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';

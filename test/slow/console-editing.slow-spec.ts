@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { ConsoleUser, field, publish } from '../support/console-page';
 import { describeConsole } from '../support/console-suite';
 import { launchChromium } from '../support/documentation-page';
-import { schemaStoreSchemas } from '../support/schemas-to-try';
+import { schemaStoreSchemas } from '../support/sample-schemas';
 import type { TestProject, World } from '../support/world';
 import { accessTokenMs, aWorld, unique } from '../support/world';
 

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { takeBackup } from '../cluster/clients/backups';
 import type { ClusterNode } from '../cluster/processes/cluster-node';
 import { ClusterOfProcesses, clusterSecret } from '../cluster/processes/cluster-of-processes';
-import { SecretProject, untilKeyCheck } from '../cluster/secrets/key-probes';
+import { SecretProject, untilKeyCheck } from '../cluster/secrets/secret-project';
 import { eventually } from '../support/eventually';
-import { secretsKeys } from '../support/machine-secrets';
+import { secretsKeys } from '../support/secret-services';
 import { OperatorCommand } from '../support/operator-command';
 
 const standalone = { CLUSTER_SECRET: undefined };

@@ -8,7 +8,7 @@ import { connect } from 'node:tls';
 import type { TLSSocket } from 'node:tls';
 import { promisify } from 'node:util';
 import { connect as connectClient } from '../../libs/client/src';
-import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { eventually, waitTimeoutMs } from '../support/eventually';
 import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, readSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { aTemporaryDirectory } from '../../libs/raft-node/test/a-log';
+import { aTemporaryDirectory } from '../../libs/raft-node/test/wal-fixtures';
 import { compileSources } from '../../libs/raft-node/test/compiled-sources';
 import type * as Library from '../../libs/raft-node/src/index';
 import { RecordingConsumer } from '../../libs/raft-node/test/recording-consumer';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { Circuits } from '../../apps/server/src/common/resilience/circuits';
 import { RedisConnections } from '../../apps/server/src/redis/redis-connections';
-import { aCertificateAuthority } from '../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { eventually } from '../support/eventually';
 import { describeUnless } from '../support/skip-reasons';
 import { freePort } from '../support/free-port';

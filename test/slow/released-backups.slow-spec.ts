@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { recordedUsers } from '../released/people';
+import { recordedUsers } from '../released/recorded-users';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
-import { restoreOwnBackup } from '../released/story';
+import { restoreOwnBackup } from '../released/scenario';
 import { ApiClient } from '../support/api-client';
 import { NodeProcess } from '../support/node-process';
 import type { TestDatabase } from '../support/postgres';

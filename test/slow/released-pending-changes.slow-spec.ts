@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { recordedUsers } from '../released/people';
+import { recordedUsers } from '../released/recorded-users';
 import { Release, variablesAt } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import { ApiClient } from '../support/api-client';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { Webhook } from 'standardwebhooks';
-import { recordedUsers } from '../released/people';
+import { recordedUsers } from '../released/recorded-users';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import { ApiClient } from '../support/api-client';

@@ -11,17 +11,17 @@ import { aDelivery } from '../e2e/permission-matrix/webhook-rows';
 import { CommandLine } from '../support/command-line';
 import { eventually } from '../support/eventually';
 import { itUnless } from '../support/skip-reasons';
-import { secretsKeys } from '../support/machine-secrets';
+import { secretsKeys } from '../support/secret-services';
 import { OtlpReceiver } from '../support/otlp-receiver';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { RedisServer, withoutRedis } from '../support/redis-server';
 import type { TestProject } from '../support/remote-world';
 import { logIn, RemoteWorld } from '../support/remote-world';
 import { WebhookReceiver } from '../support/webhook-receiver';
-import { Canary } from './secret-marks/canary';
-import { RecordingClient } from './secret-marks/recording-client';
-import type { ProjectAccess } from './secret-marks/scenario';
-import { writeEverywhere } from './secret-marks/scenario';
+import { Canary } from './secret-canaries/canary';
+import { RecordingClient } from './secret-canaries/recording-client';
+import type { ProjectAccess } from './secret-canaries/scenario';
+import { writeEverywhere } from './secret-canaries/scenario';
 
 /**
  * `secretCanary` appears only in secret values. `publicCanary` appears next to them in public data, as a control that

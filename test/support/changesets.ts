@@ -15,7 +15,11 @@ export class Changesets {
     readonly schema: TestSchema,
   ) {}
 
-  post(items: readonly ChangesetItemBody[], overrides: object = {}, session: Pick<Session, 'accessToken'> = this.world.admin): Test {
+  post(
+    items: readonly ChangesetItemBody[],
+    overrides: object = {},
+    session: Pick<Session, 'accessToken'> = this.world.admin,
+  ): Test {
     return this.world.as(session, 'post', '/v1/changesets').send({ title: 'Move the port', items, ...overrides });
   }
 

@@ -36,7 +36,7 @@ const SLOWEST_SUITES = [
   'standalone',
   'read-workers',
   'other-clusters',
-  'stored',
+  'stored-data',
   'reading',
   'consensus',
   'others',

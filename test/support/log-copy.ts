@@ -57,7 +57,10 @@ export class Replay {
     if (position.index === 0 && first) this.machine.restore({ ...position, index: first.index - 1 }, '');
     for (const entry of entries) {
       this.machine.apply(entry);
-      this.#hashes.set(entry.index, Replay.formatHashes(this.machine.position.rowHash, this.machine.position.auditHead.hash));
+      this.#hashes.set(
+        entry.index,
+        Replay.formatHashes(this.machine.position.rowHash, this.machine.position.auditHead.hash),
+      );
     }
   }
 

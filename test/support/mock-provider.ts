@@ -147,7 +147,8 @@ export class MockProvider {
   #refresh(token: string): Reply {
     const subject = this.#refreshTokens.get(token);
     if (subject === undefined) return errorReply(this.profile.expiredTokenError);
-    const error = this.fault('token', subject) ?? (this.accounts.has(subject) ? undefined : this.profile.removedUserError);
+    const error =
+      this.fault('token', subject) ?? (this.accounts.has(subject) ? undefined : this.profile.removedUserError);
     if (error) return errorReply(error);
     if (this.profile.rotatesRefreshTokens) this.#refreshTokens.delete(token);
     return this.#issue(subject, this.profile.rotatesRefreshTokens);

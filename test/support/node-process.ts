@@ -138,7 +138,8 @@ export class NodeProcess {
 
   async #terminate(signal: NodeJS.Signals): Promise<NodeExit> {
     const child = this.#child;
-    if (!child || !this.isRunning) return { code: child?.exitCode ?? null, signal: child?.signalCode ?? null, elapsedMs: 0 };
+    if (!child || !this.isRunning)
+      return { code: child?.exitCode ?? null, signal: child?.signalCode ?? null, elapsedMs: 0 };
     this.#child = undefined;
     const startedAt = performance.now();
     const exited = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;

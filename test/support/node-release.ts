@@ -4,7 +4,10 @@ import type { InstalledPackage } from './installed-package';
 export const supportedReleases = [20, 24] as const;
 
 /** The path of a Node.js binary of this release: the one running the tests, or one from the registry. */
-export async function findNodeBinary(release: (typeof supportedReleases)[number], folder: InstalledPackage): Promise<string> {
+export async function findNodeBinary(
+  release: (typeof supportedReleases)[number],
+  folder: InstalledPackage,
+): Promise<string> {
   if (process.version.startsWith(`v${release}.`)) return process.execPath;
   const name = `node-${process.platform}-${process.arch}@${release}`;
   const printed = await folder.run(`npx --yes --package=${name} -- node -p process.execPath`);

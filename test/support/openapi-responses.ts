@@ -48,7 +48,9 @@ const paths = Object.keys(document.paths).map((path) => ({
 
 function operationOf(method: string, url: string): { name: string; definition: DocumentedOperation } | undefined {
   const path = url.replace(/\?.*$/s, '');
-  const [bestMatch] = paths.filter(({ pattern }) => pattern.test(path)).sort((a, b) => a.parameterCount - b.parameterCount);
+  const [bestMatch] = paths
+    .filter(({ pattern }) => pattern.test(path))
+    .sort((a, b) => a.parameterCount - b.parameterCount);
   const definition = bestMatch && document.paths[bestMatch.path]?.[method === 'head' ? 'get' : method];
   return definition && { name: `${method.toUpperCase()} ${bestMatch.path}`, definition };
 }

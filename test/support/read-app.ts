@@ -24,7 +24,7 @@ import { LongPolls } from '../../apps/server/src/read/watch/long-polls';
 import { Watchers } from '../../apps/server/src/read/watch/watchers';
 import { SecretValues } from '../../apps/server/src/secrets/core/secret-values';
 import { aConsensus } from './consensus';
-import { secretsOf } from './machine-secrets';
+import { secretsOf } from './secret-services';
 import type { MachineWithLog } from './state-machine';
 
 export interface ReadApp {

@@ -7,7 +7,7 @@ import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import type { AppOptions } from '../../apps/server/src/app.module';
 import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
 import { createApp } from '../../apps/server/src/create-app';
-import { secretsKeys } from './machine-secrets';
+import { secretsKeys } from './secret-services';
 import { migratedTemplate } from './migrated-template';
 import { createTestDatabase } from './postgres';
 import { fastDirectory } from './postgres-directory';

@@ -1,7 +1,7 @@
 import { agentCommand } from './agent/agent.command';
 import { createRootCommand } from './command-line/define-command';
 import { disableDebuggerSignal } from './command-line/no-debugger';
-import { runUnderInit } from './programs/init-process';
+import { runUnderInit } from './processes/init-process';
 import { run } from './run';
 
 disableDebuggerSignal();

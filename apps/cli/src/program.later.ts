@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
-import { replaceCommand } from './changes/replace-text.command';
-import { activityCommand } from './changes/show-activity.command';
-import { undoCommand } from './changes/undo-change.command';
-import { loginCommand } from './account/login.command';
-import { logoutCommand } from './account/logout.command';
-import { whoamiCommand } from './account/whoami.command';
+import { replaceCommand } from './activity/replace-text.command';
+import { activityCommand } from './activity/show-activity.command';
+import { undoCommand } from './activity/undo-change.command';
+import { loginCommand } from './auth/login.command';
+import { logoutCommand } from './auth/logout.command';
+import { whoamiCommand } from './auth/whoami.command';
 import { agentCommand } from './agent/agent.command';
 import { createRootCommand } from './command-line/define-command';
 import { withExamples } from './command-line/examples';
@@ -18,9 +18,9 @@ import { rollbackCommand } from './configs/rollback-config.command';
 import { setCommand } from './configs/set-config.command';
 import { historyCommand } from './configs/show-history.command';
 import { watchCommand } from './configs/watch-configs.command';
-import { applyCommand } from './directory/apply-directory.command';
-import { diffCommand } from './directory/diff-directory.command';
-import { pullCommand } from './directory/pull-directory.command';
+import { applyCommand } from './gitops/apply-directory.command';
+import { diffCommand } from './gitops/diff-directory.command';
+import { pullCommand } from './gitops/pull-directory.command';
 import { projectCommand } from './projects/projects.command';
 import {
   approveCommand,
@@ -38,9 +38,9 @@ import { userCommand } from './users/users.command';
 import { webhookCommand } from './webhooks/webhooks.command';
 import { environmentsCommand } from './environments/environments.command';
 import { promoteCommand } from './environments/promote.command';
-import { typesCommand } from './programs/generate-types.command';
-import { runCommand } from './programs/run-program.command';
-import { waitCommand } from './programs/wait-for-version.command';
+import { typesCommand } from './type-generator/generate-types.command';
+import { runCommand } from './processes/run-program.command';
+import { waitCommand } from './configs/wait-for-version.command';
 
 const commandsByHeading: Readonly<Record<string, readonly (() => Command)[]>> = {
   'Authentication:': [loginCommand, logoutCommand, whoamiCommand],

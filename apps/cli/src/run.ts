@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { CommanderError } from 'commander';
 import { ApiError } from './api/api-error';
-import { ConnectionError } from './api/unreachable';
+import { ConnectionError } from './api/connection-error';
 import { exitOnOutputError } from './command-line/new-secret';
 import { exitOnSignals } from './command-line/signals';
 import { exitCodes, CommandError } from './command-line/command-error';

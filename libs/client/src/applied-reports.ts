@@ -55,7 +55,9 @@ export class AppliedReports {
     this.#abort.abort();
     this.#cancelTimer();
     const { signal } = new AbortController();
-    await this.#post({ leaving: true }, { timeoutMs: leaveTimeoutMs, signal, keepsProcessAlive: true }).catch(() => undefined);
+    await this.#post({ leaving: true }, { timeoutMs: leaveTimeoutMs, signal, keepsProcessAlive: true }).catch(
+      () => undefined,
+    );
   }
 
   #schedule(ms: number): void {

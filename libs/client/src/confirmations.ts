@@ -32,7 +32,12 @@ export class Confirmations {
   }
 
   async #confirmAt(node: URL, key: string): Promise<void> {
-    const request: ReadRequest = { consistency: 'linearizable', timeoutMs, signal: this.signal, keepsProcessAlive: true };
+    const request: ReadRequest = {
+      consistency: 'linearizable',
+      timeoutMs,
+      signal: this.signal,
+      keepsProcessAlive: true,
+    };
     const latest = await this.reads.readOne(node, key, request).catch(ignoreNotFound);
     if (this.#isCurrent(key, latest)) return;
     // Read all values, because updating only one could expose half of a changeset.

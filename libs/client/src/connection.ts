@@ -140,7 +140,8 @@ export class Connection {
     nodes.advance();
     if (values.ageMs > fallBackAfterMs && !this.#decryptionFailure)
       this.#warn(`Cannot watch any node, so the values are becoming stale: ${message}`);
-    if (error instanceof NodeResponseError && error.status === 429) return Math.max(error.retryAfterMs, backoff.nextDelayMs());
+    if (error instanceof NodeResponseError && error.status === 429)
+      return Math.max(error.retryAfterMs, backoff.nextDelayMs());
     if (!nodes.allTried) return 0;
     nodes.beginRound();
     const decryptionFailure = this.#decryptionFailure;

@@ -74,8 +74,7 @@ export class InitialRead {
           const read = await this.reads
             .readPartial(node, { ...request, consistency: 'linearizable' })
             .catch(() => undefined);
-          if (read?.unavailable.length === 0)
-            return { newest: { ...read, isConfirmed: true }, rejectionCount };
+          if (read?.unavailable.length === 0) return { newest: { ...read, isConfirmed: true }, rejectionCount };
           this.partial = read ?? this.partial;
         } else {
           const local = await this.reads.readAll(node, { ...request, consistency: 'local' }).catch(() => undefined);

@@ -79,15 +79,7 @@ export class NodeRequests {
   }
 
   #send(node: URL, apiKey: string, request: NodeRequest): Promise<IncomingMessage> {
-    const {
-      method = 'GET',
-      path,
-      headers = {},
-      body = '',
-      timeoutMs,
-      signal,
-      keepsProcessAlive = false,
-    } = request;
+    const { method = 'GET', path, headers = {}, body = '', timeoutMs, signal, keepsProcessAlive = false } = request;
     const proxy = this.settings.proxies.get(node);
     const controller = new AbortController();
     const onAbort = (): void => controller.abort(signal.reason);

@@ -38,7 +38,10 @@ export class ProjectReads {
   }
 
   /** Reads all values if they have changed since the last full read. Otherwise returns only their index. */
-  async readIfChanged(node: URL, request: ReadRequest): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
+  async readIfChanged(
+    node: URL,
+    request: ReadRequest,
+  ): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
     const { response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request, this.#lastFullRead);
     if (response.status === 304) return metadata;
     this.#lastFullRead = { apiKey, etag: response.headers.etag };

@@ -1,4 +1,4 @@
-import { aCertificateAuthority } from '../../raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../raft-node/test/test-certificates';
 import { ClientFixture } from './client-fixture';
 
 const [serverCa, clientCa] = [aCertificateAuthority('servers'), aCertificateAuthority('services')];

@@ -1,6 +1,6 @@
 import dns from 'node:dns';
 import { eventually } from '../../../test/support/eventually';
-import { aCertificateAuthority } from '../../raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../raft-node/test/test-certificates';
 import { findProxy } from '../src/proxies';
 import { ClientFixture } from './client-fixture';
 import { ScriptedProxy } from './scripted-proxy';

@@ -74,7 +74,10 @@ describe('startup', () => {
 
   it('uses the newest values of any node or the cache file when there is no quorum', async () => {
     const cacheFile = await writeCacheFile(2, 20);
-    const [older, newer] = [await fixture.startNode({ app: { port: 1 } }), await fixture.startNode({ app: { port: 3 } })];
+    const [older, newer] = [
+      await fixture.startNode({ app: { port: 1 } }),
+      await fixture.startNode({ app: { port: 3 } }),
+    ];
     [older.mode, newer.mode, newer.index, newer.ageMs] = ['partitioned', 'partitioned', 30, 7_000];
     const fromNode = await withFastClock(fixture.connect({ cacheFile }));
     expect([fromNode.get('app'), fromNode.status]).toMatchObject([{ port: 3 }, { source: 'live', index: 30 }]);

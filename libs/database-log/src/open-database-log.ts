@@ -37,7 +37,12 @@ export async function prepareDatabaseLog(
   try {
     await session.run(createTables);
     const clusterId = randomUUID();
-    await session.query(initializeLog, [tablesFormat, clusterId, startIndexOf(clusterId), formatServer(session.server)]);
+    await session.query(initializeLog, [
+      tablesFormat,
+      clusterId,
+      startIndexOf(clusterId),
+      formatServer(session.server),
+    ]);
     await recoverReplacement(session, storedStateClusterId);
     const [[format, storedClusterId, lastIndex] = []] = await session.query(readHead, []);
     if (Number(format) !== tablesFormat)

@@ -8,7 +8,7 @@ import type { Feed } from './feed';
 import type { DatabaseLogLimits } from './options';
 import type { Throttle } from './throttle';
 import type { Row } from './prepared-query';
-import { randomBatchId } from './random-id';
+import { randomBatchId } from './random-batch-id';
 import type { Session } from './session';
 import { appendBatch, skipIndexes } from './statements';
 
@@ -195,7 +195,12 @@ export class Proposer<Result> {
 
   async #skipIndexesAfterFailover(session: Session): Promise<void> {
     const id = randomBatchId();
-    const [row] = await session.query(skipIndexes, [this.options.limits.skippedIndexes, id, formatServer(session.server), 0]);
+    const [row] = await session.query(skipIndexes, [
+      this.options.limits.skippedIndexes,
+      id,
+      formatServer(session.server),
+      0,
+    ]);
     if (row !== undefined) this.options.feed.addAppended(toBatch(row, id, null));
   }
 

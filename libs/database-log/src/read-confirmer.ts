@@ -6,7 +6,7 @@ import { StateReloadRequired } from './feed';
 import type { Feed } from './feed';
 import type { DatabaseLogLimits, DatabaseLogTiming } from './options';
 import type { Row } from './prepared-query';
-import { randomBatchId } from './random-id';
+import { randomBatchId } from './random-batch-id';
 import type { Session } from './session';
 import { confirm, confirmHead, fetchEntries, skipIndexes } from './statements';
 
@@ -95,7 +95,12 @@ export class ReadConfirmer {
 
   #start(isPoll = false): void {
     const session = this.#session;
-    if (this.#isRoundRunning || session === undefined || session.closeReason || (this.#pendingReads.length === 0 && !isPoll))
+    if (
+      this.#isRoundRunning ||
+      session === undefined ||
+      session.closeReason ||
+      (this.#pendingReads.length === 0 && !isPoll)
+    )
       return;
     this.#isRoundRunning = true;
     void this.#runRound(session).finally(() => {
@@ -127,7 +132,12 @@ export class ReadConfirmer {
         : await session.query(confirm, [tail.index, tail.batch, this.#fetchRowLimit]);
       const head = this.#parseHead(rows[0], session);
       if (head.server !== formatServer(session.server) || head.index < exposedIndex) {
-        await session.query(skipIndexes, [limits.skippedIndexes, randomBatchId(), formatServer(session.server), exposedIndex]);
+        await session.query(skipIndexes, [
+          limits.skippedIndexes,
+          randomBatchId(),
+          formatServer(session.server),
+          exposedIndex,
+        ]);
         continue;
       }
       const hasDiverged = head.index === tail.index && tail.batch !== null && tail.batch !== head.batch;

@@ -1,7 +1,7 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import type { ClientConfig } from 'pg';
 import { packCommands } from './batch';
-import { randomBatchId } from './random-id';
+import { randomBatchId } from './random-batch-id';
 import { Session } from './session';
 
 /** The log of a new cluster that continues from a restored state. */

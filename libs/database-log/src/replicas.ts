@@ -117,7 +117,11 @@ export class Replicas {
     }
     const firstDuplicate = findDuplicate();
     for (let duplicate = firstDuplicate; duplicate !== undefined; duplicate = findDuplicate()) {
-      if (firstDuplicate && duplicate.member === firstDuplicate.member && duplicate.heartbeatCount > firstDuplicate.heartbeatCount + 1)
+      if (
+        firstDuplicate &&
+        duplicate.member === firstDuplicate.member &&
+        duplicate.heartbeatCount > firstDuplicate.heartbeatCount + 1
+      )
         throw new Error(
           `NODE_ID: another replica named ${replica.nodeId} is using this database. Give each replica its own ` +
             'NODE_ID; the default is the host name.',

@@ -1,4 +1,4 @@
-import { aCluster } from '../test/a-cluster';
+import { aCluster } from '../test/test-cluster';
 import { describeReplicatedLog } from '../test/replicated-log.contract';
 
 describeReplicatedLog('three Raft nodes with their own disks', async (count) => {

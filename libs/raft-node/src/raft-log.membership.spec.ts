@@ -1,7 +1,7 @@
 import { configuration } from '@config-guardian/raft';
 import type { MemberChange, MembershipChange } from '@config-guardian/raft';
-import type { Cluster, ClusterNode } from '../test/a-cluster';
-import { aCluster, codeOf, timesApplied } from '../test/a-cluster';
+import type { Cluster, ClusterNode } from '../test/test-cluster';
+import { aCluster, codeOf, timesApplied } from '../test/test-cluster';
 import { bytes } from '../test/recording-consumer';
 import type { LogError } from './replicated-log';
 

@@ -1,5 +1,5 @@
 import { configuration } from '@config-guardian/raft';
-import { aCluster, aNode, codeOf } from '../test/a-cluster';
+import { aCluster, aNode, codeOf } from '../test/test-cluster';
 import { bytes, RecordingConsumer } from '../test/recording-consumer';
 import { LogMismatch } from './log-mismatch';
 import { openRaftLog } from './open-raft-log';

@@ -1,5 +1,5 @@
 import { configuration } from '@config-guardian/raft';
-import { aNode, codeOf } from '../test/a-cluster';
+import { aNode, codeOf } from '../test/test-cluster';
 import { bytes, RecordingConsumer } from '../test/recording-consumer';
 import { DirectoryInUse } from './disk/file-system';
 import { allocateProposal } from './driver/command-header';

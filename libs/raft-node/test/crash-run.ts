@@ -2,7 +2,7 @@ import { seededRandom } from '../src/disk/seeded-random';
 import { SimulatedDisk } from '../src/disk/simulated-disk';
 import type { HardState, LogEntry } from '../src/wal/record';
 import { WriteAheadLog } from '../src/wal/write-ahead-log';
-import { anEntry, DIRECTORY, IDENTITY } from './a-log';
+import { anEntry, DIRECTORY, IDENTITY } from './wal-fixtures';
 
 const OPTIONS = { segmentBytes: 4096, frameBytes: 900 };
 

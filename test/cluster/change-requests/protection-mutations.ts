@@ -1,4 +1,4 @@
-import type { BuildMutation } from '../builds/planted';
+import type { BuildMutation } from '../builds/build-mutations';
 
 /** Mutations that bypass project protection, each with the violation that the checker must report. */
 export const protectionMutations: readonly (BuildMutation & { readonly expectedFault: string })[] = [

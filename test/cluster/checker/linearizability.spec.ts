@@ -73,7 +73,9 @@ describe('the linearizability checker', () => {
     const changes = Array.from({ length: 20 }, (_, n) => `c${n} 2-? write ${n} @* -> unknown`);
     const text = ['p 0-1 create a -> done 1', ...changes, 'q 3-4 read -> found 30 z'].join('\n');
     expect(checkConfig(parseHistory(text), 2_000).type).toBe('undecided');
-    expect(checkHistory(parseHistory(text), 2_000).failures).toEqual(['config "k": undecided after 2001 configurations']);
+    expect(checkHistory(parseHistory(text), 2_000).failures).toEqual([
+      'config "k": undecided after 2001 configurations',
+    ]);
   });
 
   it('decides a history of ten thousand operations with a hundred unknown outcomes', () => {

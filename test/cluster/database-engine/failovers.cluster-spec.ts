@@ -1,5 +1,5 @@
 import { eventually } from '../../support/eventually';
-import { cpuStallTimeMs } from '../../support/stalled';
+import { cpuStallTimeMs } from '../../support/cpu-pressure';
 import { queryOnce } from '../../support/postgres-directory';
 import type { OldPrimary, PostgresPair } from '../../support/postgres-pair';
 import { startWriters, stopAndVerify } from '../clients/retrying-writer';

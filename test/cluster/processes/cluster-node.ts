@@ -190,7 +190,8 @@ export class ClusterNode {
 
   /** Kills the postmaster of an embedded database, or terminates all sessions of a shared one. */
   async killDatabase(): Promise<void> {
-    if (this.options.databases === 'own') return void process.kill(new EmbeddedServer(this.dataDir).processId, 'SIGKILL');
+    if (this.options.databases === 'own')
+      return void process.kill(new EmbeddedServer(this.dataDir).processId, 'SIGKILL');
     await this.endDatabaseSessions();
   }
 

@@ -175,7 +175,9 @@ export class ClusterOfProcesses {
       async (seen) => {
         const statuses = await this.statuses(nodes);
         const allResponded = statuses.length === nodes.length;
-        const differs = seen(allResponded ? describeDifference(statuses) : `${statuses.length} of ${nodes.length} respond`);
+        const differs = seen(
+          allResponded ? describeDifference(statuses) : `${statuses.length} of ${nodes.length} respond`,
+        );
         return differs === undefined && statuses;
       },
       timeoutMs,

@@ -27,7 +27,11 @@ it.each<readonly [what: string, seen: readonly Observation[], fault: string | un
     ],
     undefined,
   ],
-  ['a config with a later secret', [{ reader: by, configs: [one(1, 1, 'new')] }], 'one 1 was {"n":1,"password":"old"}, not'],
+  [
+    'a config with a later secret',
+    [{ reader: by, configs: [one(1, 1, 'new')] }],
+    'one 1 was {"n":1,"password":"old"}, not',
+  ],
   ['a config with an earlier secret', [{ reader: by, configs: [one(3, 2, 'old')] }], 'one 3 was'],
   [
     'a reference instead of a value',

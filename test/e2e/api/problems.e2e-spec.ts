@@ -70,7 +70,7 @@ describe('a problem document', () => {
         'request-closed',
         'request-not-ready',
       ],
-      'e2e/operation/request-access.e2e-spec.ts': ['too-many-edits', 'too-many-emergencies'],
+      'e2e/operation/change-request-access.e2e-spec.ts': ['too-many-edits', 'too-many-emergencies'],
       'e2e/access/permission-matrix.e2e-spec.ts': ['request-not-found'],
       '../apps/server/src/change-requests/change-request.rules.spec.ts': ['too-many-requests'],
       'e2e/sso-restrictions.e2e-spec.ts': ['provider-away'],
@@ -140,7 +140,10 @@ describe('problem details', () => {
 
   it('list the configs that a schema change would break', async () => {
     const { schema, project, key } = shop;
-    const response = shop.asAdmin('put', `/v1/schemas/${schema.id}`, { content: { type: 'string' }, expectedVersion: 1 });
+    const response = shop.asAdmin('put', `/v1/schemas/${schema.id}`, {
+      content: { type: 'string' },
+      expectedVersion: 1,
+    });
     expect(expectProblem(await response, 409, 'schema-breaks-configs').breaks).toEqual([
       { projectId: project.id, key, errors: [expect.objectContaining({ pointer: '/content' })] },
     ]);

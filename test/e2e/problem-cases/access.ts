@@ -67,7 +67,9 @@ export const accessProblems: readonly Case[] = [
   missing('a rollback to an unknown version', 'revision-not-found', (shop) =>
     shop.asAdmin('post', shop.configPath('/rollback'), { targetVersion: 9, expectedVersion: 1 }),
   ),
-  missing('removing an unknown node', 'member-not-found', (shop) => shop.asAdmin('delete', '/v1/cluster/members/node-9')),
+  missing('removing an unknown node', 'member-not-found', (shop) =>
+    shop.asAdmin('delete', '/v1/cluster/members/node-9'),
+  ),
   missing('an unknown problem', 'problem-not-found', (shop) => shop.asAdmin('get', '/problems/none')),
   wrongMethod('delete', '/v1/projects'),
   wrongMethod('post', '/v1/projects/{project}'),

@@ -57,9 +57,13 @@ const bodies: readonly Case[] = [
   ),
   ...(['/configs/{key}', '', '/roles/{viewer}'] as const).map((path) =>
     invalidBody(`an unknown field when deleting ${path || 'a project'}`, '/nonsense', (shop) =>
-      shop.asAdmin('delete', shop.projectPath(path.replace('{key}', shop.key).replace('{viewer}', shop.viewer.userId)), {
-        nonsense: 1,
-      }),
+      shop.asAdmin(
+        'delete',
+        shop.projectPath(path.replace('{key}', shop.key).replace('{viewer}', shop.viewer.userId)),
+        {
+          nonsense: 1,
+        },
+      ),
     ),
   ),
   invalidBody('a delete with an array body', '', (shop) => shop.sendText('delete', shop.projectPath(''), '[]')),
@@ -82,13 +86,16 @@ const bodies: readonly Case[] = [
   ),
   invalid(
     'a key with non-Latin letters',
-    (shop) => shop.asAdmin('post', shop.projectPath('/configs'), { key: 'настройки', schemaId: shop.schema.id, content: 1 }),
+    (shop) =>
+      shop.asAdmin('post', shop.projectPath('/configs'), { key: 'настройки', schemaId: shop.schema.id, content: 1 }),
     [{ pointer: '/key', keyword: 'matches', message: expect.stringContaining('ASCII letters') }],
   ),
   invalidBody('an invalid role', '/role', (shop) =>
     shop.asAdmin('post', shop.projectPath('/roles'), { userId: shop.viewer.userId, role: 'owner' }),
   ),
-  invalidBody('neither userId nor email', '', (shop) => shop.asAdmin('post', shop.projectPath('/roles'), { role: 'viewer' })),
+  invalidBody('neither userId nor email', '', (shop) =>
+    shop.asAdmin('post', shop.projectPath('/roles'), { role: 'viewer' }),
+  ),
   ...['seven77', 'x'.repeat(129)].map((password) =>
     invalidBody(`a password of ${password.length} characters`, '/password', (shop) =>
       shop.asAdmin('post', '/v1/users', { email: 'a@example.com', password }),
@@ -133,7 +140,8 @@ const parameters: readonly Case[] = [
   invalidParameter('/v1/projects/{project}/configs/{key}/revisions/0', 'version'),
   invalid(
     'different versions in the query and the body',
-    (shop) => shop.asAdmin('put', `${shop.configPath()}?expectedVersion=2`, { content: { port: 1 }, expectedVersion: 1 }),
+    (shop) =>
+      shop.asAdmin('put', `${shop.configPath()}?expectedVersion=2`, { content: { port: 1 }, expectedVersion: 1 }),
     [{ parameter: 'expectedVersion' }],
   ),
   invalid(

@@ -14,7 +14,11 @@ const duplicates: readonly Case[] = [
     shop.asAdmin('patch', `/v1/users/${shop.viewer.userId}`, { email: shop.world.admin.email }),
   ),
   conflict('a duplicate key', 'key-taken', (shop) =>
-    shop.asAdmin('post', shop.projectPath('/configs'), { key: shop.key, schemaId: shop.schema.id, content: { port: 1 } }),
+    shop.asAdmin('post', shop.projectPath('/configs'), {
+      key: shop.key,
+      schemaId: shop.schema.id,
+      content: { port: 1 },
+    }),
   ),
   conflict('an import with a different schema of the same name', 'import-differs', async (shop) => {
     const name = unique('schema');
@@ -50,7 +54,9 @@ const duplicates: readonly Case[] = [
 ];
 
 const createEnvironment = async (shop: ProblemFixture): Promise<string> => {
-  const created = await shop.asAdmin('post', shop.projectPath('/environments'), { name: unique('environment') }).expect(201);
+  const created = await shop
+    .asAdmin('post', shop.projectPath('/environments'), { name: unique('environment') })
+    .expect(201);
   return created.body.id;
 };
 
@@ -88,7 +94,9 @@ const blockedByState: readonly Case[] = [
 const node = { id: 'node-2', raftAddress: '127.0.0.1:7402', apiAddress: 'http://127.0.0.1:8082' };
 const clusterConflicts: readonly Case[] = [
   conflict('removing the only node', 'last-voter', (shop) => shop.asAdmin('delete', '/v1/cluster/members/node-1')),
-  conflict('demoting the only voter', 'last-voter', (shop) => shop.asAdmin('post', '/v1/cluster/members/node-1/demote')),
+  conflict('demoting the only voter', 'last-voter', (shop) =>
+    shop.asAdmin('post', '/v1/cluster/members/node-1/demote'),
+  ),
   conflict('transferring leadership without another voter', 'last-voter', (shop) =>
     shop.asAdmin('post', '/v1/cluster/leader/transfer'),
   ),

@@ -5,9 +5,13 @@ import { cases } from './case';
 const tooLarge = cases(413, 'payload-too-large');
 const unsupportedMedia = cases(415, 'unsupported-media-type');
 const unrepresentable = (what: string, json: string, pointer: string): Case =>
-  cases(422, 'value-not-representable')(what, (shop) => shop.validateContent(json), [{ pointer: `/content${pointer}` }]);
+  cases(422, 'value-not-representable')(what, (shop) => shop.validateContent(json), [
+    { pointer: `/content${pointer}` },
+  ]);
 const invalidSchema = (what: string, content: unknown): Case =>
-  cases(422, 'schema-invalid')(what, (shop) => shop.asAdmin('post', '/v1/schemas', { name: unique('schema'), content }));
+  cases(422, 'schema-invalid')(what, (shop) =>
+    shop.asAdmin('post', '/v1/schemas', { name: unique('schema'), content }),
+  );
 
 export const nested = (levels: number): string => '['.repeat(levels) + ']'.repeat(levels);
 

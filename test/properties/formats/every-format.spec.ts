@@ -12,7 +12,7 @@ import {
 import type { JsonValue } from '@config-guardian/values';
 import fc from 'fast-check';
 import { applyPatch } from 'rfc6902';
-import { fileFormats } from '../../../apps/cli/src/files/extensions';
+import { fileFormats } from '../../../apps/cli/src/files/file-formats';
 import { parseJson as parseInConsole } from '../../../apps/console/src/json/json-tree';
 import { cases } from '../../support/cases';
 import { jsonValues } from './generated-values';

@@ -66,7 +66,9 @@ export const waitForStandbyCancelled: Scenario = (pair) =>
     await pair.failOver();
     await one.log.readIndex({ deadlineMs: performance.now() + waitTimeoutMs }).catch(() => undefined);
     await proposed.catch(() => undefined);
-    return applied > 1 || one.reloadReasons.length > 0 ? 'an entry was applied that the new primary does not have' : undefined;
+    return applied > 1 || one.reloadReasons.length > 0
+      ? 'an entry was applied that the new primary does not have'
+      : undefined;
   });
 
 /** An index that clients have seen must not be reused after a failover that lost its entry. */

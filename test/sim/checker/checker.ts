@@ -4,7 +4,7 @@ import { CommittedHistory } from './committed-history';
 import { DurableLog } from './durable-log';
 import { EntryRegistry } from './entries';
 import { MemberView } from './member-view';
-import { MessageChecker } from './promises';
+import { MessageChecker } from './message-checker';
 import { ReadOrder } from './read-order';
 import { require } from './violation';
 

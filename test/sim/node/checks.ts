@@ -5,7 +5,7 @@ import { WriteAheadLog } from '../../../libs/raft-node/src/wal/write-ahead-log';
 import { DurableLog } from '../checker/durable-log';
 import type { WatchedDisk } from '../watched-disk';
 import type { SimulatedServer } from './database/server';
-import type { SimulationContext } from './scene';
+import type { SimulationContext } from './simulation-context';
 import { LOG, LOG_DIRECTORY } from './settings';
 import type { ReferenceModel } from './reference-model';
 

@@ -18,7 +18,7 @@ import { SimulatedServer } from './database/server';
 import type { Schema } from './database/tables';
 import { SteppedDisk } from './disk';
 import { INITIAL_CONFIGURATION, IDENTITY, LIMITS, LOG_DIRECTORY, PERSISTER, TIMING, WINDOW } from './settings';
-import type { SimulationContext } from './scene';
+import type { SimulationContext } from './simulation-context';
 import type { CrashKind, Step } from './steps';
 
 export interface Link {

@@ -3,7 +3,7 @@ import { readFrame } from '../../../libs/raft-node/src/wal/frame';
 import { decodeRecords } from '../../../libs/raft-node/src/wal/record-codec';
 import type { Random } from '../random';
 import type { WatchedDisk } from '../watched-disk';
-import type { SimulationContext } from './scene';
+import type { SimulationContext } from './simulation-context';
 import type { CrashKind, Side, Step } from './steps';
 
 export interface DiskOptions {

@@ -4,7 +4,7 @@ import { writeTimestamp, withHeader } from '../../../libs/raft-node/src/driver/c
 import { toCommittedEntry } from '../../../libs/raft-node/src/driver/apply-queue';
 import type { Random } from '../random';
 import type { Commands } from './registry';
-import type { SimulationContext } from './scene';
+import type { SimulationContext } from './simulation-context';
 import type { OfferedSnapshot } from './snapshot-offer';
 import { SnapshotOffer } from './snapshot-offer';
 import type { ReferenceModel } from './reference-model';

@@ -3,7 +3,7 @@ import type { Computer } from './computer';
 import { pickDisconnectOutcome } from './database/client';
 import type { Leader } from './leader';
 import type { CorruptionInjector } from './corruption-injector';
-import type { SimulationContext } from './scene';
+import type { SimulationContext } from './simulation-context';
 import { CRASH_KINDS, INSTALL_STEPS, SIDES, STEPS } from './steps';
 
 export interface NemesisTargets {

@@ -4,7 +4,7 @@ import type { Checks } from './checks';
 import type { Computer } from './computer';
 import type { Leader } from './leader';
 import type { Commands } from './registry';
-import type { SimulationContext } from './scene';
+import type { SimulationContext } from './simulation-context';
 import { IDENTITY } from './settings';
 import type { ReferenceModel } from './reference-model';
 

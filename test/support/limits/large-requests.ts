@@ -52,7 +52,10 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   watchByHeader: withApiKey,
   watchByPath: () => [{ headers: { 'last-event-id': '0' } }],
   watchProject: () => [{ headers: { 'last-event-id': '0' } }],
-  listConfigs: ({ earlierTime: earlier }) => [{ query: 'include=content&q=2' }, { query: `include=content&at=${earlier}` }],
+  listConfigs: ({ earlierTime: earlier }) => [
+    { query: 'include=content&q=2' },
+    { query: `include=content&at=${earlier}` },
+  ],
   getConfig: ({ earlierTime: earlier }) => [{}, { query: `at=${earlier}` }],
   findConfigs: queries('q=2&limit=200', 'q=2%20nnn&match=words&limit=2'),
   listRevisions: queries('changes=true&limit=200'),
@@ -149,7 +152,10 @@ export const contentFreeOperations: readonly string[] = `
 const oversizedBodyBytes = 1_900_000;
 
 /** Maximum-size invalid bodies that work for any operation with these body fields. */
-export function oversizedBodiesFor(fields: readonly string[], { dimensions, content }: LargeState): readonly (() => string)[] {
+export function oversizedBodiesFor(
+  fields: readonly string[],
+  { dimensions, content }: LargeState,
+): readonly (() => string)[] {
   const share = Math.floor(oversizedBodyBytes / Math.max(1, fields.length));
   const withEveryField = (value: string): string =>
     `{${[...fields.map((name) => `"${name}":${value}`), '"unknown":1'].join()}}`;

@@ -34,7 +34,7 @@ export function agentCommand(): Command {
       if (unexpected !== undefined) abortCommand('failed', describeUnexpectedArgument(unexpected));
       const { resolveCheckAddress, parseSettings } = await import('./settings/parse-settings.later.js');
       if (flags['check'] === true) {
-        const { checkAgent } = await import('./port/check-agent.later.js');
+        const { checkAgent } = await import('./http/check-agent.later.js');
         process.stdout.write(`${await checkAgent(await resolveCheckAddress(flags, process.env))}\n`);
         return;
       }

@@ -1,14 +1,14 @@
 import { parseStored } from '@config-guardian/values';
 import { type Signal, withSignalHandler, isStopSignal } from '../command-line/signals';
-import { toConfigVariables } from '../programs/config-variables';
-import { initWarning } from '../programs/init-process';
-import { describeUnsafeVariables } from '../programs/unsafe-variables';
+import { toConfigVariables } from '../processes/config-variables';
+import { initWarning } from '../processes/init-process';
+import { describeUnsafeVariables } from '../processes/unsafe-variables';
 import { AgentLog } from './agent-log';
 import { Backoff, formatSeconds } from './backoff';
 import { type WriteResult, FileSync } from './file-sync';
-import type { openPort } from './port/open-port.later';
+import type { openPort } from './http/open-port.later';
 import type { CommandAction } from './reload/command-action.later';
-import { type ReloadAction, ReloadScheduler } from './reload/reloads';
+import { type ReloadAction, ReloadScheduler } from './reload/reload-scheduler';
 import { SignalAction } from './reload/signal-action';
 import type { Service, ServiceVariables } from './service.later';
 import type { AgentSettings } from './settings/agent-settings';
@@ -39,7 +39,7 @@ export async function runAgent(settings: AgentSettings): Promise<number> {
   return new Agent(settings, {
     ...(service && (await import('./service.later.js'))),
     ...(commands.length > 0 && (await import('./reload/command-action.later.js'))),
-    ...(port && (await import('./port/open-port.later.js'))),
+    ...(port && (await import('./http/open-port.later.js'))),
   }).run();
 }
 
@@ -140,11 +140,7 @@ class Agent {
     for (let retryInMs = Infinity; ;) {
       await this.#wakeup.wait(retryInMs);
       if (this.#shutdown.signal.aborted) return;
-      const {
-        problems,
-        hasMissingConfig,
-        hasKeptNewerFile,
-      } = await this.#mutex.runExclusive(() => this.#write());
+      const { problems, hasMissingConfig, hasKeptNewerFile } = await this.#mutex.runExclusive(() => this.#write());
       retryInMs = problems.length > 0 || hasKeptNewerFile ? backoff.next() : Infinity;
       // A stop signal may have arrived during the write.
       if (this.#shutdown.signal.aborted) return;
@@ -201,15 +197,10 @@ class Agent {
       return config ? [{ key, content: parseStored(config.text) }] : [];
     });
     const { safeEnv } = this.settings;
-    const {
-      variables,
-      nested,
-      invalidNames,
-      tooLong,
-      fieldsWithNul,
-      unsafe,
-      clashes,
-    } = toConfigVariables(configs, safeEnv);
+    const { variables, nested, invalidNames, tooLong, fieldsWithNul, unsafe, clashes } = toConfigVariables(
+      configs,
+      safeEnv,
+    );
     const describeSkipped = (reason: string, fields: readonly string[]): readonly string[] =>
       fields.length > 0 ? [`Skipped environment variables because ${reason}: ${fields.join(', ')}.`] : [];
     this.#log.warnIfNew('variables', [

@@ -1,10 +1,10 @@
 import { isJsonObject, parseStored } from '@config-guardian/values';
-import { describeUnsafeVariables, isUnsafeVariable } from '../programs/unsafe-variables';
+import { describeUnsafeVariables, isUnsafeVariable } from '../processes/unsafe-variables';
 import type { AgentLog } from './agent-log';
 import type { AgentValues } from './agent-values';
-import type { Output } from './files/output';
-import { WrittenFile } from './files/written-file';
-import { WrittenFolder } from './files/written-folder';
+import type { Output } from './outputs/output';
+import { WrittenFile } from './outputs/written-file';
+import { WrittenFolder } from './outputs/written-folder';
 import type { AgentSettings } from './settings/agent-settings';
 
 /** The combined result of writing all outputs. */

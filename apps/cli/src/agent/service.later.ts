@@ -1,9 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isStopSignal, toShellExitCode } from '../command-line/signals';
-import { waitForExitCode, fitsInEnvironment, startProgram, environmentTooLargeMessage } from '../programs/child-program';
-import type { ProcessTree } from '../programs/process-tree';
+import {
+  waitForExitCode,
+  fitsInEnvironment,
+  startProgram,
+  environmentTooLargeMessage,
+} from '../processes/child-program';
+import type { ProcessTree } from '../processes/process-tree';
 import type { AgentLog } from './agent-log';
-import type { ReloadAction } from './reload/reloads';
+import type { ReloadAction } from './reload/reload-scheduler';
 
 const defaultStopTimeoutMs = 30_000;
 const tooManyVariablesHint = 'Select only the configs that it needs with --keys KEY,KEY';

@@ -14,7 +14,12 @@ describe('Service', () => {
     let port = '80';
     const program = `trap "" TERM; echo "$PORT" >> "${out}"; while :; do sleep 0.05; done`;
     const log = new AgentLog('text', (line) => void logged.push(line.replace(/^\S+ /, '').trimEnd()));
-    const service = new Service(['sh', '-c', program], () => ({ variables: { PORT: port }, fieldsWithNul: [] }), 100, log);
+    const service = new Service(
+      ['sh', '-c', program],
+      () => ({ variables: { PORT: port }, fieldsWithNul: [] }),
+      100,
+      log,
+    );
     const lines = (): string => {
       try {
         return readFileSync(out, 'utf8');
@@ -39,7 +44,12 @@ describe('Service', () => {
   it('restarts the service once its variables fit again', async () => {
     let text = 'short';
     const log = new AgentLog('text', () => undefined);
-    const service = new Service(['sleep', '300'], () => ({ variables: { TEXT: text }, fieldsWithNul: [] }), 60_000, log);
+    const service = new Service(
+      ['sleep', '300'],
+      () => ({ variables: { TEXT: text }, fieldsWithNul: [] }),
+      60_000,
+      log,
+    );
     service.start();
     text = 'x'.repeat(200_000);
     await expect(service.run()).rejects.toThrow('The environment variables are too large');

@@ -6,7 +6,7 @@ import { eventually } from '../../../../test/support/eventually';
 import { FakeAgentValues } from '../../../../test/support/fake-agent-values';
 import { AgentLog } from './agent-log';
 import { WatchedProjects } from './watched-projects';
-import { configReply, configsReply, healthReply } from './port/config-replies';
+import { configReply, configsReply, healthReply } from './http/config-replies';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-unavailable-'));
 const apiKeyFile = join(folder, 'key');

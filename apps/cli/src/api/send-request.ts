@@ -8,7 +8,7 @@ import { beginRequest } from '../../../../libs/client/src/outgoing-request';
 import { findProxy } from '../../../../libs/client/src/proxies';
 import { version } from '../../package.json';
 import { abortCommand } from '../command-line/command-error';
-import { ConnectionError } from './unreachable';
+import { ConnectionError } from './connection-error';
 
 export { ConnectionError };
 

@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
-import { confirm } from '../account/prompt';
+import { confirm } from '../auth/prompt';
 import type { Context } from '../command-line/command';
 import { defineCommand, noteOption, withContext } from '../command-line/command';
 import type { Examples } from '../command-line/examples';
 import { abortCommand } from '../command-line/command-error';
 import { findRequest } from './find-request';
-import type { ChangeRequestDetails } from './request';
-import { describeRequest, describeUpdateHint, shortId, showItems } from './request';
+import type { ChangeRequestDetails } from './change-request';
+import { describeRequest, describeUpdateHint, shortId, showItems } from './change-request';
 import { formatTime } from './time-arguments';
 
 interface Options {

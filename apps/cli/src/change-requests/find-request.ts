@@ -2,7 +2,7 @@ import type { Api } from '../api/api';
 import { isId } from '../api/api';
 import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
-import type { ChangeRequest, ChangeRequestDetails } from './request';
+import type { ChangeRequest, ChangeRequestDetails } from './change-request';
 
 const pendingStates = ['open', 'approved', 'rejected', 'failed'] as const;
 

@@ -1,6 +1,6 @@
 import { shorten } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
-import { confirm } from '../account/prompt';
+import { confirm } from '../auth/prompt';
 import type { InputError } from '../api/api-error';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
@@ -10,8 +10,8 @@ import { missingSecretHints } from '../secrets/missing-secrets';
 import type { ChangeOptions, Schedule } from './change-options';
 import { parseSchedule } from './change-options';
 import { formatTime } from './time-arguments';
-import type { ChangeRequestDetails } from './request';
-import { shortId, showItems } from './request';
+import type { ChangeRequestDetails } from './change-request';
+import { shortId, showItems } from './change-request';
 
 /** A change to one config, as sent in a changeset or change request. */
 export type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { findProject } from '../projects/find-project';
 
 type Protection = ApiSchemas['ProtectionDto'];

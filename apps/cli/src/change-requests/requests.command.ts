@@ -7,8 +7,8 @@ import { findProject } from '../projects/find-project';
 import { updateCommand } from './decide-request.commands';
 import { findRequest, listPending } from './find-request';
 import { formatTime } from './time-arguments';
-import type { ChangeRequest } from './request';
-import { describeRequest, shortId } from './request';
+import type { ChangeRequest } from './change-request';
+import { describeRequest, shortId } from './change-request';
 
 interface Options {
   readonly state?: ChangeRequest['state'] | 'all';

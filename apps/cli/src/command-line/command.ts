@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { resolveAccess } from '../account/access';
-import { SessionStore } from '../account/session-store';
+import { resolveAccess } from '../auth/access';
+import { SessionStore } from '../auth/session-store';
 import { Api } from '../api/api';
 import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
@@ -11,7 +11,7 @@ import { getExamples, isComment } from './examples';
 import type { Format } from './output';
 import { Output } from './output';
 import { Progress } from './progress';
-import { quoteForShell } from './shell-word';
+import { quoteForShell } from './shell-quoting';
 
 export * from './define-command';
 

@@ -6,7 +6,7 @@ import { createContext } from '../command-line/command';
 import { withExamples } from '../command-line/examples';
 import { escapeControls } from '../command-line/terminal-text';
 import { listPending } from '../change-requests/find-request';
-import { shortId } from '../change-requests/request';
+import { shortId } from '../change-requests/change-request';
 
 /** The fields of any listed resource that can be offered as a completion. */
 interface Candidate {

@@ -52,7 +52,10 @@ export function withValue(content: JsonValue, { key, tokens }: ConfigPath, value
     const childPointer = `${parentPointer}${pointerOf([token])}`;
     const rest = tokens.slice(depth + 1);
     if (child === undefined && rest.length > 0)
-      abortCommand('failed', `Cannot set ${rest.join('/')} because ${key} has no ${childPointer}. Set #${childPointer} first.`);
+      abortCommand(
+        'failed',
+        `Cannot set ${rest.join('/')} because ${key} has no ${childPointer}. Set #${childPointer} first.`,
+      );
     return withValue(child ?? null, { key, tokens }, value, depth + 1);
   };
   if (isJsonArray(content)) {

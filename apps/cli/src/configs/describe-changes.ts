@@ -11,7 +11,8 @@ export const describeChanges = (changes: readonly Change[], { isComplete = false
   changes.map((change) => describeChange(change, isComplete));
 
 function describeChange({ pointer, kind, before, after }: Change, isComplete: boolean): string {
-  const format = (value: JsonValue | undefined): string => (isComplete ? jsonText(value ?? null) : formatShortValue(value));
+  const format = (value: JsonValue | undefined): string =>
+    isComplete ? jsonText(value ?? null) : formatShortValue(value);
   const prefix = pointer === '' ? '' : `${pointer} `;
   if (kind === 'added') return `${prefix}+ ${format(after)}`;
   if (kind === 'removed') return `${prefix}- ${format(before)}`;

@@ -13,7 +13,7 @@ import type { Signal } from '../command-line/signals';
 import { toShellExitCode, withSignalHandler } from '../command-line/signals';
 import { exitCodes, abortCommand } from '../command-line/command-error';
 import { hangingIndent, printMessage, terminalText, toLines } from '../command-line/terminal-text';
-import { fileFormats } from '../files/extensions';
+import { fileFormats } from '../files/file-formats';
 import { decodeFile } from '../files/file-text';
 import { FormatError } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
@@ -144,7 +144,10 @@ function createTempFolder(): string {
   try {
     return mkdtempSync(join(tmpdir(), 'cg-edit-'));
   } catch (error) {
-    return abortCommand('failed', `Cannot write to ${tmpdir()}: ${systemErrorReason(error as Error)}. Set TMPDIR to another directory.`);
+    return abortCommand(
+      'failed',
+      `Cannot write to ${tmpdir()}: ${systemErrorReason(error as Error)}. Set TMPDIR to another directory.`,
+    );
   }
 }
 

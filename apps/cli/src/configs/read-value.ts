@@ -4,7 +4,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { specialSpaceInName } from '@config-guardian/values';
 import { abortCommand } from '../command-line/command-error';
 import { printMessage } from '../command-line/terminal-text';
-import { detectFormat, fileFormats } from '../files/extensions';
+import { detectFormat, fileFormats } from '../files/file-formats';
 import { decodeFile } from '../files/file-text';
 import { FormatError } from '../files/file-format';
 import { systemErrorReason } from '../files/system-error';
@@ -19,7 +19,10 @@ interface InputValue {
 export async function readValue(text: string | undefined, file: string | undefined): Promise<InputValue> {
   if (file !== undefined && text !== undefined) abortCommand('failed', 'Specify either a value or a file, not both.');
   if (file === undefined)
-    return { value: parseValue(text ?? abortCommand('failed', 'Specify a value, or a file with -f.')), isUntyped: false };
+    return {
+      value: parseValue(text ?? abortCommand('failed', 'Specify a value, or a file with -f.')),
+      isUntyped: false,
+    };
   try {
     const bytes = file === '-' ? await buffer(process.stdin) : readFileSync(file);
     const { text: fileText } = decodeFile(bytes);

@@ -64,8 +64,10 @@ export const setCommand = (): Command =>
         if (!current) {
           const isWholeConfig = configPath.tokens.length === 0;
           const deletionHint = isWholeConfig && schemaId ? undefined : await describeDeletion(api, project, key);
-          if (deletionHint !== undefined) abortCommand('failed', `${project.name} has no config "${key}". ${deletionHint}`);
-          if (!isWholeConfig) abortCommand('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
+          if (deletionHint !== undefined)
+            abortCommand('failed', `${project.name} has no config "${key}". ${deletionHint}`);
+          if (!isWholeConfig)
+            abortCommand('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
           if (!schemaId)
             abortCommand(
               'failed',

@@ -38,7 +38,10 @@ export const historyCommand = (): Command =>
             if (items.length === limit) break;
           }
           if (items.length === 0)
-            abortCommand('failed', `${project.name} has never had a config "${key}". Run \`cg list\` to see its configs.`);
+            abortCommand(
+              'failed',
+              `${project.name} has never had a config "${key}". Run \`cg list\` to see its configs.`,
+            );
           out.list(items, {
             VERSION: ({ version }) => version,
             OPERATION: ({ operation }) => operation,

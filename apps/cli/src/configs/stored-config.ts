@@ -1,7 +1,7 @@
 import type { ApiSchemas, Page, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 import { qualifiedName } from '../projects/find-project';

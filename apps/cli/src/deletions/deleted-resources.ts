@@ -58,7 +58,10 @@ export async function findDeleted<Item extends DeletedResource>(
       `No deleted ${resourceType.noun} "${nameOrId}" can be restored. To see those that can, run: ${listCommand}`,
     );
   return secondMatch
-    ? abortCommand('failed', `Several deleted ${resourceType.noun}s are named ${nameOrId}. Specify one by ID: ${listCommand}`)
+    ? abortCommand(
+        'failed',
+        `Several deleted ${resourceType.noun}s are named ${nameOrId}. Specify one by ID: ${listCommand}`,
+      )
     : match;
 }
 

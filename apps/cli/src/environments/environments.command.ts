@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import type { Project } from '../projects/find-project';
 import { showKey } from '../projects/show-key';
 

@@ -3,7 +3,7 @@ import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';

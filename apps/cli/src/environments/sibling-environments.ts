@@ -1,5 +1,5 @@
 import type { Context } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import type { Project } from '../projects/find-project';
 
 /** Lists the project's environments in which the user has a role. */

@@ -7,7 +7,7 @@ import { hangingIndent } from '../command-line/terminal-text';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
 import { describeInstances, describeUnreachableNode, confirmDeletion } from '../deletions/deletion-preview';
-import type { Instances } from '../programs/wait-for-version.command';
+import type { Instances } from '../configs/wait-for-version.command';
 import type { Project } from './find-project';
 import { qualifiedName, findProject } from './find-project';
 import { showKey } from './show-key';

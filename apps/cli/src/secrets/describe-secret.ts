@@ -1,7 +1,7 @@
 import { findSecretReferences } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { requireConfig } from '../configs/stored-config';
 import { describeInstances } from '../deletions/deletion-preview';
 import type { Project } from '../projects/find-project';

@@ -1,6 +1,6 @@
 import type { InputError } from '../api/api-error';
 import type { Context } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import { qualifiedName } from '../projects/find-project';
 import type { Project } from '../projects/find-project';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { describeOuterWhitespace } from '@config-guardian/values';
-import { promptFor } from '../account/prompt';
+import { promptFor } from '../auth/prompt';
 import type { Output } from '../command-line/output';
 import { abortCommand } from '../command-line/command-error';
 import { systemErrorReason } from '../files/system-error';

@@ -1,7 +1,7 @@
 import { referencedSecretName, findSecretReferences, tokensOf, valueAt } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Context } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { StoredConfig } from '../configs/stored-config';

@@ -4,7 +4,7 @@ import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { Project } from '../projects/find-project';
@@ -108,7 +108,10 @@ const setCommand = (): Command =>
         const body = { value, expectedVersion: create ? 0 : expectedVersion };
         const secret = await api.change<Secret>('PUT', path, body).catch((error: unknown) => {
           if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
-          return abortCommand('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
+          return abortCommand(
+            'differs',
+            `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`,
+          );
         });
         out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
         await reportSecretUsage(context, project, secret);
@@ -125,7 +128,10 @@ const deleteCommand = (): Command =>
         const project = await currentProject();
         const existingSecret = (await api.list<Secret>(secretsPath(project))).find((secret) => secret.name === name);
         if (!existingSecret)
-          return abortCommand('failed', `${project.name} has no secret ${name}. Run \`cg secret list\` to see its secrets.`);
+          return abortCommand(
+            'failed',
+            `${project.name} has no secret ${name}. Run \`cg secret list\` to see its secrets.`,
+          );
         const { usedBy, version: expectedVersion } = existingSecret;
         if (usedBy.length > 0)
           abortCommand(

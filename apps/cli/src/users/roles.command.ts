@@ -5,7 +5,7 @@ import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 
@@ -55,7 +55,10 @@ const takeCommand = (): Command =>
         const project = await currentProject();
         const current = await findRole(api, project, email);
         if (!current)
-          return abortCommand('failed', `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`);
+          return abortCommand(
+            'failed',
+            `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`,
+          );
         const environmentRoles = await listEnvironmentRoles(api, project, email);
         await api.change('DELETE', `${rolesPath(project)}/${current.userId}`);
         const roles = environmentRoles.flatMap(({ name, role }) =>
@@ -64,7 +67,10 @@ const takeCommand = (): Command =>
         const removedRoles = [{ projectLabel: project.name, role: current.role }, ...roles];
         const hiddenEnvironments = environmentRoles.flatMap(({ name, role }) => (role === undefined ? name : []));
         const undoCommands = removedRoles
-          .map(({ projectLabel, role }) => `cg role give ${quoteForShell(email)} ${role} -p ${quoteForShell(projectLabel)}`)
+          .map(
+            ({ projectLabel, role }) =>
+              `cg role give ${quoteForShell(email)} ${role} -p ${quoteForShell(projectLabel)}`,
+          )
           .join('; ');
         out.message(
           `${email} is no longer ${removedRoles.map(({ projectLabel, role }) => `${role} of ${projectLabel}`).join(', ')}.` +

@@ -85,8 +85,12 @@ const revokeCommand = (): Command =>
         const matches = (await api.list<Token>(path)).filter(({ id, name }) => id === nameOrId || name === nameOrId);
         const [token, secondMatch] = matches;
         if (!token)
-          return abortCommand('failed', `API token "${nameOrId}" was not found. Run \`cg token list\` to see the tokens.`);
-        if (secondMatch) abortCommand('failed', `Several API tokens are named ${nameOrId}. Specify one by ID: cg token list`);
+          return abortCommand(
+            'failed',
+            `API token "${nameOrId}" was not found. Run \`cg token list\` to see the tokens.`,
+          );
+        if (secondMatch)
+          abortCommand('failed', `Several API tokens are named ${nameOrId}. Specify one by ID: cg token list`);
         if (!yes) {
           const { name, lastUsedOn } = token;
           const usage = lastUsedOn === null ? 'It has never been used.' : `It was last used on ${lastUsedOn}.`;

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
-import { promptFor, readLine } from '../account/prompt';
+import { promptFor, readLine } from '../auth/prompt';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-word';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
@@ -121,5 +121,7 @@ async function readNewPassword(isPiped: true | undefined): Promise<string> {
   if (isPiped) return readLine();
   const password = await promptFor('New password', { option, isSecret: true });
   const confirmation = await promptFor('Confirm password', { option, isSecret: true });
-  return confirmation === password ? password : abortCommand('failed', 'The passwords do not match. Nothing was changed.');
+  return confirmation === password
+    ? password
+    : abortCommand('failed', 'The passwords do not match. Nothing was changed.');
 }

@@ -157,8 +157,12 @@ async function findWebhook(api: Api, project: Project, urlOrId: string): Promise
     ({ id, url }) => id === urlOrId || url === urlOrId,
   );
   if (!match)
-    return abortCommand('failed', `${project.name} has no webhook ${urlOrId}. Run \`cg webhook list\` to see its webhooks.`);
-  if (secondMatch) abortCommand('failed', `Several webhooks have the URL ${urlOrId}. Specify one by ID: cg webhook list`);
+    return abortCommand(
+      'failed',
+      `${project.name} has no webhook ${urlOrId}. Run \`cg webhook list\` to see its webhooks.`,
+    );
+  if (secondMatch)
+    abortCommand('failed', `Several webhooks have the URL ${urlOrId}. Specify one by ID: cg webhook list`);
   return match;
 }
 

@@ -210,7 +210,9 @@ class Login {
       headers: { 'X-Page-Protocol': location.protocol, ...(body && { 'Content-Type': 'application/json' }) },
       ...(body && { body: JSON.stringify(body) }),
     };
-    const response = await fetch(`${nodeUrl}/console/session${path}`, init).catch(() => Promise.reject(unreachableProblem()));
+    const response = await fetch(`${nodeUrl}/console/session${path}`, init).catch(() =>
+      Promise.reject(unreachableProblem()),
+    );
     const text = await response.text();
     const json: unknown = text.startsWith('{') ? JSON.parse(text) : { user: null };
     if (!response.ok) throw problemOf(response, json);

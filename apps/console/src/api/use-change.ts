@@ -19,12 +19,7 @@ type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
 /** A mutation that is retried until its outcome is known. */
 export const useChange = <Input, Result>(
   send: (input: Input, header: IdempotencyHeader) => Promise<Result>,
-  {
-    invalidates,
-    successMessage,
-    onDone,
-    showsErrorsInline = false,
-  }: ChangeOptions<Input, Result>,
+  { invalidates, successMessage, onDone, showsErrorsInline = false }: ChangeOptions<Input, Result>,
 ) =>
   useMutation({
     mutationFn: (input: Input) => retryWrite((header) => send(input, header)),

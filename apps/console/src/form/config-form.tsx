@@ -7,7 +7,7 @@ import { Field } from './field';
 import { compileBundle } from './subschema';
 import type { ErrorsByPointer } from './form-context';
 import { FormProvider } from './form-context';
-import { useFormContextValue } from './use-form-tools';
+import { useFormContextValue } from './use-form-context-value';
 
 interface ConfigFormProps {
   readonly document: EditedDocument;

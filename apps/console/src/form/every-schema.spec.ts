@@ -34,7 +34,7 @@ interface Judge {
   close(): Promise<void>;
 }
 const { Judge, triedSchemas } = jest.requireActual<{ Judge: new () => Judge; triedSchemas: () => SampleSchema[] }>(
-  '../../../../test/support/schemas-to-try',
+  '../../../../test/support/sample-schemas',
 );
 
 const compile = (schema: unknown): Subschema => compileBundle({ root: schema as object, referencedSchemas: [] });

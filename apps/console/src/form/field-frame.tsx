@@ -43,16 +43,7 @@ export const titleOf = (subschema: Subschema): string | undefined => {
  * Wraps an input with its label, hint and error. If the schema has a title, the JSON field name is shown next to it.
  */
 export function FieldFrame(props: FieldFrameProps) {
-  const {
-    path,
-    label,
-    subschema,
-    isRemovable = false,
-    missingHint,
-    errorOverride,
-    onFocusChange,
-    children,
-  } = props;
+  const { path, label, subschema, isRemovable = false, missingHint, errorOverride, onFocusChange, children } = props;
   const id = useId();
   const { edit } = useForm();
   const validationError = useErrorsIn(path);

@@ -55,9 +55,7 @@ export function useErrorAt(path: Path, renderedFields: readonly string[] = []): 
     const fieldErrors = errors.get().get(pointerOf(path)) ?? [];
     return (
       joinMessages(
-        fieldErrors.filter(
-          ({ missingField }) => missingField === undefined || !renderedFields.includes(missingField),
-        ),
+        fieldErrors.filter(({ missingField }) => missingField === undefined || !renderedFields.includes(missingField)),
       ) || undefined
     );
   };

@@ -131,13 +131,23 @@ describe('subschemas of a form', () => {
 
   it('preserves the digits of large numbers in the schema', () => {
     const text = '{"default":9223372036854775807}';
-    const subschema = compileBundle({ root: JSON.parse(text) as object, referencedSchemas: [], exactIntegers: findRoundedIntegers(text) });
+    const subschema = compileBundle({
+      root: JSON.parse(text) as object,
+      referencedSchemas: [],
+      exactIntegers: findRoundedIntegers(text),
+    });
     expect(initialValue(subschema)).toBe('9223372036854775807');
     expect(hintOf(subschema)).toBe('default: 9223372036854775807');
     // JavaScript rounds both to the same number.
     const next = text.replace('807', '808');
     expect(
-      initialValue(compileBundle({ root: JSON.parse(next) as object, referencedSchemas: [], exactIntegers: findRoundedIntegers(next) })),
+      initialValue(
+        compileBundle({
+          root: JSON.parse(next) as object,
+          referencedSchemas: [],
+          exactIntegers: findRoundedIntegers(next),
+        }),
+      ),
     ).toBe('9223372036854775808');
   });
 

@@ -42,7 +42,11 @@ const currentExactIntegers = new Map<number, string>();
 export const toExactJson = (value: unknown): string =>
   writeJson(value, (number) => currentExactIntegers.get(number) ?? String(number));
 
-export function compileBundle({ root, referencedSchemas: others, exactIntegers: rounded = new Map() }: SchemaBundle): Subschema {
+export function compileBundle({
+  root,
+  referencedSchemas: others,
+  exactIntegers: rounded = new Map(),
+}: SchemaBundle): Subschema {
   currentExactIntegers.clear();
   for (const [value, token] of rounded) currentExactIntegers.set(value, token);
   return tryNode(() => {

@@ -1,6 +1,6 @@
 import { pointerOf } from '@config-guardian/values';
-import type { ChildrenChange, JsonChild } from './json-parts';
-import { matchesChange, childrenOf, indexOfChild } from './json-parts';
+import type { ChildrenChange, JsonChild } from './json-children';
+import { matchesChange, childrenOf, indexOfChild } from './json-children';
 import type { Path, JsonNode } from './json-tree';
 import { kindOf, findNearest, parseJson, pretty } from './json-tree';
 
@@ -105,7 +105,12 @@ export function combineEdits(
 }
 
 /** Re-parses the edited text and throws unless it has exactly the intended value. */
-function verifyEdits(root: JsonNode, edits: readonly TextEdit[], path: Path, change: ChildrenChange): readonly TextEdit[] {
+function verifyEdits(
+  root: JsonNode,
+  edits: readonly TextEdit[],
+  path: Path,
+  change: ChildrenChange,
+): readonly TextEdit[] {
   const after = parseJson(applyEdits(root.source, edits)).root;
   if (!after || !matchesChange(root, after, path, change))
     throw new Error(`Cannot apply this change to ${pointerOf(path)}. Edit the JSON directly instead.`);

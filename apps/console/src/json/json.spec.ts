@@ -2,8 +2,8 @@ import { changesBetween } from './json-changes';
 import { applyEdits, insertItem, removeValue, setValue, swapItems } from './json-edits';
 import { merge, applyMerge } from './json-merge';
 import { JsonText, readJson, writeJson } from './json-text';
-import type { ChildrenChange } from './json-parts';
-import { matchesChange } from './json-parts';
+import type { ChildrenChange } from './json-children';
+import { matchesChange } from './json-children';
 import type { JsonNode } from './json-tree';
 import { compact, parseJson, pretty } from './json-tree';
 

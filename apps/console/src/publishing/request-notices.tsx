@@ -64,7 +64,10 @@ export function notifyRequestOpened(request: ChangeRequestDetail): void {
  * Error handler for changes that have no dialog. If the project requires approval, the notification offers to open a
  * change request.
  */
-export function notifyRejection(error: unknown, buildRequest: () => ChangeRequestInput | Promise<ChangeRequestInput>): void {
+export function notifyRejection(
+  error: unknown,
+  buildRequest: () => ChangeRequestInput | Promise<ChangeRequestInput>,
+): void {
   if (!hasCode(error, 'approval-required')) return notifyError(error);
   const submit = async (): Promise<ChangeRequestDetail> => {
     const body = await buildRequest();

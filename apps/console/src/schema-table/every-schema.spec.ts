@@ -12,7 +12,7 @@ import { RuleRow } from './rule-rows';
 import { TableContext } from './table-context';
 
 const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { name: string; text: string }[] }>(
-  '../../../../test/support/schemas-to-try',
+  '../../../../test/support/sample-schemas',
 );
 
 const namesIn = (rules: readonly ChildRule[]): readonly string[] =>

@@ -140,7 +140,10 @@ function locateConstraints(json: JsonNode, path: Path): Pick<Rule, 'constraintsP
     const [constraints] = nonNullBranches;
     const hasKind = ['type', '$ref', 'enum', 'properties'].some((name) => fieldOf(json, name));
     if (branches && constraints && !hasKind && nonNullBranches.length === 1 && itemsOf(branches).length === 2)
-      return { constraintsPath: [...path, keyword, itemsOf(branches).findIndex((branch) => !isNull(branch))], constraints };
+      return {
+        constraintsPath: [...path, keyword, itemsOf(branches).findIndex((branch) => !isNull(branch))],
+        constraints,
+      };
   }
   return { constraintsPath: path, constraints: json };
 }

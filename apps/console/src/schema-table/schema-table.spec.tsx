@@ -18,7 +18,7 @@ const text = `{ "type": "object",
 }`;
 
 const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { name: string; text: string }[] }>(
-  '../../../../test/support/schemas-to-try',
+  '../../../../test/support/sample-schemas',
 );
 
 describe('SchemaTable', () => {

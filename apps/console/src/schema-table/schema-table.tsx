@@ -5,7 +5,7 @@ import type { EditedDocument } from '../document/edited-document';
 import { createUndoKeyHandler } from '../document/undo-keys';
 import type { ErrorsByPointer } from '../form/form-context';
 import { FormProvider } from '../form/form-context';
-import { useFormContextValue } from '../form/use-form-tools';
+import { useFormContextValue } from '../form/use-form-context-value';
 import type { JsonNode } from '../json/json-tree';
 import { findNearest, parseJson, textOf } from '../json/json-tree';
 import { definitionsIn, ruleAt } from './rule';

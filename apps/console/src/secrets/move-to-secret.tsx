@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { usePutSecret } from '../api/secrets';
 import type { Path } from '../json/json-tree';
 import { SecretDialog } from './secret-dialog';
-import { validateSecretName, suggestSecretName, SecretNameInput } from './secret-name';
-import { SecretValueInput } from './secret-value';
+import { validateSecretName, suggestSecretName, SecretNameInput } from './secret-name-input';
+import { SecretValueInput } from './secret-value-input';
 import type { ProjectSecrets } from './secrets-context';
 
 interface MoveToSecretProps {

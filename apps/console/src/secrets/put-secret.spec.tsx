@@ -3,7 +3,7 @@ import { fireEvent, screen } from '@testing-library/react';
 import { mockApi, renderPage } from '../../test/render-page';
 import { PutSecret } from './put-secret';
 import { PlaintextWarning } from './plaintext-warning';
-import { suggestSecretName } from './secret-name';
+import { suggestSecretName } from './secret-name-input';
 
 describe('PutSecret', () => {
   afterEach(() => jest.restoreAllMocks());

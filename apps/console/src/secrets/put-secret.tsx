@@ -4,8 +4,8 @@ import type { Secret } from '../api/secrets';
 import { usePutSecret } from '../api/secrets';
 import { notifySuccess } from '../ui/notices';
 import { SecretDialog } from './secret-dialog';
-import { validateSecretName, SecretNameInput } from './secret-name';
-import { SecretValueInput } from './secret-value';
+import { validateSecretName, SecretNameInput } from './secret-name-input';
+import { SecretValueInput } from './secret-value-input';
 
 interface PutSecretProps {
   readonly projectId: string;

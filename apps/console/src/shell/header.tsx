@@ -16,8 +16,8 @@ import { notifyError } from '../ui/notices';
 import { ConfirmDialog } from '../ui/confirm-dialog';
 import { revealBidiControls, UserText } from '../ui/user-text';
 import { useDestinations } from './destinations';
-import type { ProjectFamily } from './family';
-import { useProjectFamily } from './family';
+import type { ProjectFamily } from './project-family';
+import { useProjectFamily } from './project-family';
 import { openPalette } from './palette';
 
 interface HeaderProps {

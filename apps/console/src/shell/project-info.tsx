@@ -2,7 +2,7 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import { currentUserQuery, projectQuery } from '../api/queries';
 import { EnvironmentBadge, isProduction } from '../ui/environment';
 import { UserText } from '../ui/user-text';
-import type { Project } from './family';
+import type { Project } from './project-family';
 
 /** A project or an environment. */
 export interface ProjectInfo {

@@ -5,7 +5,9 @@ describe('relative times', () => {
   const timeFromNow = (seconds: number): string => new Date(now + seconds * 1000).toISOString();
 
   it('never shows a future time as “just now”', () => {
-    expect([-2, 3, 59].map((seconds) => formatTimeUntil(timeFromNow(seconds), now))).toEqual(Array(3).fill('in a moment'));
+    expect([-2, 3, 59].map((seconds) => formatTimeUntil(timeFromNow(seconds), now))).toEqual(
+      Array(3).fill('in a moment'),
+    );
     expect(formatTimeUntil(timeFromNow(300), now)).toBe('in 5 minutes');
   });
 

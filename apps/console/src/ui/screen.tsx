@@ -2,7 +2,7 @@ import { Group, Stack, Text, Title } from '@mantine/core';
 import { useDocumentTitle } from '@mantine/hooks';
 import { useParams } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { useProjectFamily } from '../shell/family';
+import { useProjectFamily } from '../shell/project-family';
 import { environmentNameOf } from './environment';
 import { Icon } from './icons';
 import { UserText } from './user-text';

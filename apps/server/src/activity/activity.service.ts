@@ -158,7 +158,11 @@ export class ActivityService {
     for (const item of items) {
       const [before, after] = [versions({ ...item, version: item.previousVersion }), versions(item)];
       const contents = [before?.content ?? null, after?.content ?? null] as const;
-      const diff = previewDiff(await this.configHistory.diffContents(...contents, maxPreviewDiffBytes), contents, remaining);
+      const diff = previewDiff(
+        await this.configHistory.diffContents(...contents, maxPreviewDiffBytes),
+        contents,
+        remaining,
+      );
       remaining -= diff.changes.length;
       hasMore ||= diff.hasMore;
       dtos.push({ ...item, changes: diff.changes });

@@ -18,7 +18,11 @@ describe('expandCommandFilter', () => {
   });
 
   it('expands a prefix such as "config" to all its types', () => {
-    expect(expandCommandFilter('config', commands)).toEqual(['config.update@1', 'config.update@2', 'config.update-all@1']);
+    expect(expandCommandFilter('config', commands)).toEqual([
+      'config.update@1',
+      'config.update@2',
+      'config.update-all@1',
+    ]);
     expect(expandCommandFilter('conf', commands)).toEqual([]);
   });
 });
@@ -32,7 +36,9 @@ describe('time range bounds', () => {
   });
 
   it('are clamped to the range that PostgreSQL can parse', () => {
-    expect(toLowerBound({ epochMs: Date.parse('0000-01-01T00:00:00Z'), nanoseconds: 0 })).toBe('1969-12-31T23:59:59.999Z');
+    expect(toLowerBound({ epochMs: Date.parse('0000-01-01T00:00:00Z'), nanoseconds: 0 })).toBe(
+      '1969-12-31T23:59:59.999Z',
+    );
     expect(toUpperBound({ epochMs: 253_402_300_800_000, nanoseconds: 0 })).toBe('9999-12-31T23:59:59.999Z');
   });
 });

@@ -12,7 +12,13 @@ import { CommandRegistry } from '../consensus/command.registry';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import type { StateView } from '../consensus/state/state';
-import { toUpperBound, toLowerBound, expandCommandFilter, requireKnownCommand, requireKnownConfig } from './audit-filter.rules';
+import {
+  toUpperBound,
+  toLowerBound,
+  expandCommandFilter,
+  requireKnownCommand,
+  requireKnownConfig,
+} from './audit-filter.rules';
 import type { AuditDto, AuditQuery } from './audit.dto';
 import { auditReader } from './audit.permissions';
 import type { ConfigAuditSource } from './config-audit-source';

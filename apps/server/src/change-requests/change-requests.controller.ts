@@ -256,7 +256,11 @@ export class ChangeRequestsController {
     description: 'An emergency change stays flagged until another user acknowledges it. Requires the `editor` role.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
-  acknowledge(@Param('requestId') id: string, @OptionalBody(ConfirmRequestDto) dto: object, @Ctx() context: RequestContext) {
+  acknowledge(
+    @Param('requestId') id: string,
+    @OptionalBody(ConfirmRequestDto) dto: object,
+    @Ctx() context: RequestContext,
+  ) {
     return this.changeRequests.review(acknowledgeEmergency, id, dto, context);
   }
 }

@@ -6,7 +6,7 @@ import { ChangesetItemEntity } from './changeset-item.entity';
 import { ChangesetEntity } from './changeset.entity';
 import { hashProjectIds, hashChangeset, projectsOf, extractSummaryHash } from './changeset.rules';
 import { applyChangeset } from './commands/apply-changeset.command';
-import { RejectedChangesetEntity } from './refused-changeset.entity';
+import { RejectedChangesetEntity } from './rejected-changeset.entity';
 import { projectsVisibleTo } from './visible-projects';
 
 /** Changesets hashed per batch, so that other requests are not blocked. */

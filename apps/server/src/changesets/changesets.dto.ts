@@ -52,7 +52,11 @@ export class ChangesetItemRequestDto {
   readonly operation: RevisionOperation;
 
   /** Any JSON value. `@IsOptional` allows null, which is valid content. */
-  @AnyJson({ ...configContentProperty, required: false, description: 'The new content. Required for `create` and `update`.' })
+  @AnyJson({
+    ...configContentProperty,
+    required: false,
+    description: 'The new content. Required for `create` and `update`.',
+  })
   @IsOptional()
   readonly content?: JsonValue;
 
@@ -66,7 +70,11 @@ export class ChangesetItemRequestDto {
   @Length(1, 200)
   readonly schemaId?: string;
 
-  @ApiPropertyOptional({ ...versionProperty, example: 1, description: 'The version to roll back to. Required for `rollback`.' })
+  @ApiPropertyOptional({
+    ...versionProperty,
+    example: 1,
+    description: 'The version to roll back to. Required for `rollback`.',
+  })
   @IsOptional()
   @IsInt(positiveIntegerError)
   @Min(1, positiveIntegerError)

@@ -1,7 +1,7 @@
 import { defineHistory } from '../consensus/state/table-definition';
 import { ChangesetItemEntity } from './changeset-item.entity';
 import { ChangesetEntity } from './changeset.entity';
-import { RejectedChangesetEntity } from './refused-changeset.entity';
+import { RejectedChangesetEntity } from './rejected-changeset.entity';
 
 export const changesets = defineHistory<ChangesetEntity>({
   name: 'changesets',

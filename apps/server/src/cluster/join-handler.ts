@@ -51,7 +51,8 @@ export class JoinHandler implements OnModuleInit {
    */
   async #requireReachable({ nodeId, incarnation, raftAddress }: JoinRequest): Promise<void> {
     const reason = await this.network.requestAt<JoinRequest>(raftAddress, waitingMethod, {}, requestTimeoutMs).then(
-      ({ from, response: answer }) => (answer.incarnation === incarnation ? undefined : `${from.nodeId} responded instead`),
+      ({ from, response: answer }) =>
+        answer.incarnation === incarnation ? undefined : `${from.nodeId} responded instead`,
       (error: Error) => error.message,
     );
     if (reason !== undefined)

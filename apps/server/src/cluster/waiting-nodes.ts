@@ -46,7 +46,12 @@ export class WaitingNodes {
   ): Promise<{ readonly from: PeerIdentity } & Pick<JoiningNode, 'incarnation' | 'role'>> {
     const { clusterId } = this.network.identity;
     try {
-      const { from, response: answer } = await this.network.requestAt<JoinRequest>(address, waitingMethod, {}, requestTimeoutMs);
+      const { from, response: answer } = await this.network.requestAt<JoinRequest>(
+        address,
+        waitingMethod,
+        {},
+        requestTimeoutMs,
+      );
       return { from, incarnation: answer.incarnation, role: answer.role };
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;

@@ -33,7 +33,9 @@ describe('log redaction', () => {
   });
 
   it('redacts fields with sensitive names', () => {
-    const secrets = Object.fromEntries(redactedPaths.filter((name) => !name.includes('.')).map((name) => [name, canary]));
+    const secrets = Object.fromEntries(
+      redactedPaths.filter((name) => !name.includes('.')).map((name) => [name, canary]),
+    );
     const line = lineOf({ ...secrets, actorId: 'ada' }, 'a line');
     expect(line).toMatchObject({ apiKey: '***', password: '***', headers: '***', actorId: 'ada' });
     expect(JSON.stringify(line)).not.toContain(canary);

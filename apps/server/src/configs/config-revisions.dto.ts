@@ -11,8 +11,8 @@ import { NamedSchemaDto, schemaNameProperty } from '../schemas/named-schema';
 import { exampleSchemaId } from '../schemas/schemas.dto';
 import { VersionsQuery } from '../schemas/version-page';
 import type { RevisionOperation } from './config-revision.entity';
-import type { BooleanString } from '../common/http/true-or-false';
-import { BooleanStringProperty } from '../common/http/true-or-false';
+import type { BooleanString } from '../common/http/boolean-string';
+import { BooleanStringProperty } from '../common/http/boolean-string';
 import { baseVersionDescription, configContentProperty, keyProperty, versionProperty } from './configs.dto';
 
 export class RollbackDto {

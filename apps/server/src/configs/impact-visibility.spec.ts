@@ -1,4 +1,4 @@
-import { closeValidator, integerSchemaUpTo, createServices } from '../../../../test/support/checked-services';
+import { closeValidator, integerSchemaUpTo, createServices } from '../../../../test/support/schema-services';
 import { aConfigMachine, aContext, noPrecondition, root } from '../../../../test/support/config-machine';
 import type { JsonValue } from '@config-guardian/values';
 import { newestClusterVersion } from '../common/release';

@@ -1,8 +1,8 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { Matches } from 'class-validator';
 import { ReadQuery } from '../common/http/read-query';
-import type { BooleanString } from '../common/http/true-or-false';
-import { BooleanStringProperty } from '../common/http/true-or-false';
+import type { BooleanString } from '../common/http/boolean-string';
+import { BooleanStringProperty } from '../common/http/boolean-string';
 import { RevisionDto } from './config-revisions.dto';
 
 const exampleId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';

@@ -8,7 +8,7 @@ import {
   integerSchemaUpTo,
   createServices,
   validator,
-} from '../../../../test/support/checked-services';
+} from '../../../../test/support/schema-services';
 import { addConfig, aContext } from '../../../../test/support/config-machine';
 import type { MachineWithLog } from '../../../../test/support/state-machine';
 import { parseStored } from '@config-guardian/values';

@@ -8,7 +8,7 @@ import {
   createServices,
   closeValidator,
   validator,
-} from '../../../../test/support/checked-services';
+} from '../../../../test/support/schema-services';
 import { Deadline } from '../common/deadline';
 import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
@@ -22,7 +22,9 @@ afterAll(closeValidator);
 describe('a config whose schema changes between validation and apply', () => {
   it('is revalidated and stored with the new schema version', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const world = createServices(machine, (round) => (round === 1 ? updateSchemaContent(machine, schemaId, integerSchemaUpTo(20)) : undefined));
+    const world = createServices(machine, (round) =>
+      round === 1 ? updateSchemaContent(machine, schemaId, integerSchemaUpTo(20)) : undefined,
+    );
     const config = await world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
     expect(config).toMatchObject({ version: 1, schemaVersion: 2, content: 5 });
     expect(world.rounds()).toBe(2);
@@ -30,7 +32,9 @@ describe('a config whose schema changes between validation and apply', () => {
 
   it('is rejected if it is no longer valid', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const world = createServices(machine, (round) => (round === 1 ? updateSchemaContent(machine, schemaId, integerSchemaUpTo(4)) : undefined));
+    const world = createServices(machine, (round) =>
+      round === 1 ? updateSchemaContent(machine, schemaId, integerSchemaUpTo(4)) : undefined,
+    );
     const creating = world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
     await expect(creating).rejects.toMatchObject({
       code: 'content-invalid',
@@ -41,7 +45,9 @@ describe('a config whose schema changes between validation and apply', () => {
 
   it('fails after 20 attempts if the schema keeps changing', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
-    const world = createServices(machine, (round) => updateSchemaContent(machine, schemaId, integerSchemaUpTo(100 + round)));
+    const world = createServices(machine, (round) =>
+      updateSchemaContent(machine, schemaId, integerSchemaUpTo(100 + round)),
+    );
     const creating = world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
     expect(await codeOf(creating)).toBe('schema-changed');
     expect(world.rounds()).toBe(20);
@@ -168,7 +174,11 @@ describe('schemas that reference each other', () => {
     const cyclicSchema = (limit: number): JsonValue => ({
       $id: uri('port'),
       $defs: {
-        port: { ...(integerSchemaUpTo(limit) as object), type: ['integer', 'object'], properties: { of: { $ref: 'service' } } },
+        port: {
+          ...(integerSchemaUpTo(limit) as object),
+          type: ['integer', 'object'],
+          properties: { of: { $ref: 'service' } },
+        },
       },
     });
     await updateSchemaContent(machine, portId, cyclicSchema(100));
@@ -216,7 +226,11 @@ describe('validating many configs against a new schema', () => {
       counting = setImmediate(count);
     };
     let counting = setImmediate(count);
-    const { breaks, checked } = await createServices(machine).changes.impact(schemaId, integerSchemaUpTo(4), aContext());
+    const { breaks, checked } = await createServices(machine).changes.impact(
+      schemaId,
+      integerSchemaUpTo(4),
+      aContext(),
+    );
     clearImmediate(counting);
     expect([breaks.length, checked]).toEqual([100, 1500]);
     expect(turns).toBeGreaterThan(5);
@@ -251,7 +265,9 @@ describe('validating many configs against a new schema', () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let index = 0; index < 100; index++) addConfig(machine, 'p1', `c${index}`, schemaId, '5');
     const expiredContext = aContext('root', { deadline: Deadline.after(0) });
-    expect(await codeOf(createServices(machine).changes.impact(schemaId, integerSchemaUpTo(9), expiredContext))).toBe('timeout');
+    expect(await codeOf(createServices(machine).changes.impact(schemaId, integerSchemaUpTo(9), expiredContext))).toBe(
+      'timeout',
+    );
   });
 
   it('stops at the request deadline between slow validations', async () => {

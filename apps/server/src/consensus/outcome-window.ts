@@ -68,7 +68,11 @@ export class OutcomeWindow {
   find(commandId: string): StoredOutcome | undefined {
     const stored = this.#byCommandId.get(commandId);
     return (
-      stored && { index: stored.index, fingerprint: stored.fingerprint, outcome: JSON.parse(stored.outcomeJson) as Outcome }
+      stored && {
+        index: stored.index,
+        fingerprint: stored.fingerprint,
+        outcome: JSON.parse(stored.outcomeJson) as Outcome,
+      }
     );
   }
 

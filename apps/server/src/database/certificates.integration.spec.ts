@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { aCertificateAuthority } from '../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../libs/raft-node/test/test-certificates';
 import { describeUnless } from '../../../../test/support/skip-reasons';
 import { PgBouncer, withoutPgBouncer } from '../../../../test/support/pgbouncer';
 import { createTestDatabase } from '../../../../test/support/postgres';

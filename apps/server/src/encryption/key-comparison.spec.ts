@@ -1,6 +1,6 @@
 import type { PinoLogger } from 'nestjs-pino';
 import { aConfigMachine, consensusOf, root } from '../../../../test/support/config-machine';
-import { secretsOf } from '../../../../test/support/machine-secrets';
+import { secretsOf } from '../../../../test/support/secret-services';
 import { encryptedTokens, tokenPurpose } from '../sso/encrypted-tokens';
 import type { ProviderSessionEntity } from '../sso/provider-session.entity';
 import { kidOf, StringCipher } from '../common/string-cipher';

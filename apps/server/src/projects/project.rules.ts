@@ -77,7 +77,8 @@ export function retireApiKeys(
   const keysInGracePeriod = projectKeys
     .filter(({ expiresAt }) => expiresAt !== null && expiresAt > at)
     .sort(latestExpiryFirst);
-  const retainedKeys = graceEndsAt === null ? [] : keysInGracePeriod.slice(0, maxKeysInGracePeriod - currentKeys.length);
+  const retainedKeys =
+    graceEndsAt === null ? [] : keysInGracePeriod.slice(0, maxKeysInGracePeriod - currentKeys.length);
   for (const key of projectKeys) if (!retainedKeys.includes(key)) keys.delete(key.hash);
   if (graceEndsAt !== null)
     for (const key of currentKeys) keys.put({ ...key, expiresAt: graceEndsAt, modIndex: index });

@@ -2,8 +2,8 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsOptional, Matches } from 'class-validator';
 import { indexPattern, ReadQuery } from '../common/http/read-query';
 import { keyPattern } from '../configs/config.rules';
-import type { BooleanString } from '../common/http/true-or-false';
-import { BooleanStringProperty } from '../common/http/true-or-false';
+import type { BooleanString } from '../common/http/boolean-string';
+import { BooleanStringProperty } from '../common/http/boolean-string';
 import { AnyJson } from '../schemas/any-json';
 
 const keySource = keyPattern.source.slice(1, -1);

@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { createServer as createTlsServer } from 'node:tls';
 import { inspect } from 'node:util';
-import { aCertificateAuthority } from '../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../libs/raft-node/test/test-certificates';
 import { Circuit } from '../common/resilience/circuit';
 import { RedisConnection } from './redis-connection';
 

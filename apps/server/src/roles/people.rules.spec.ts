@@ -1,7 +1,7 @@
 import { aMachineWithMembers } from '../../../../test/support/members';
 import { ssoFeature } from '../sso/sso.feature';
 import { linkAccount } from '../sso/commands/link-account.command';
-import { setAccountName } from '../sso/commands/name-account.command';
+import { setAccountName } from '../sso/commands/set-account-name.command';
 import { updateUser } from '../users/commands/update-user.command';
 import { findDisplayNames } from './people.rules';
 

@@ -110,7 +110,9 @@ export class SchemaChecks {
   /** Returns the warnings of a stored schema, or none if one of its references has been deleted. */
   async warningsOf(content: JsonValue): Promise<readonly ValidationError[]> {
     try {
-      return (await this.validator.inspect(content, new SchemaCatalogue(this.consensus.state))).warnings.map(withContentPointer);
+      return (await this.validator.inspect(content, new SchemaCatalogue(this.consensus.state))).warnings.map(
+        withContentPointer,
+      );
     } catch (error) {
       if (error instanceof Rejected && error.code === 'schema-invalid') return [];
       throw error;
@@ -153,7 +155,9 @@ export function candidateOf(schemaId: string, uri: string, text: string): Schema
 }
 
 /** Prefixes a pointer with /content, because pointers in responses are relative to the request body or resource. */
-export function withContentPointer<E extends { readonly pointer?: string }>(error: E): E & { readonly pointer: string } {
+export function withContentPointer<E extends { readonly pointer?: string }>(
+  error: E,
+): E & { readonly pointer: string } {
   return { ...error, pointer: `/content${error.pointer ?? ''}` };
 }
 

@@ -4,8 +4,8 @@ import type { FindOptionsSelect, FindOptionsWhere } from 'typeorm';
 import type { Page } from '../common/http/page';
 import { decodeCursor, encodeCursor, PageQuery, rejectCursor } from '../common/http/page';
 import { JsonText } from '@config-guardian/values';
-import type { BooleanString } from '../common/http/true-or-false';
-import { BooleanStringProperty } from '../common/http/true-or-false';
+import type { BooleanString } from '../common/http/boolean-string';
+import { BooleanStringProperty } from '../common/http/boolean-string';
 import { maxVersion } from './expected-version';
 
 export class VersionsQuery extends PageQuery {

@@ -1,7 +1,7 @@
 import type { JsonValue } from '@config-guardian/values';
-import { closeValidator, namedSchema, createServices, validator } from '../../../../test/support/checked-services';
+import { closeValidator, namedSchema, createServices, validator } from '../../../../test/support/schema-services';
 import { aConfigMachine, aContext, consensusOf } from '../../../../test/support/config-machine';
-import { secretsOf } from '../../../../test/support/machine-secrets';
+import { secretsOf } from '../../../../test/support/secret-services';
 import { parseSettings } from '../common/settings/settings';
 import type { Rejected } from '../common/problems/rejected';
 import type { ConsensusService } from '../consensus/consensus.service';

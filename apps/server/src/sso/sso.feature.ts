@@ -2,7 +2,7 @@ import type { Feature } from '../consensus/command.registry';
 import { providerSessionOfUser, providerSessions } from './provider-sessions.table';
 import { changeGroups } from './commands/change-groups.command';
 import { linkAccount } from './commands/link-account.command';
-import { setAccountName } from './commands/name-account.command';
+import { setAccountName } from './commands/set-account-name.command';
 import { noteFailedCheck } from './commands/note-failed-check.command';
 import { refuseAccount } from './commands/refuse-account.command';
 import { renewAccount } from './commands/renew-account.command';

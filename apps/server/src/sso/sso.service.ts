@@ -20,7 +20,7 @@ import type { UserEntity } from '../users/user.entity';
 import { users } from '../users/users.table';
 import { accounts, hasSsoAccount } from '../users/accounts.table';
 import { linkAccount } from './commands/link-account.command';
-import { setAccountName } from './commands/name-account.command';
+import { setAccountName } from './commands/set-account-name.command';
 import { resumeAccount } from './commands/resume-account.command';
 import { signIn } from './commands/sign-in.command';
 import { tokenPurpose } from './encrypted-tokens';

@@ -3,7 +3,7 @@ import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { AdminAuthentication } from '../auth/admin-authentication';
 import { ConsensusService } from '../consensus/consensus.service';
-import { dayOf, recordTokenUse } from './commands/note-token-use.command';
+import { dayOf, recordTokenUse } from './commands/record-token-use.command';
 import { tokens } from './tokens.table';
 
 /** Tokens first used within the same second share one log entry. */

@@ -1,6 +1,6 @@
 import type { Feature } from '../consensus/command.registry';
 import { createToken } from './commands/create-token.command';
-import { recordTokenUse } from './commands/note-token-use.command';
+import { recordTokenUse } from './commands/record-token-use.command';
 import { revokeToken } from './commands/revoke-token.command';
 import { tokenDirectory } from './token.rules';
 import { tokenOfProject, tokenOfUser, tokens } from './tokens.table';

@@ -19,7 +19,7 @@ import { deleteUser } from '../users/commands/delete-user.command';
 import { updateUser } from '../users/commands/update-user.command';
 import type { CreateToken } from './commands/create-token.command';
 import { createToken } from './commands/create-token.command';
-import { recordTokenUse } from './commands/note-token-use.command';
+import { recordTokenUse } from './commands/record-token-use.command';
 import { revokeToken } from './commands/revoke-token.command';
 import { countTokens, maxTokensPerUser, expiredRetentionMs, tokenDirectory } from './token.rules';
 import { tokensFeature } from './tokens.feature';

@@ -185,7 +185,14 @@ export class ProjectImport {
       if (protection && emergency !== undefined) requireEmergencyAllowed(protection, state, context);
       const rejection = protection && emergency === undefined ? { rejection: approvalRequiredError(protection) } : {};
       const version = lastVersionOf(state, item) + 1;
-      return { content, version, currentContent: replaced, bytes: itemSizeBytes(state, itemWithText), newSchema, ...rejection };
+      return {
+        content,
+        version,
+        currentContent: replaced,
+        bytes: itemSizeBytes(state, itemWithText),
+        newSchema,
+        ...rejection,
+      };
     };
     return simulate();
   }

@@ -65,7 +65,11 @@ export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThre
     for (const [index, mapping] of parsed.entries()) {
       const { section, line } = batch[index] as Mapping;
       if ('line' in mapping)
-        rejectYaml(`${mapping.message}${file.lines === 1 ? singleLineHint : ''}`, line + mapping.line - 1, mapping.column);
+        rejectYaml(
+          `${mapping.message}${file.lines === 1 ? singleLineHint : ''}`,
+          line + mapping.line - 1,
+          mapping.column,
+        );
       for (const [name, value] of mapping.entries) yield* partsOf(section, name, value, line);
       anchors.add(mapping.anchors);
     }

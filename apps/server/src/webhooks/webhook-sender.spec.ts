@@ -1,7 +1,7 @@
 import type { PinoLogger } from 'nestjs-pino';
 import { setImmediate as turn } from 'node:timers/promises';
 import { aConsensus, aContext } from '../../../../test/support/consensus';
-import { secretsOf } from '../../../../test/support/machine-secrets';
+import { secretsOf } from '../../../../test/support/secret-services';
 import { aMachineWithMembers } from '../../../../test/support/members';
 import type { MachineWithLog } from '../../../../test/support/state-machine';
 import { newestClusterVersion } from '../common/release';
@@ -43,7 +43,8 @@ function aSender(
   const { consensus, events } = aConsensus(machine);
   const sent: { readonly url: string; readonly headers: Readonly<Record<string, string>> }[] = [];
   const history = {
-    findEvent: (_scope: unknown, { index: at }: WebhookEvent) => Promise.resolve(eventLog.find(({ index }) => index === at)),
+    findEvent: (_scope: unknown, { index: at }: WebhookEvent) =>
+      Promise.resolve(eventLog.find(({ index }) => index === at)),
     read: (ranges: readonly HistoryRange[]) =>
       Promise.resolve(
         ranges.map(({ after, upTo }) => ({

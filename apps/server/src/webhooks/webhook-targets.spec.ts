@@ -10,7 +10,10 @@ function setUp(dnsResults: readonly (readonly string[])[], allowed: readonly str
     queries.push(`${kind} ${name}`);
     return Promise.resolve(dnsResults[Math.min(queries.length, dnsResults.length) - 1] ?? []);
   };
-  const resolver = { resolve: next('dns'), resolveAllowedHost: next('system') } as Partial<HostResolver> as HostResolver;
+  const resolver = {
+    resolve: next('dns'),
+    resolveAllowedHost: next('system'),
+  } as Partial<HostResolver> as HostResolver;
   const targets = new WebhookTargets(resolver, { webhookAllowedHosts: allowed });
   const lookup = (name: string) =>
     new Promise<string | readonly LookupAddress[]>((resolve) =>
@@ -76,7 +79,11 @@ describe('WebhookTargets', () => {
     await targets.requireAllowedUrl('http://[::1]:8080/');
     await expect(lookup('hooks.internal')).resolves.toEqual([{ address: '10.0.0.1', family: 4 }]);
     expect(queries).toEqual(['system hooks.internal', 'system hooks.internal']);
-    await expect(targets.requireAllowedUrl('http://sub.hooks.internal/')).rejects.toMatchObject({ code: 'validation-failed' });
-    await expect(targets.requireAllowedUrl('https://10.0.0.1/')).rejects.toMatchObject({ code: 'webhook-address-refused' });
+    await expect(targets.requireAllowedUrl('http://sub.hooks.internal/')).rejects.toMatchObject({
+      code: 'validation-failed',
+    });
+    await expect(targets.requireAllowedUrl('https://10.0.0.1/')).rejects.toMatchObject({
+      code: 'webhook-address-refused',
+    });
   });
 });

@@ -1,5 +1,5 @@
 import { aConsensus, aContext } from '../../../../test/support/consensus';
-import { secretsOf } from '../../../../test/support/machine-secrets';
+import { secretsOf } from '../../../../test/support/secret-services';
 import { aMachineWithMembers } from '../../../../test/support/members';
 import { deletions } from '../consensus/deletions/deletions.table';
 import type { LeaderTasks } from '../consensus/leader-tasks';

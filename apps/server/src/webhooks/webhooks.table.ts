@@ -39,7 +39,16 @@ export const webhookSenders = defineTable<WebhookSenderEntity>()({
 export const webhookDeliveries = defineTable<WebhookDeliveryEntity>()({
   name: 'webhook_deliveries',
   entity: WebhookDeliveryEntity,
-  originalColumns: ['webhookId', 'index', 'type', 'attempts', 'lastAttemptAt', 'lastResult', 'nextAttemptAt', 'modIndex'],
+  originalColumns: [
+    'webhookId',
+    'index',
+    'type',
+    'attempts',
+    'lastAttemptAt',
+    'lastResult',
+    'nextAttemptAt',
+    'modIndex',
+  ],
   key: ['webhookId', 'index'],
   indexes: { byWebhook: ['webhookId'] },
   isHashed: false,

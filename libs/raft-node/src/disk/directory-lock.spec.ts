@@ -12,7 +12,7 @@ import fs, {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { aTemporaryDirectory } from '../../test/a-log';
+import { aTemporaryDirectory } from '../../test/wal-fixtures';
 import { lockDirectory, processStartTime, watchLock } from './directory-lock';
 import { DirectoryInUse } from './file-system';
 import { RealFileSystem } from './real-file-system';

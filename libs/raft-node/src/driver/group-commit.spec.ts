@@ -1,4 +1,4 @@
-import { aCluster } from '../../test/a-cluster';
+import { aCluster } from '../../test/test-cluster';
 import { bytes } from '../../test/recording-consumer';
 
 async function waitSeveralTurns(): Promise<void> {

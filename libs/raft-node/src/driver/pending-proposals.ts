@@ -64,7 +64,11 @@ export class PendingProposals<Result> {
     return undefined;
   }
 
-  add(data: Uint8Array, deadlineMs: number, settle: Pick<PendingProposal<Result>, 'resolve' | 'reject'>): PendingProposal<Result> {
+  add(
+    data: Uint8Array,
+    deadlineMs: number,
+    settle: Pick<PendingProposal<Result>, 'resolve' | 'reject'>,
+  ): PendingProposal<Result> {
     const sequence = (this.lastSequence += 1);
     const command = withHeader(this.origin, sequence, data);
     const attempt: Attempt = { state: 'waiting', notBefore: 0 };
@@ -121,6 +125,9 @@ export class PendingProposals<Result> {
 }
 
 /** Whether the proposal may have been written to a log. */
-export function mayBeWritten({ attempt, mayBeLogged }: Pick<PendingProposal<never>, 'attempt' | 'mayBeLogged'>): boolean {
+export function mayBeWritten({
+  attempt,
+  mayBeLogged,
+}: Pick<PendingProposal<never>, 'attempt' | 'mayBeLogged'>): boolean {
   return mayBeLogged || attempt.state !== 'waiting';
 }

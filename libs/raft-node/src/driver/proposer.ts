@@ -234,7 +234,8 @@ export class Proposer<Result> {
     this.requests = { inFlight: this.requests.inFlight + 1, lastSentAt: now };
     const maxRemainingMs = Math.max(...batch.map(({ deadlineMs }) => deadlineMs - now));
     const timeoutMs = Math.max(1, Math.min(FORWARD_TIMEOUT_MS, maxRemainingMs));
-    const isCurrent = (pending: PendingProposal<Result>): boolean => this.pending.has(pending) && pending.attempt === attempt;
+    const isCurrent = (pending: PendingProposal<Result>): boolean =>
+      this.pending.has(pending) && pending.attempt === attempt;
     transport!.request(nodeOf(to), 'propose', encodeForwarded(commands), { timeoutMs }).then(
       (body) => {
         this.onRequestEnd();
@@ -271,7 +272,9 @@ function toPeerError(reason: RefusalReason): PeerError {
   return new PeerError(reason, `The proposal was rejected: ${reason}.`);
 }
 
-function* splitBySize<Result>(batch: readonly PendingProposal<Result>[]): Generator<readonly PendingProposal<Result>[]> {
+function* splitBySize<Result>(
+  batch: readonly PendingProposal<Result>[],
+): Generator<readonly PendingProposal<Result>[]> {
   let [from, bytes] = [0, 0];
   for (const [position, { command }] of batch.entries()) {
     if (position > from && bytes + command.byteLength > MAX_FORWARD_BYTES) {

@@ -28,7 +28,7 @@ import { copyToLogMemory } from './log-memory';
 import { LogWriter, type LogWriterOptions, type ObserveWrite } from './log-writer';
 import { MembershipChanges } from './membership-changes';
 import { Proposer } from './proposer';
-import { ReadIndexRequests } from './reads';
+import { ReadIndexRequests } from './read-index-requests';
 import { SnapshotTransfers } from './snapshots/snapshot-transfers';
 import { Ticker, TICK_MS } from './ticker';
 
@@ -120,7 +120,11 @@ export class RunningMember<Result> {
       maxSizePerMsg: MAX_MESSAGE_BYTES,
     });
     this.node = node;
-    this.loop = new CoreLoop(node, { flushInput: () => this.flushInput(), process: (ready) => this.process(ready), fail });
+    this.loop = new CoreLoop(node, {
+      flushInput: () => this.flushInput(),
+      process: (ready) => this.process(ready),
+      fail,
+    });
     const scheduleTurn = (): void => this.loop.scheduleTurn();
     this.contacts = new ContactTracker(clock);
     this.appliedIndex = new Watermark(consumer.appliedIndex);
@@ -268,7 +272,8 @@ export class RunningMember<Result> {
     this.applyQueue.suspend();
     this.snapshotTransfers.end();
     this.proposer.end(error);
-    for (const component of [this.reads, this.membershipChanges, this.leadershipTransfers, this.appliedIndex]) component.end(error);
+    for (const component of [this.reads, this.membershipChanges, this.leadershipTransfers, this.appliedIndex])
+      component.end(error);
   }
 
   private flushInput(): void {
@@ -347,7 +352,8 @@ export class RunningMember<Result> {
       for (let ticks = 0; ticks < count; ticks += 1) this.node.tick();
       const now = this.options.clock.monotonic();
       this.snapshotTransfers.tick(now);
-      for (const component of [this.proposer, this.reads, this.membershipChanges, this.leadershipTransfers]) component.expire(now);
+      for (const component of [this.proposer, this.reads, this.membershipChanges, this.leadershipTransfers])
+        component.expire(now);
     });
   }
 }

@@ -60,7 +60,8 @@ class Nodes {
 
   request(nodeId: string, method: string, body: Uint8Array): Promise<Uint8Array> {
     const handler = this.handlers.get(nodeId);
-    if (!handler || this.requestsUntilFailure === 0) return Promise.reject(new PeerError('unreachable', `${nodeId} is down`));
+    if (!handler || this.requestsUntilFailure === 0)
+      return Promise.reject(new PeerError('unreachable', `${nodeId} is down`));
     this.requestsUntilFailure -= 1;
     return Promise.resolve().then(() => handler(method, body));
   }

@@ -1,4 +1,4 @@
-import { anIdentity } from '../../test/a-transport';
+import { anIdentity } from '../../test/test-transport';
 import { ClusterKey } from './cluster-key';
 import { FRAME, FRAME_HEADER_BYTES } from './frame';
 import type { Agreement, Handshake, HandshakeParty } from './handshake';
@@ -12,11 +12,15 @@ interface PartyOptions {
   readonly versions?: ProtocolRange;
 }
 
-function party(nodeId: string, { secrets = ['s'], clusterId = 'c', versions = [1, 1] }: PartyOptions = {}): HandshakeParty {
+function party(
+  nodeId: string,
+  { secrets = ['s'], clusterId = 'c', versions = [1, 1] }: PartyOptions = {},
+): HandshakeParty {
   return { identity: anIdentity(nodeId, clusterId), keys: secrets.map((secret) => new ClusterKey(secret)), versions };
 }
 
-const deliver = (to: Handshake, bytes: Buffer) => to.receive(bytes[FRAME_HEADER_BYTES - 1]!, bytes.subarray(FRAME_HEADER_BYTES));
+const deliver = (to: Handshake, bytes: Buffer) =>
+  to.receive(bytes[FRAME_HEADER_BYTES - 1]!, bytes.subarray(FRAME_HEADER_BYTES));
 
 /** Runs a handshake and returns its four frames and its result. Throws if either side rejects it. */
 function runHandshake(dialler: DiallerHandshake, acceptor: AcceptorHandshake) {

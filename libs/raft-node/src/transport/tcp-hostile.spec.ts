@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net';
 import { connect, createServer } from 'node:net';
 import { eventually } from '../../../../test/support/eventually';
-import { Tap } from '../../test/a-tap';
-import { anIdentity, aTransport, closeAll, closeAfterTest } from '../../test/a-transport';
-import type { TransportUnderTest } from '../../test/a-transport';
+import { Tap } from '../../test/tap';
+import { anIdentity, aTransport, closeAll, closeAfterTest } from '../../test/test-transport';
+import type { TransportUnderTest } from '../../test/test-transport';
 import { parseAddress } from './address';
 import { FRAME, encodeFrame } from './frame';
 import type { TransportLimits } from './transport-limits';
@@ -177,7 +177,10 @@ describe('TcpTransport with untrusted clients', () => {
     ['a changed byte', (chunk: Buffer) => Buffer.from(chunk).fill(chunk.at(-1)! ^ 1, chunk.length - 1)],
     ['a duplicated record', (chunk: Buffer) => Buffer.concat([chunk, chunk])],
     ['a forged record', (chunk: Buffer) => Buffer.concat([encodeFrame(FRAME.record, Buffer.alloc(40)), chunk])],
-    ['a frame outside a record', (chunk: Buffer) => Buffer.concat([encodeFrame(FRAME.message, Buffer.alloc(9)), chunk])],
+    [
+      'a frame outside a record',
+      (chunk: Buffer) => Buffer.concat([encodeFrame(FRAME.message, Buffer.alloc(9)), chunk]),
+    ],
     ['a second hello', (chunk: Buffer) => Buffer.concat([encodeFrame(FRAME.hello, Buffer.alloc(9)), chunk])],
   ])('closes an authenticated connection that carries %s, and reconnects', async (_, change) => {
     const { one, two, tap } = await aTappedPair();

@@ -1,6 +1,6 @@
 import { eventually } from '../../../../test/support/eventually';
-import { Tap } from '../../test/a-tap';
-import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/a-transport';
+import { Tap } from '../../test/tap';
+import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/test-transport';
 import { PeerError } from './transport';
 
 const fastBackoff = { backOffMinMs: 5, backOffMaxMs: 20 };

@@ -1,7 +1,7 @@
 import type { AppendMessage } from '@config-guardian/raft';
 import { eventually } from '../../../../test/support/eventually';
-import { aCertificateAuthority } from '../../test/a-certificate';
-import { aTransport, closeAll } from '../../test/a-transport';
+import { aCertificateAuthority } from '../../test/test-certificates';
+import { aTransport, closeAll } from '../../test/test-transport';
 
 const clusterCa = aCertificateAuthority('the cluster');
 const limits = { backOffMinMs: 5, backOffMaxMs: 20 };
@@ -39,7 +39,10 @@ describe('TcpTransport with TLS', () => {
 
   it('rejects a server whose certificate is for another host or from another CA', async () => {
     const one = await aTransport('node-1', { tls: clusterCa.issue('127.0.0.1'), limits });
-    for (const tls of [clusterCa.issue('node-2.test'), { ...aCertificateAuthority('x').issue('127.0.0.1'), ca: clusterCa.ca }]) {
+    for (const tls of [
+      clusterCa.issue('node-2.test'),
+      { ...aCertificateAuthority('x').issue('127.0.0.1'), ca: clusterCa.ca },
+    ]) {
       const two = await aTransport('node-2', { tls, limits });
       const pending = one.transport.requestAt(two.address, 'join', Buffer.alloc(0), { timeoutMs: 10_000 });
       await expect(pending).rejects.toMatchObject({ code: 'refused' });

@@ -1,8 +1,8 @@
 import { memberId } from '@config-guardian/raft';
 import type { LookupFunction } from 'node:net';
 import { eventually } from '../../../../test/support/eventually';
-import { Tap } from '../../test/a-tap';
-import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/a-transport';
+import { Tap } from '../../test/tap';
+import { anIdentity, aTransport, closeAll, closeAfterTest, twoTransports } from '../../test/test-transport';
 import { countOpenTimers } from '../../test/open-timers';
 import type { PeerError } from './transport';
 import type { TransportLimits } from './transport-limits';

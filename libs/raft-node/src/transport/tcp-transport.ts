@@ -56,7 +56,14 @@ export class TcpTransport implements Transport {
   private closePromise: Promise<void> | null = null;
 
   constructor(private readonly options: TcpTransportOptions) {
-    const { secrets, tls, lookup, versions = SUPPORTED_VERSIONS, log = () => undefined, random = Math.random } = options;
+    const {
+      secrets,
+      tls,
+      lookup,
+      versions = SUPPORTED_VERSIONS,
+      log = () => undefined,
+      random = Math.random,
+    } = options;
     if (secrets.length === 0) throw new RangeError('The transport needs at least one cluster secret.');
     const keys = secrets.map((secret) => new ClusterKey(secret));
     const limits = { ...DEFAULT_TRANSPORT_LIMITS, ...options.limits };

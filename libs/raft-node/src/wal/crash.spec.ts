@@ -2,7 +2,7 @@ import { cases } from '../../../../test/support/cases';
 import { crashRun } from '../../test/crash-run';
 import { seededRandom } from '../disk/seeded-random';
 import { SimulatedDisk } from '../disk/simulated-disk';
-import { anEntry, DIRECTORY, entriesFrom, IDENTITY, toComparable, SMALL_WAL_OPTIONS } from '../../test/a-log';
+import { anEntry, DIRECTORY, entriesFrom, IDENTITY, toComparable, SMALL_WAL_OPTIONS } from '../../test/wal-fixtures';
 import { LogDamaged } from './log-damage';
 import type { LogEntry } from './record';
 import { segmentPath, segmentSequences } from './segment';
@@ -50,7 +50,9 @@ describe('WriteAheadLog under random crashes', () => {
       disk.flipBit(path, Math.floor(random() * SMALL_WAL_OPTIONS.segmentBytes * 8));
       try {
         const reopened = WriteAheadLog.open(disk, DIRECTORY, SMALL_WAL_OPTIONS);
-        expect(toComparable(reopened.entries(1, reopened.lastIndex))).toEqual(toComparable(entries.slice(0, reopened.lastIndex)));
+        expect(toComparable(reopened.entries(1, reopened.lastIndex))).toEqual(
+          toComparable(entries.slice(0, reopened.lastIndex)),
+        );
         outcomeCounts[reopened.lastIndex === entries.length ? 'unused' : 'cutAtEnd'] += 1;
       } catch (error) {
         expect(error).toBeInstanceOf(LogDamaged);

@@ -1,5 +1,13 @@
-import { aSimulatedLog, anEntry, DIRECTORY, entriesFrom, IDENTITY, toComparable, SMALL_WAL_OPTIONS } from '../../test/a-log';
-import type { SimulatedLog } from '../../test/a-log';
+import {
+  aSimulatedLog,
+  anEntry,
+  DIRECTORY,
+  entriesFrom,
+  IDENTITY,
+  toComparable,
+  SMALL_WAL_OPTIONS,
+} from '../../test/wal-fixtures';
+import type { SimulatedLog } from '../../test/wal-fixtures';
 import { SimulatedDisk } from '../disk/simulated-disk';
 import { FRAME_HEADER_BYTES, readFrame } from './frame';
 import { LogDamaged, LogPoisoned } from './log-damage';
@@ -160,7 +168,11 @@ describe('a corrupt log', () => {
       for (const framesToErase of [1, 40]) {
         const world = aLongLog();
         const offsets = frameOffsets(bytesOf(world));
-        overwrite(world, offsets.at(-framesToErase)!, Buffer.alloc(SMALL_WAL_OPTIONS.segmentBytes - offsets.at(-framesToErase)!));
+        overwrite(
+          world,
+          offsets.at(-framesToErase)!,
+          Buffer.alloc(SMALL_WAL_OPTIONS.segmentBytes - offsets.at(-framesToErase)!),
+        );
         expect(() => world.reopen()).toThrow(LogDamaged);
       }
       const world = aLongLog();

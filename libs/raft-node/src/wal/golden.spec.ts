@@ -1,4 +1,4 @@
-import { anEntry, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS } from '../../test/a-log';
+import { anEntry, DIRECTORY, IDENTITY, SMALL_WAL_OPTIONS } from '../../test/wal-fixtures';
 import { SimulatedDisk } from '../disk/simulated-disk';
 import { encodeFrame, readFrame } from './frame';
 import type { LogRecord } from './record';

@@ -1,4 +1,4 @@
-import { anEntry, DISKS, entriesFrom, IDENTITY, toComparable, SMALL_WAL_OPTIONS } from '../../test/a-log';
+import { anEntry, DISKS, entriesFrom, IDENTITY, toComparable, SMALL_WAL_OPTIONS } from '../../test/wal-fixtures';
 import type { FileSystem } from '../disk/file-system';
 import { WriteAheadLog } from './write-ahead-log';
 
@@ -53,7 +53,11 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
   });
 
   it('splits a batch across frames, and creates a larger segment for an oversized entry', () => {
-    const entries = [...entriesFrom(1, 100), anEntry(101, 1, 'x'.repeat(3 * SMALL_WAL_OPTIONS.segmentBytes)), anEntry(102)];
+    const entries = [
+      ...entriesFrom(1, 100),
+      anEntry(101, 1, 'x'.repeat(3 * SMALL_WAL_OPTIONS.segmentBytes)),
+      anEntry(102),
+    ];
     const batch = log.append(entries);
     expect(log.sync()).toBe(batch);
     expect(batch).toBeGreaterThan(3);
@@ -118,7 +122,9 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     expect(disk.fileSystem.list(disk.directory).length).toBeLessThan(files);
     for (const from of [log.firstIndex, 201, 350, 500]) {
       expect(toComparable(log.entries(from, 500))).toEqual(toComparable(entries.slice(from - 1)));
-      expect(toComparable(log.read(from, 100))).toEqual(toComparable(entries.slice(from - 1, from - 1 + log.read(from, 100).length)));
+      expect(toComparable(log.read(from, 100))).toEqual(
+        toComparable(entries.slice(from - 1, from - 1 + log.read(from, 100).length)),
+      );
     }
     expect(() => log.read(log.firstIndex - 1, 1)).toThrow('no longer in the log');
     const { firstIndex } = log;

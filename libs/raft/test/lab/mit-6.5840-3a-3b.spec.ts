@@ -45,7 +45,11 @@ describe('MIT 6.5840 3B: the log', () => {
     const cluster = new LabCluster(5);
     const leader = cluster.leader();
     const base = cluster.server(leader).node.status().commit;
-    expect(commands(3, 'a').map((command) => cluster.commitCommand(command, 5))).toEqual([base + 1, base + 2, base + 3]);
+    expect(commands(3, 'a').map((command) => cluster.commitCommand(command, 5))).toEqual([
+      base + 1,
+      base + 2,
+      base + 3,
+    ]);
   });
 
   test('TestRPCBytes3B: each command is sent to each follower once', () => {

@@ -149,11 +149,14 @@ const commands: Record<string, Command> = {
       call.world.print(running ? stateText(node.status()) : `${id}: down`);
     }
   },
-  progress: ({ world, words }) => progressText(world.member(words[0]).node.status()).forEach((line) => world.print(line)),
+  progress: ({ world, words }) =>
+    progressText(world.member(words[0]).node.status()).forEach((line) => world.print(line)),
   log: (call) => {
     for (const id of selectedMembers(call)) {
       const { storage } = call.world.member(id);
-      call.world.print(`${id}: ${entriesText(storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity))}`);
+      call.world.print(
+        `${id}: ${entriesText(storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity))}`,
+      );
     }
   },
   applied: (call) => selectedMembers(call).forEach((id) => call.world.print(call.world.member(id).appliedText())),

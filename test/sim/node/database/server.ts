@@ -1,5 +1,5 @@
 import type { Random } from '../../random';
-import type { SimulationContext } from '../scene';
+import type { SimulationContext } from '../simulation-context';
 import type { CrashKind, Side, Step } from '../steps';
 import { Backend } from './backend';
 import type { Listener } from './backend';

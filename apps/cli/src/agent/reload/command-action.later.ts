@@ -1,8 +1,8 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { toShellExitCode } from '../../command-line/signals';
-import { ProcessTree } from '../../programs/process-tree';
-import type { ReloadAction } from './reloads';
+import { ProcessTree } from '../../processes/process-tree';
+import type { ReloadAction } from './reload-scheduler';
 
 /** The number of characters from the end of the command's output that are logged. */
 const maxOutputLength = 2_000;

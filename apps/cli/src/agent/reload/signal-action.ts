@@ -1,7 +1,7 @@
-import { handlesSignal } from '../../programs/process-table';
+import { handlesSignal } from '../../processes/process-table';
 import type { SignalSettings } from '../settings/agent-settings';
 import { findProcesses } from './processes';
-import type { ReloadAction } from './reloads';
+import type { ReloadAction } from './reload-scheduler';
 
 /** The precision of process start times. */
 const startTimePrecisionMs = 20;

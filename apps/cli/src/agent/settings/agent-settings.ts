@@ -1,6 +1,6 @@
 import type { LogFormat } from '../agent-log';
-import type { OutputFormat } from '../files/output-formats';
-import type { PortSettings } from '../port/open-port.later';
+import type { OutputFormat } from '../outputs/output-formats';
+import type { PortSettings } from '../http/open-port.later';
 
 export interface ProjectSettings {
   readonly urls: readonly string[];

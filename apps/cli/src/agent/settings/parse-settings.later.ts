@@ -7,10 +7,10 @@ import { parseDurationMs } from '../../command-line/define-command';
 import { abortCommand } from '../../command-line/command-error';
 import { isKey } from '../../configs/config-path';
 import { systemErrorReason } from '../../files/system-error';
-import type { OutputFormat } from '../files/output-formats';
-import { outputFormatOf, outputFormats } from '../files/output-formats';
-import type { PortSettings } from '../port/open-port.later';
-import { parseListenAddress } from '../port/listen-address';
+import type { OutputFormat } from '../outputs/output-formats';
+import { outputFormatOf, outputFormats } from '../outputs/output-formats';
+import type { PortSettings } from '../http/open-port.later';
+import { parseListenAddress } from '../http/listen-address';
 import type { AgentSettings, FileSettings, ProjectSettings, SignalSettings } from './agent-settings';
 import type { RawOption, RawOptions } from './raw-option';
 import { rejectOption } from './raw-option';
@@ -62,7 +62,8 @@ export async function parseSettings(
 function validateCombination(settings: AgentSettings): void {
   const { projects, files, folder, signals, commands, port, once, service, restart } = settings;
   const writesFiles = files.length > 0 || folder !== undefined;
-  if (once && service) abortCommand('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
+  if (once && service)
+    abortCommand('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
   if (once && !writesFiles) abortCommand('failed', '--once requires --write KEY=PATH or --write-dir FOLDER.');
   const watchedKeys = projects.flatMap(({ keys }) => keys ?? []);
   const unwatchedFile = [...files, ...(folder?.files ?? [])].find(({ key }) => !watchedKeys.includes(key));
@@ -76,14 +77,18 @@ function validateCombination(settings: AgentSettings): void {
   if (signals.length + commands.length > 0 && !writesFiles)
     abortCommand('failed', '--signal and --reload run when a file changes, so they require --write KEY=PATH.');
   if (!writesFiles && !service && !port)
-    abortCommand('failed', 'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.');
+    abortCommand(
+      'failed',
+      'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.',
+    );
 }
 
 function parseProjects(input: RawOptions): readonly ProjectSettings[] {
   const { projects, url, apiKeyFile, keys } = input;
   if (!projects) return [parseProject(url, apiKeyFile, keys)];
   const topLevelOption = apiKeyFile ?? keys;
-  if (topLevelOption) abortCommand('failed', `${topLevelOption.source} must be set for each project when projects is used.`);
+  if (topLevelOption)
+    abortCommand('failed', `${topLevelOption.source} must be set for each project when projects is used.`);
   return (projects.value as readonly JsonValue[]).map((_, n) => {
     const field = (name: string): RawOption | undefined => input[`projects/${n}/${name}`];
     return parseProject(field('url') ?? url, field('apiKeyFile'), field('keys'), `${projects.source}: entry ${n + 1}`);
@@ -124,7 +129,8 @@ function parseFiles(input: RawOption | undefined): readonly FileSettings[] {
   });
   const paths = files.map(({ path }) => resolve(path));
   const duplicate = files.find(({ path }, n) => paths.indexOf(resolve(path)) < n);
-  if (duplicate) abortCommand('failed', `${input.source} lists ${duplicate.path} twice. Each file can hold only one config.`);
+  if (duplicate)
+    abortCommand('failed', `${input.source} lists ${duplicate.path} twice. Each file can hold only one config.`);
   return files;
 }
 

@@ -5,7 +5,7 @@ import { useNavigate } from '@tanstack/react-router';
 import type { Activity } from '../../api/activity';
 import { allMembersQuery } from '../../api/queries';
 import { useDisplayNames } from '../../ui/people';
-import type { ProjectFamily } from '../../shell/family';
+import type { ProjectFamily } from '../../shell/project-family';
 import { environmentNameOf } from '../../ui/environment';
 import type { ActivitySearch } from './activity-search';
 import { readActivitySearch } from './activity-search';
@@ -31,7 +31,10 @@ export function ActivityFilters({ family, search, entries }: ActivityFiltersProp
   const updateFilters = (next: { readonly [Name in keyof ActivitySearch]: string | null }): void =>
     void navigate({ to: '.', search: readActivitySearch({ ...search, ...nullsToUndefined(next) }), replace: true });
   const baseProjectId = family?.parent?.id ?? family?.current.id;
-  const { data: members = [] } = useQuery({ ...allMembersQuery(baseProjectId ?? ''), enabled: baseProjectId !== undefined });
+  const { data: members = [] } = useQuery({
+    ...allMembersQuery(baseProjectId ?? ''),
+    enabled: baseProjectId !== undefined,
+  });
   const authors = entries.flatMap(({ actorId, actorName }): [string, string][] =>
     actorId !== null && actorName !== null ? [[actorId, actorName]] : [],
   );

@@ -1,7 +1,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { activityQuery } from '../../api/activity';
-import { useProjectFamily } from '../../shell/family';
+import { useProjectFamily } from '../../shell/project-family';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { LoadMore } from '../../ui/load-more';

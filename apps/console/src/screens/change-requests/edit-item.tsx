@@ -16,7 +16,7 @@ import { SecretsProvider } from '../../secrets/secrets-provider';
 import { Person } from '../../ui/people';
 import { ErrorAlert } from '../../ui/error-alert';
 import { NewerVersion } from '../config/newer-version';
-import { useDraftState } from '../config/use-editing';
+import { useDraftState } from '../config/use-draft-state';
 
 type Item = ChangeRequestDetail['items'][number];
 

@@ -47,7 +47,10 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const navigate = useNavigate();
   const [title, setTitle] = useState(request.title);
   const [note, setNote] = useState(request.note ?? '');
-  const [times, setTimes] = useState({ publishAt: toDateTimeField(request.publishAt), until: toDateTimeField(request.until) });
+  const [times, setTimes] = useState({
+    publishAt: toDateTimeField(request.publishAt),
+    until: toDateTimeField(request.until),
+  });
   const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
   const onEdited = useCallback(
     (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
@@ -60,7 +63,11 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const save = useChange(
     (_input: undefined, header) => {
       const changeItems = items.map((item) => toChangeItem(item, editedItems.get(idOf(item))));
-      return editRequest(id, { title, note: note || null, items: changeItems, ...toScheduleFields(times, request) }, header);
+      return editRequest(
+        id,
+        { title, note: note || null, items: changeItems, ...toScheduleFields(times, request) },
+        header,
+      );
     },
     {
       invalidates: [],

@@ -71,7 +71,11 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
       <RequestProblem request={request} />
       <RequestDetails request={request} />
       {items.map((item) => (
-        <RequestedItem key={`${item.projectId} ${item.key}`} item={item} isDiffInitiallyOpen={items.length <= maxOpenDiffs} />
+        <RequestedItem
+          key={`${item.projectId} ${item.key}`}
+          item={item}
+          isDiffInitiallyOpen={items.length <= maxOpenDiffs}
+        />
       ))}
       <Title order={2}>Timeline</Title>
       <RequestEvents request={request} />

@@ -1,4 +1,4 @@
-import type { Project } from '../../shell/family';
+import type { Project } from '../../shell/project-family';
 import { resolveSides } from './compare-sides';
 
 const [base, staging, production] = ['base', 'staging', 'production'].map((id) => ({ id }) as Project) as [
@@ -21,7 +21,13 @@ describe('the sides of a comparison', () => {
   });
 
   it('come from the URL if it specifies them', () => {
-    expect(resolveSides({ current: base, accessible: all }, { left: 'other' })).toEqual({ left: 'other', right: 'base' });
-    expect(resolveSides({ current: base, accessible: all }, { left: 'a', right: 'b' })).toEqual({ left: 'a', right: 'b' });
+    expect(resolveSides({ current: base, accessible: all }, { left: 'other' })).toEqual({
+      left: 'other',
+      right: 'base',
+    });
+    expect(resolveSides({ current: base, accessible: all }, { left: 'a', right: 'b' })).toEqual({
+      left: 'a',
+      right: 'b',
+    });
   });
 });

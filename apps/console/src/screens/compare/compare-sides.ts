@@ -1,4 +1,4 @@
-import type { ProjectFamily } from '../../shell/family';
+import type { ProjectFamily } from '../../shell/project-family';
 
 export interface CompareSearch {
   readonly left?: string;
@@ -27,7 +27,10 @@ export const hoursAgo = (hours: number, now = Date.now()): string => new Date(no
  * Returns the IDs of the projects to compare. If the URL names none, they default to the source and target of the next
  * promotion towards production.
  */
-export function resolveSides({ current, accessible: all }: Pick<ProjectFamily, 'current' | 'accessible'>, { left, right }: CompareSearch): Sides {
+export function resolveSides(
+  { current, accessible: all }: Pick<ProjectFamily, 'current' | 'accessible'>,
+  { left, right }: CompareSearch,
+): Sides {
   const index = all.findIndex(({ id }) => id === current.id);
   const next = Math.min(index > 0 ? index + 1 : all.length - 1, all.length - 1);
   const [source, target] = [all[next - 1] ?? current, all[next] ?? current];

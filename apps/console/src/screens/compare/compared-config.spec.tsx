@@ -3,7 +3,7 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterContextProvid
 import { screen } from '@testing-library/react';
 import { renderPage } from '../../../test/render-page';
 import type { Compared } from '../../api/comparison';
-import type { Project } from '../../shell/family';
+import type { Project } from '../../shell/project-family';
 import { ComparedConfig } from './compared-config';
 import { isPromotable } from './compared-values';
 

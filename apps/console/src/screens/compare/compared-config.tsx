@@ -2,7 +2,7 @@ import { Checkbox } from '@mantine/core';
 import { memo, useState } from 'react';
 import type { Compared } from '../../api/comparison';
 import { formatSecretReferences } from '../../json/secret-references';
-import type { Project } from '../../shell/family';
+import type { Project } from '../../shell/project-family';
 import { formatChangePath, shortenSides } from '../../ui/change-list';
 import { environmentNameOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';

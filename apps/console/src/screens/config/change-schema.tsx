@@ -15,7 +15,7 @@ import { NoteInput } from '../../ui/note-input';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
 import { SchemaChoice } from '../new-config/schema-choice';
-import { publishText, buildPublishRequest } from './publication';
+import { publishText, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
 
 interface ChangeSchemaProps {

@@ -36,7 +36,7 @@ import { PromoteConfig } from './promote-config';
 import { PublishedVersion } from './published-version';
 import { ReviewDialog } from './review-dialog';
 import { useDisabledReason } from './use-disabled-reason';
-import { useDraftState } from './use-editing';
+import { useDraftState } from './use-draft-state';
 
 /** Shows when a temporary change to the config expires, with a link to its change request. */
 function TemporaryChangeNotice({ current }: { current: ApiSchemas['ConfigDto'] }) {

@@ -9,7 +9,7 @@ import { notifyRejection, truncateTitle } from '../../publishing/request-notices
 import { PublishActions } from '../../publishing/publish-actions';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { notifySuccess } from '../../ui/notices';
-import { recreateConfig, buildRestoreRequest } from './publication';
+import { recreateConfig, buildRestoreRequest } from './publish-config';
 
 interface DeleteConfigProps {
   readonly current: ApiSchemas['ConfigDto'];

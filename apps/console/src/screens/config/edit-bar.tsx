@@ -7,7 +7,7 @@ import { CurrentEnvironment } from '../../shell/current-environment';
 import { Icon } from '../../ui/icons';
 import { disabledAttributes } from '../../ui/use-deferred-action';
 import { goToNewerVersion } from './newer-version';
-import type { DraftState } from './use-editing';
+import type { DraftState } from './use-draft-state';
 import { newerVersionReason } from './use-disabled-reason';
 
 interface EditBarProps {

@@ -8,7 +8,7 @@ import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
-import { recreateConfig, buildRestoreRequest } from './publication';
+import { recreateConfig, buildRestoreRequest } from './publish-config';
 
 interface MissingConfigProps {
   readonly draftKey: DraftKey;

@@ -7,7 +7,7 @@ import type { Merge } from '../../json/json-merge';
 import { Icon } from '../../ui/icons';
 import { notifySuccess } from '../../ui/notices';
 import { MergeDialog } from './merge-dialog';
-import type { DraftState } from './use-editing';
+import type { DraftState } from './use-draft-state';
 
 const mergeButtonId = 'merge-newer-version';
 /** Scrolls the notice into view by focusing its button. */

@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import type { Project } from '../../shell/family';
-import { useProjectFamily } from '../../shell/family';
+import type { Project } from '../../shell/project-family';
+import { useProjectFamily } from '../../shell/project-family';
 import { PromoteDialog } from '../promotion/promote-dialog';
-import { usePromotionTargets } from '../promotion/use-targets';
+import { usePromotionTargets } from '../promotion/use-promotion-targets';
 
 interface PromoteConfigProps {
   readonly projectId: string;

@@ -14,7 +14,7 @@ import { PublishActions } from '../../publishing/publish-actions';
 import { UserText } from '../../ui/user-text';
 import type { GeneratedSchema } from '../new-config/schema-generator';
 import { toOwnerField } from '../schemas/owners';
-import { publishText, buildPublishRequest } from './publication';
+import { publishText, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
 
 interface PublishWithSchemaProps {

@@ -7,11 +7,11 @@ import type { DraftKey } from '../../document/drafts';
 import { type EditSession, toBaseVersion } from '../../document/edit-session';
 import { notifyRejection } from '../../publishing/request-notices';
 import { formatInstanceCount, InstanceCount } from '../../shell/connected-instances';
-import { type Project, useProjectFamily } from '../../shell/family';
+import { type Project, useProjectFamily } from '../../shell/project-family';
 import { PublishButton } from '../../shell/publish-button';
 import { environmentNameOf } from '../../ui/environment';
 import { PromoteConfig } from './promote-config';
-import { type SeenVersion, rollBack, buildPublishRequest } from './publication';
+import { type SeenVersion, rollBack, buildPublishRequest } from './publish-config';
 
 /** Shows how many connected instances have applied a change. */
 function RolloutStatus({ projectId, index }: { projectId: string; index: number }) {
@@ -51,9 +51,7 @@ export const notifyPublished = (
   before: SeenVersion,
   rolledBackTo?: number,
 ): void =>
-  publications.set(
-    new Map(publications.get()).set(idOf(publishedConfig), { publishedConfig, before, rolledBackTo }),
-  );
+  publications.set(new Map(publications.get()).set(idOf(publishedConfig), { publishedConfig, before, rolledBackTo }));
 
 function dismissPublication(draftKey: DraftKey): void {
   const others = new Map(publications.get());

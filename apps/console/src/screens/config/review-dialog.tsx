@@ -11,7 +11,7 @@ import { PublishActions } from '../../publishing/publish-actions';
 import { PlaintextWarning } from '../../secrets/plaintext-warning';
 import { ChangeList, formatChangePath, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
-import { buildPublishRequest, type Publication, publishText } from './publication';
+import { buildPublishRequest, type Publication, publishText } from './publish-config';
 import { notifyPublished } from './published-version';
 
 /** Publishes the draft. While the write is being retried, `retryReason` holds the reason. */
@@ -28,7 +28,8 @@ function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: Ed
       notifyPublished(published, currentSchema);
     },
     // Another user published first. Fetch their version, so that the page can offer a merge.
-    onError: (error) => hasCode(error, 'version-conflict') && queryClient.invalidateQueries(configQuery(projectId, key)),
+    onError: (error) =>
+      hasCode(error, 'version-conflict') && queryClient.invalidateQueries(configQuery(projectId, key)),
   });
   return { publish, retryReason };
 }

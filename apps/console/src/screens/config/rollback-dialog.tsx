@@ -13,7 +13,7 @@ import { QueryView } from '../../ui/query-view';
 import { ChangeList, isSchemaChanged, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
 import { UserText } from '../../ui/user-text';
-import { rollBack, buildPublishRequest } from './publication';
+import { rollBack, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
 
 interface RollbackDialogProps {

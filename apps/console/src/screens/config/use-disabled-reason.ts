@@ -1,7 +1,7 @@
 import { useWriteDisabledReason } from '../../api/node-health';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
-import type { DraftState } from './use-editing';
+import type { DraftState } from './use-draft-state';
 
 /** The edit bar renders this reason as a link to the newer-version notice, which may be scrolled out of view. */
 export const newerVersionReason = 'Merge the newer version first';

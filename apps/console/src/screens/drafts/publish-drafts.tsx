@@ -12,7 +12,7 @@ import { changesBetween } from '../../json/json-changes';
 import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
 import { PublishActions } from '../../publishing/publish-actions';
-import { useProjectFamily } from '../../shell/family';
+import { useProjectFamily } from '../../shell/project-family';
 import { ChangeList } from '../../ui/change-list';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { TextLink } from '../../ui/links';

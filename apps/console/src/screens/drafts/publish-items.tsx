@@ -60,13 +60,7 @@ const pageSize = 50;
 const maxProjects = 3;
 
 /** Previews config changes across projects, and publishes the selected ones atomically. */
-export function PublishItems({
-  queryKey,
-  fetchProposal,
-  emptyMessage,
-  intro,
-  ...props
-}: PublishItemsProps) {
+export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...props }: PublishItemsProps) {
   const query = useQuery({
     queryKey: ['proposal', ...queryKey],
     staleTime: 0,

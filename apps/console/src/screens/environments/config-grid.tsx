@@ -2,7 +2,7 @@ import { shorten } from '@config-guardian/values';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { memo } from 'react';
 import { formatSecretReferences } from '../../json/secret-references';
-import type { Project } from '../../shell/family';
+import type { Project } from '../../shell/project-family';
 import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
 import { formatPointer } from '../../ui/change-list';

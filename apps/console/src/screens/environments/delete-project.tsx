@@ -7,7 +7,7 @@ import { projectPermissionsQuery, queryClient } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import type { Project } from '../../shell/family';
+import type { Project } from '../../shell/project-family';
 import { notifySuccess } from '../../ui/notices';
 import { toRestorableProject } from '../projects/deleted-project';
 

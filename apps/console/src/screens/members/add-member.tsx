@@ -39,7 +39,10 @@ export function AddMember({ projectId }: { projectId: string }) {
       return grantRole(projectId, member);
     },
     {
-      invalidates: [['project', projectId, 'roles'], ...manageableEnvironments.map(({ id }) => ['project', id, 'roles'])],
+      invalidates: [
+        ['project', projectId, 'roles'],
+        ...manageableEnvironments.map(({ id }) => ['project', id, 'roles']),
+      ],
       successMessage: ({ email: added }) => `Added ${added} as a member.`,
       onDone: () => {
         setEmail('');

@@ -67,7 +67,10 @@ function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
           body: { role },
         }),
       ),
-    { invalidates: [['project', projectId]], successMessage: ({ group, role }) => `Group ${group} now has the ${role} role.` },
+    {
+      invalidates: [['project', projectId]],
+      successMessage: ({ group, role }) => `Group ${group} now has the ${role} role.`,
+    },
   );
   const remove = useChange(
     (group: string, header) =>

@@ -84,7 +84,9 @@ export function MembersScreen() {
                         value={role}
                         allowDeselect={false}
                         w={248}
-                        onChange={(next) => next && changeRole.mutate({ userId, role: next as Role, previousRole: role })}
+                        onChange={(next) =>
+                          next && changeRole.mutate({ userId, role: next as Role, previousRole: role })
+                        }
                       />
                     ) : (
                       role

@@ -18,7 +18,10 @@ export function SaveSchema({ generated, onSaved, onBack }: SaveSchemaProps) {
   const save = useChange(
     (_input: undefined, header) =>
       dataOf(
-        api.POST('/v1/schemas', { params: { header }, body: { name, ...toOwnerField(owner), content: new JsonText(text) } }),
+        api.POST('/v1/schemas', {
+          params: { header },
+          body: { name, ...toOwnerField(owner), content: new JsonText(text) },
+        }),
       ),
     {
       invalidates: [['schemas']],

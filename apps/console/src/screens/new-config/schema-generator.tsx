@@ -103,7 +103,13 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
           values={previewValues}
           onTabChange={setSearch}
         />
-        {children({ name, text, owner, disabledReason, onSaved: (saved) => editSession.markPublished(toBaseVersion(saved)) })}
+        {children({
+          name,
+          text,
+          owner,
+          disabledReason,
+          onSaved: (saved) => editSession.markPublished(toBaseVersion(saved)),
+        })}
       </Stack>
     </Screen>
   );

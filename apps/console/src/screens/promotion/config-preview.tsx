@@ -92,12 +92,7 @@ const RejectionReasons = ({ item }: { readonly item: Pick<Item, 'errors'> }) => 
 );
 
 /** One config in a preview: its changes, its schema and any validation errors. */
-export function ConfigPreview({
-  item,
-  isSelected,
-  onSelect,
-  isLocked = false,
-}: ConfigPreviewProps) {
+export function ConfigPreview({ item, isSelected, onSelect, isLocked = false }: ConfigPreviewProps) {
   const { key, operation } = item;
   const name = (
     <>

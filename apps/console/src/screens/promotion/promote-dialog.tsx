@@ -11,7 +11,7 @@ import { useDrafts } from '../../document/drafts';
 import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
 import { undoChangesets } from '../../publishing/undo-changesets';
-import type { ProjectFamily, Project } from '../../shell/family';
+import type { ProjectFamily, Project } from '../../shell/project-family';
 import { formatPointer } from '../../ui/change-list';
 import { environmentNameOf } from '../../ui/environment';
 import { NoteInput } from '../../ui/note-input';

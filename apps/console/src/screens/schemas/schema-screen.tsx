@@ -29,7 +29,7 @@ import '../config/config.css';
 import { NewerVersion } from '../config/newer-version';
 import { ChangeOwner } from './change-owner';
 import { DeleteSchema } from './delete-schema';
-import { SchemaImpact, noImpact } from './impact';
+import { SchemaImpact, noImpact } from './schema-impact';
 import { OwnerName } from './owner-name';
 import { useSchemaPermissions } from './owners';
 import { SchemaVersions } from './schema-versions';
@@ -43,11 +43,7 @@ export function SchemaScreen() {
 
 function SchemaLoader({ schemaId }: { schemaId: string }) {
   const { data, error, refetch } = useQuery(schemaQuery(schemaId));
-  const {
-    editSession,
-    draft,
-    ...session
-  } = useEditSession({ projectId: 'schemas', key: schemaId }, data, (version) =>
+  const { editSession, draft, ...session } = useEditSession({ projectId: 'schemas', key: schemaId }, data, (version) =>
     queryClient.fetchQuery(schemaVersionQuery(schemaId, version)),
   );
   const orphanedDraft = draft && <OrphanedDraft draft={draft} onDiscard={session.discardDraft} />;

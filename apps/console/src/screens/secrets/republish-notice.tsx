@@ -5,7 +5,7 @@ import { notifyRejection } from '../../publishing/request-notices';
 import { PublishButton } from '../../shell/publish-button';
 import { notifySuccess } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
-import { publishText, buildPublishRequest } from '../config/publication';
+import { publishText, buildPublishRequest } from '../config/publish-config';
 
 interface RepublishNoticeProps {
   readonly projectId: string;

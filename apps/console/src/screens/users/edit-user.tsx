@@ -27,7 +27,12 @@ export function EditUser({ user, onClose }: EditUserProps) {
   const updateUser = useChange(
     (_input: undefined, header) =>
       dataOf(api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body })),
-    { invalidates: [['users'], ['me']], successMessage: () => `Updated ${email}.`, onDone: onClose, showsErrorsInline: true },
+    {
+      invalidates: [['users'], ['me']],
+      successMessage: () => `Updated ${email}.`,
+      onDone: onClose,
+      showsErrorsInline: true,
+    },
   );
   return (
     <FormDialog

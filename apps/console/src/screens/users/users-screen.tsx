@@ -164,7 +164,12 @@ function CreateUser({ onClose }: { onClose: () => void }) {
   const create = useChange(
     (_input: undefined, header) =>
       dataOf(api.POST('/v1/users', { params: { header }, body: { email, password, isAdmin, ...(name && { name }) } })),
-    { invalidates: [['users']], successMessage: (user) => `${user.email} can sign in now.`, onDone: onClose, showsErrorsInline: true },
+    {
+      invalidates: [['users']],
+      successMessage: (user) => `${user.email} can sign in now.`,
+      onDone: onClose,
+      showsErrorsInline: true,
+    },
   );
   return (
     <FormDialog

@@ -57,7 +57,10 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}';
   const setEnabled = useChange(
     (next: boolean, header) => dataOf(api.PATCH(route, { params: { path, header }, body: { enabled: next } })),
-    { invalidates: affectedQueryKeys, successMessage: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.') },
+    {
+      invalidates: affectedQueryKeys,
+      successMessage: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.'),
+    },
   );
   const sendTestEvent = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/test`, { params: { path, header } })),

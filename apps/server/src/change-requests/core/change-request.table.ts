@@ -4,10 +4,10 @@ import type { ProjectEntity } from '../../projects/project.entity';
 import { projects } from '../../projects/projects.table';
 import { ChangeRequestEntity } from './change-request.entity';
 import { ClosedRequestEntity } from './closed-request.entity';
-import { TemporaryChangeEntity } from './ending-change.entity';
+import { TemporaryChangeEntity } from './temporary-change.entity';
 import { RequestEventEntity } from './request-event.entity';
 import { RequestProjectEntity } from './request-project.entity';
-import { RequestTimerEntity } from './request-time.entity';
+import { RequestTimerEntity } from './request-timer.entity';
 import { UndoableChangeEntity } from './undoable-change.entity';
 
 export const changeRequests = defineTable<ChangeRequestEntity>()({

@@ -13,7 +13,10 @@ function compileTrust(trustProxy: Exclude<TrustProxy, false>): TrustPredicate {
 /**
  * Equivalent to Express's `request.secure`: whether the client used TLS, either to this process or to a trusted proxy.
  */
-export function createSecureRequestCheck(trustProxy: TrustProxy, isTls: boolean): (request: IncomingMessage) => boolean {
+export function createSecureRequestCheck(
+  trustProxy: TrustProxy,
+  isTls: boolean,
+): (request: IncomingMessage) => boolean {
   if (trustProxy === false) return () => isTls;
   const isTrusted = compileTrust(trustProxy);
   return ({ headers, socket }) => {

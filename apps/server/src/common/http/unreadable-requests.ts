@@ -6,7 +6,7 @@ import type { PinoLogger } from 'nestjs-pino';
 import { Rejected } from '../problems/rejected';
 import { problemDocument } from './problem-details.filter';
 import { requestIdOf } from './request-id';
-import { drainBodyBeforeEnd } from './unfinished-requests';
+import { drainBodyBeforeEnd } from './drain-request-body';
 import { plainHeaders } from './middleware/security-headers.middleware';
 
 /** A socket with the response that Node is currently sending on it, if any. */

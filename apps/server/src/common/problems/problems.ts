@@ -2,7 +2,7 @@ import { conflictProblems } from './conflict.problems';
 import type { Problem } from './problem';
 import { requestProblems } from './request.problems';
 import { serverProblems } from './server.problems';
-import { unprocessableProblems } from './unacceptable.problems';
+import { unprocessableProblems } from './unprocessable.problems';
 
 /**
  * Every problem that the API can return, with its HTTP status, title and explanation. The catalogue is served at

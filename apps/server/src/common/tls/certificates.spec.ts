@@ -1,5 +1,5 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { aCertificateAuthority } from '../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../libs/raft-node/test/test-certificates';
 import { parseSettings } from '../settings/settings';
 import { Certificates, requireValidPeerCertificate } from './certificates';
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, renameSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { aCertificateAuthority } from '../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../libs/raft-node/test/test-certificates';
 import { eventually } from '../../../../../test/support/eventually';
 import type { KeyPair } from './key-pair';
 import { ReloadingKeyPair } from './reloading-key-pair';

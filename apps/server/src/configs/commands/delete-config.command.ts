@@ -5,7 +5,13 @@ import type { OptionalNote } from '../../consensus/command-note';
 import { projectRole } from '../../roles/roles.permissions';
 import type { BaseVersionField } from '../config-base.rules';
 import { configDeleted } from '../config.events';
-import { appendRevision, configSubject, requireConfig, requireConfigPrecondition, withEmergencyNote } from '../config.rules';
+import {
+  appendRevision,
+  configSubject,
+  requireConfig,
+  requireConfigPrecondition,
+  withEmergencyNote,
+} from '../config.rules';
 import { configs, configTombstones } from '../configs.table';
 
 export interface DeleteConfig extends Precondition, OptionalNote, BaseVersionField, EmergencyFields {

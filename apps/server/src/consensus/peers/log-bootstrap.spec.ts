@@ -34,7 +34,10 @@ describe('LogBootstrap without data, peers or a cluster to join', () => {
   let readiness: Readiness;
   const startup = new AbortController();
   const find = () =>
-    new LogBootstrap(one.environment, one.network, readiness, logger).findInitialLog(join(directory.path, 'log'), startup.signal);
+    new LogBootstrap(one.environment, one.network, readiness, logger).findInitialLog(
+      join(directory.path, 'log'),
+      startup.signal,
+    );
 
   beforeEach(async () => {
     one = await aNode('node-1');

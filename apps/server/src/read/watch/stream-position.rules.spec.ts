@@ -37,5 +37,7 @@ describe('parseAppliedIndex', () => {
     ['43', 42],
     ['all', 42],
     [['1', '2'], 42],
-  ])('parses %j as %i for a client at position 42', (header, applied) => expect(parseAppliedIndex(header, 42)).toBe(applied));
+  ])('parses %j as %i for a client at position 42', (header, applied) =>
+    expect(parseAppliedIndex(header, 42)).toBe(applied),
+  );
 });

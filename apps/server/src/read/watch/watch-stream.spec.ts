@@ -58,7 +58,7 @@ function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
         await node.confirm();
         return index > node.applied;
       },
-      projectChunks: () => node.project(),
+      projectChunks: () => node.projectChunks(),
       isAuthorized: () => node.isAuthorized,
       onSlowClientClosed: () => (node.slowClientCloses += 1),
     },
@@ -101,7 +101,7 @@ describe('WatchStream', () => {
     stream.wake();
     expect(ids()).toEqual([2, 3]);
     node.ring.add(4, 'p', { key: 'k', version: 4, content: '{"$secret":"db"}', resolved: null });
-    node.project = () => reject('secrets-key-missing');
+    node.projectChunks = () => reject('secrets-key-missing');
     stream.wake();
     expect([ids(), client.writableEnded]).toEqual([[2, 3], true]);
   });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { setImmediate as turn } from 'node:timers/promises';
 import { addConfig, addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/config-machine';
-import { ReadFeedFixture, keys, testApiKeys } from '../../../../../test/support/fed-workers';
+import { ReadFeedFixture, keys, testApiKeys } from '../../../../../test/support/read-feed-fixture';
 import type { MachineWithLog } from '../../../../../test/support/state-machine';
 import { createConfig } from '../../configs/commands/create-config.command';
 import { deleteConfig } from '../../configs/commands/delete-config.command';

@@ -44,7 +44,8 @@ export class WorkerChannel {
       });
     }
     this.socket.write(bytes);
-    if (this.socket.writableLength > (this.options.maxUnsentBytes ?? defaultMaxUnsentBytes)) this.options.onBacklogExceeded();
+    if (this.socket.writableLength > (this.options.maxUnsentBytes ?? defaultMaxUnsentBytes))
+      this.options.onBacklogExceeded();
   }
 
   /**

@@ -2,7 +2,7 @@ import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { canonicalText, isJsonArray, isJsonObject } from '@config-guardian/values';
 import { Pick } from '../../../../../test/properties/pick';
 import { cases } from '../../../../../test/support/cases';
-import { ContentValidator } from '../../../../../test/support/schemas-to-try';
+import { ContentValidator } from '../../../../../test/support/sample-schemas';
 import { Rejected } from '../../common/problems/rejected';
 import type { Draft } from './validation.types';
 import { isWiderSchema } from './wider-schema';

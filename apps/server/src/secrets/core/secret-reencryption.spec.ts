@@ -1,6 +1,6 @@
 import type { PinoLogger } from 'nestjs-pino';
 import { aConfigMachine, consensusOf, root } from '../../../../../test/support/config-machine';
-import { secretsOf } from '../../../../../test/support/machine-secrets';
+import { secretsOf } from '../../../../../test/support/secret-services';
 import { newestClusterVersion } from '../../common/release';
 import { kidOf } from '../../common/string-cipher';
 import { putSecret } from '../commands/put-secret.command';

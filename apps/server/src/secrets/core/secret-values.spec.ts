@@ -1,5 +1,5 @@
 import { addSchema, aConfigMachine, consensusOf, root } from '../../../../../test/support/config-machine';
-import { secretsKeys, secretsOf } from '../../../../../test/support/machine-secrets';
+import { secretsKeys, secretsOf } from '../../../../../test/support/secret-services';
 import { createConfig } from '../../configs/commands/create-config.command';
 import { putSecret } from '../commands/put-secret.command';
 import { configs } from '../../configs/configs.table';

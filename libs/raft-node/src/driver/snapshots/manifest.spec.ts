@@ -1,5 +1,5 @@
 import { decodeManifest, encodeManifest } from './manifest';
-import { decodePart, encodePart } from './parts';
+import { decodePart, encodePart } from './snapshot-protocol';
 
 describe('snapshot manifest', () => {
   const manifest = { id: '0'.repeat(32), nodeId: 'n1', files: [{ name: 'current', size: 1, sha256: 'x' }] };

@@ -7,7 +7,7 @@ import type { Transport } from '../../transport/transport';
 import { PeerError } from '../../transport/transport';
 import type { Manifest, ManifestFile } from './manifest';
 import { HISTORY_FILE } from './manifest';
-import { decodePart, sha256Of } from './parts';
+import { decodePart, sha256Of } from './snapshot-protocol';
 
 export interface SnapshotPullOptions {
   readonly manifest: Manifest;

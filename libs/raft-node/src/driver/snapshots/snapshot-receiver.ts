@@ -6,7 +6,7 @@ import type { LogConsumer } from '../../replicated-log';
 import type { Transport } from '../../transport/transport';
 import type { Manifest } from './manifest';
 import { decodeManifest } from './manifest';
-import type { SnapshotOutcome } from './parts';
+import type { SnapshotOutcome } from './snapshot-protocol';
 import { SnapshotPull } from './snapshot-pull';
 
 export interface SnapshotReceiverOptions {
@@ -165,7 +165,9 @@ export class SnapshotReceiver {
   /** If this request is lost, the sender eventually times the transfer out. */
   private request({ nodeId, id }: Manifest, method: string, fields: object): void {
     const body = Buffer.from(JSON.stringify({ id, ...fields }));
-    this.options.transport.request(nodeId, method, body, { timeoutMs: KEEPALIVE_MS, lane: 'bulk' }).catch(() => undefined);
+    this.options.transport
+      .request(nodeId, method, body, { timeoutMs: KEEPALIVE_MS, lane: 'bulk' })
+      .catch(() => undefined);
   }
 }
 

@@ -8,8 +8,8 @@ import type { StateSnapshots } from '../../state-snapshots';
 import { PeerError } from '../../transport/transport';
 import { encodeManifest } from './manifest';
 import type { ManifestFile } from './manifest';
-import type { ChunkRequest, HistoryRequest, SnapshotOutcome } from './parts';
-import { CHUNK_BYTES, encodePart, sha256Of } from './parts';
+import type { ChunkRequest, HistoryRequest, SnapshotOutcome } from './snapshot-protocol';
+import { CHUNK_BYTES, encodePart, sha256Of } from './snapshot-protocol';
 
 export interface SnapshotSenderOptions {
   readonly directory: string;
@@ -159,7 +159,10 @@ export class SnapshotSender {
     }
   }
 
-  private handleDone(from: MemberId, { id, outcome }: { readonly id: string; readonly outcome: SnapshotOutcome }): Uint8Array {
+  private handleDone(
+    from: MemberId,
+    { id, outcome }: { readonly id: string; readonly outcome: SnapshotOutcome },
+  ): Uint8Array {
     const receiver = this.receivers.get(from);
     if (receiver?.id !== id) return emptyResponse;
     this.receivers.delete(from);

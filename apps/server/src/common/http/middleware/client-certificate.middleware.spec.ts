@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { aCertificateAuthority } from '../../../../../../libs/raft-node/test/a-certificate';
+import { aCertificateAuthority } from '../../../../../../libs/raft-node/test/test-certificates';
 import { certificateEmails } from './request-gates.middleware';
 
 const ca = aCertificateAuthority('people');

@@ -1,0 +1,90 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
+import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../command-line/command';
+import { formatCount } from '../command-line/output';
+import { abortCommand } from '../command-line/command-error';
+import { hangingIndent } from '../command-line/terminal-text';
+import { requireKey } from './config-path';
+import { configUrlPath, requireConfig } from './stored-config';
+
+/**
+ * The running instances of a project's services. `lost` means that an instance disconnected without shutting down, and
+ * `refused` means that its API key is now rejected. Older servers do not send `refused`.
+ */
+export type Instances = ApiSchemas['InstancesDto'];
+
+interface Options {
+  readonly version?: number;
+  readonly timeout: number;
+}
+
+const pollIntervalMs = 500;
+
+export const waitCommand = (): Command =>
+  defineCommand('wait', 'Wait until every running instance has applied a version of a config', [
+    'cg wait checkout -p shop/production',
+    'cg wait checkout --version 12 --timeout 5m',
+  ])
+    .argument('<key>', 'Config key')
+    .option('--version <n>', 'Version to wait for; defaults to the current one', parsePositiveInteger)
+    .addOption(
+      new Option('--timeout <duration>', 'Exit with 1 after this time')
+        .argParser(parseDurationMs)
+        .default(60_000, '60s'),
+    )
+    .action(
+      withContext(async ({ api, out, currentProject, progress }, key: string, { version, timeout }: Options) => {
+        const project = await currentProject();
+        const targetVersion = version ?? (await requireConfig(api, project, requireKey(key))).version;
+        const { modIndex } = await api.get<ApiSchemas['RevisionDto']>(
+          `${configUrlPath(project, key)}/revisions/${targetVersion}`,
+        );
+        const deadline = Date.now() + timeout;
+        await progress.during(`Waiting for all instances to apply version ${targetVersion} of ${key}`, async () => {
+          for (;;) {
+            const instances = await api.get<Instances>(`/v1/projects/${project.id}/instances`);
+            const blockers = listBlockers(instances, modIndex);
+            if (blockers.length === 0)
+              return out.message(
+                hangingIndent([
+                  `All instances have version ${targetVersion} of ${key} (${formatCount(instances.items.length, 'instance')}).`,
+                  ...instances.items.flatMap(({ app, instance, refused }) =>
+                    refused ? [`${app} ${instance} will not receive further updates: its API key was rotated`] : [],
+                  ),
+                ]),
+              );
+            if (Date.now() > deadline)
+              abortCommand(
+                'differs',
+                hangingIndent([`Timed out waiting for version ${targetVersion} of ${key}:`, ...blockers]),
+              );
+            await wait(pollIntervalMs);
+          }
+        });
+      }),
+    );
+
+/**
+ * Lists the reasons why some instances may not have the version yet. An instance only counts as updated once it has
+ * reported the version.
+ */
+export function listBlockers(
+  { items, unreachableNodes, startingNodes }: Instances,
+  modIndex: number,
+): readonly string[] {
+  return [
+    ...(items.length === 0 ? ['no running instance has reported yet'] : []),
+    ...unreachableNodes.map((node) => `${node} is unreachable, so its instances are unknown`),
+    ...startingNodes.map((node) => `${node} has just started, and instances may still reconnect to it`),
+    ...items
+      .filter(({ appliedIndex, lost }) => lost || appliedIndex < modIndex)
+      .map((item) => `${item.app} ${item.instance} ${describeBlocker(item)}`),
+  ];
+}
+
+function describeBlocker({ lost, refused }: Instances['items'][number]): string {
+  if (refused) return 'is stuck on an older version: its API key was rotated, and it needs the new one';
+  return lost ? 'is lost' : 'has an older version';
+}

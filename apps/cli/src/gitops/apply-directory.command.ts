@@ -1,0 +1,202 @@
+import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
+import type { Context } from '../command-line/command';
+import { defineCommand, withContext } from '../command-line/command';
+import type { Output } from '../command-line/output';
+import { formatCount } from '../command-line/output';
+import { configUrlPath } from '../configs/stored-config';
+import { describeInstances, countBaseInstances, previewDeletion } from '../deletions/deletion-preview';
+import { remindToPromote } from '../environments/sibling-environments';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
+import type { ChangesetItem, RequestDraft } from '../change-requests/open-request';
+import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
+import { warnAboutExposedValues } from '../secrets/reference-changes';
+import { formatCommitNote } from './applied-commits';
+import type { Comparison, Difference } from './compare-directory';
+import { compareDirectory, listDifferences, describeDifferences, convertEnvValues } from './compare-directory';
+import { requireNoConflict } from './conflicts';
+import { parseDirectory, readDirectory } from './local-configs';
+import {
+  isAlreadyRequested,
+  formatMergeNote,
+  describeOrigin,
+  applyTitlePrefix,
+  withdrawEarlierRequest,
+} from './merged-commits';
+import { SchemasFile } from './schemas-file';
+import type { Step } from './plan';
+import { recordApplied, recordSent } from './record-apply';
+import { requireSafePrune } from './prune-guard';
+import type { Changeset } from './send-changeset';
+import { toChangesetItems, sendChangeset, withFileLocations } from './send-changeset';
+import { warnAboutSkippedFiles, findSkippedFiles } from './skipped-files';
+
+interface Options extends ChangeOptions {
+  readonly base?: string;
+  readonly dryRun?: true;
+  readonly prune?: true;
+}
+
+/** The changes that one run of `cg apply` sends. */
+interface ApplyPlan {
+  readonly directory: string;
+  /** The keys from the command line. Empty means all keys. */
+  readonly keys: readonly string[];
+  readonly comparison: Comparison;
+  readonly steps: readonly Step[];
+  /** The steps in the format of the API, in the same order. */
+  readonly items: readonly ChangesetItem[];
+  /** The steps as diffs, for output. */
+  readonly differences: readonly Difference[];
+}
+
+export const applyCommand = (): Command =>
+  withChangeOptions(
+    defineCommand('apply', 'Apply changes in local files to the server atomically', [
+      'cg apply configs --dry-run',
+      'cg apply configs --note "Raise the checkout timeout"',
+      '# In CI: open a change request for the last commit',
+      'cg apply configs --base HEAD~1 --prune --request',
+    ]),
+  )
+    .argument('<dir>', 'Directory with one file per config, as written by cg pull', parseDirectory)
+    .argument('[keys...]', 'Config keys to apply; defaults to all')
+    .option('--base <commit>', 'Compare against this commit instead of the last pull, for CI pipelines')
+    .option('--dry-run', 'Show and validate the changes without applying them')
+    .option('--prune', 'Delete configs whose files were removed')
+    .action(withContext(applyDirectory));
+
+async function applyDirectory(
+  context: Context,
+  directory: string,
+  keys: readonly string[],
+  options: Options,
+): Promise<void> {
+  const plan = await planApply(context, directory, keys, options);
+  if (plan.items.length === 0) return reportNoChanges(context, plan, options);
+  if (options.dryRun) return previewApply(context, plan, options);
+  const changeset = await submitApply(context, plan, options);
+  if (!changeset) return;
+  context.out.differences(changeset, describeDifferences(plan.differences));
+  recordApplied(plan.comparison, plan.steps, changeset, context.out);
+  await reportApplied(context, plan);
+}
+
+/** Compares the files with the server and decides what to send. Fails on a conflict or an unsafe `--prune`. */
+async function planApply(
+  context: Context,
+  directory: string,
+  keys: readonly string[],
+  options: Options,
+): Promise<ApplyPlan> {
+  const { api, out } = context;
+  const { base, dryRun, prune = false } = options;
+  const isRequest = opensChangeRequest(options);
+  const files = readDirectory(directory, keys);
+  const skippedFiles = findSkippedFiles(directory);
+  const hasExplicitKeys = keys.length > 0;
+  if (!hasExplicitKeys) warnAboutSkippedFiles(out, directory, skippedFiles);
+  const comparison = await compareDirectory(context, directory, files, {
+    keys,
+    base,
+    isDryRun: dryRun === true,
+    isRequest,
+  });
+  const schemas = new SchemasFile(directory);
+  if (prune) await requireSafePrune(comparison, { directory, skippedFiles, hasExplicitKeys });
+  requireNoConflict(comparison, directory, prune);
+  const selectedSteps = selectSteps(comparison, prune, out);
+  await warnAboutDeletionsInUse(context, comparison, selectedSteps);
+  const steps = await convertEnvValues(api, selectedSteps, schemas);
+  const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
+  const differences = listDifferences({
+    ...comparison,
+    plan: { ...comparison.plan, steps, outdatedKeys: [], conflicts: [] },
+  });
+  return { directory, keys, comparison, steps, items, differences };
+}
+
+async function reportNoChanges(context: Context, { comparison, items }: ApplyPlan, { dryRun }: Options): Promise<void> {
+  const { out } = context;
+  if (!dryRun) recordApplied(comparison, [], { items: [] }, out);
+  out.object({ items }, '');
+  out.message(`Nothing to change in ${comparison.project.name}.`);
+  if (!dryRun) await withdrawEarlierRequest(context, comparison.merge);
+}
+
+/** Implements `--dry-run`: the server validates the changes, and nothing is written. */
+async function previewApply({ api, out, targetFlags }: Context, plan: ApplyPlan, options: Options): Promise<void> {
+  const body = toChangesetBody(plan, options);
+  const result = await withFileLocations(plan.steps, targetFlags, () => sendChangeset(api, body));
+  out.differences(plan.differences, describeDifferences(plan.differences));
+  out.message(`Dry run: the changes are valid for ${plan.comparison.project.name}.${approvalHint(result.items)}`);
+}
+
+/** Sends the changes. Returns the applied changeset, or undefined if the changes are in a change request instead. */
+async function submitApply(context: Context, plan: ApplyPlan, options: Options): Promise<Changeset | undefined> {
+  const { directory, keys, comparison, steps, items } = plan;
+  const { merge } = comparison;
+  const { note, emergency } = options;
+  const body = toChangesetBody(plan, options);
+  if (opensChangeRequest(options) && (await isAlreadyRequested(context, merge, options))) return undefined;
+  const buildDraft = async (): Promise<RequestDraft> => ({
+    title: body.title,
+    items,
+    note: merge ? formatMergeNote(merge, note) : note,
+    ...(await describeOrigin(comparison, directory, keys)),
+  });
+  return withFileLocations(steps, context.targetFlags, () =>
+    applyOrOpenRequest(context, options, buildDraft, () => {
+      recordSent(comparison, steps);
+      return sendChangeset(context.api, { ...body, emergency });
+    }),
+  );
+}
+
+async function reportApplied(
+  context: Context,
+  { comparison: { project }, steps, items, differences }: ApplyPlan,
+): Promise<void> {
+  const { out, targetFlags } = context;
+  for (const { key, changes } of differences) warnAboutExposedValues(context, key, changes);
+  out.message(`Changed ${formatCount(items.length, 'config')} in ${project.name}.`);
+  for (const key of deletedKeys(steps))
+    out.message(`Deleted ${key} from ${project.name}. To restore it, run: cg rollback ${key}${targetFlags}`);
+  const changedKeys = items.map(({ key }) => key);
+  await remindToPromote(context, project, changedKeys);
+}
+
+function toChangesetBody(
+  { comparison: { merge }, items }: ApplyPlan,
+  { note, dryRun }: Options,
+): ApiSchemas['CreateChangesetDto'] {
+  const title = `${applyTitlePrefix}${items.map(({ key }) => key).join(', ')}`.slice(0, 200);
+  return { title, note: merge ? formatCommitNote(merge.folder.head, note) : note, dryRun, items };
+}
+
+async function warnAboutDeletionsInUse(
+  { api, out }: Context,
+  { project }: Comparison,
+  steps: readonly Step[],
+): Promise<void> {
+  for (const key of deletedKeys(steps)) {
+    const preview = await previewDeletion(api, configUrlPath(project, key));
+    const instanceCount = preview ? countBaseInstances(preview) : 0;
+    if (instanceCount > 0)
+      out.message(`${key} will be deleted from ${project.name}, but is in use by ${describeInstances(instanceCount)}.`);
+  }
+}
+
+const deletedKeys = (steps: readonly Step[]): readonly string[] =>
+  steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
+
+/** Returns the steps to send, and reports those that are skipped. */
+function selectSteps({ plan, serverConfigs }: Comparison, prune: boolean, out: Output): readonly Step[] {
+  for (const key of plan.outdatedKeys)
+    out.message(`Skipped ${key}: it was only ${serverConfigs.has(key) ? 'changed' : 'deleted'} on the server.`);
+  if (prune) return plan.steps;
+  for (const key of deletedKeys(plan.steps))
+    out.message(`The file for ${key} was removed. Use --prune to delete the config.`);
+  return plan.steps.filter(({ kind }) => kind !== 'delete');
+}

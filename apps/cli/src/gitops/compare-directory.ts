@@ -1,0 +1,186 @@
+import { isJsonObject } from '@config-guardian/values';
+import type { Change, JsonValue } from '@config-guardian/values';
+import type { Api } from '../api/api';
+import type { Context } from '../command-line/command';
+import { abortCommand } from '../command-line/command-error';
+import { hangingIndent } from '../command-line/terminal-text';
+import { findSchema } from '../configs/find-schema';
+import type { StoredConfig } from '../configs/stored-config';
+import { changesBetween, describeChanges } from '../configs/describe-changes';
+import { inferTypes, wholeContent } from '../configs/infer-types';
+import { withTypesOf } from '../files/env-file';
+import type { Project } from '../projects/find-project';
+import { AppliedCommits } from './applied-commits';
+import { CommitMergeBase } from './commit-merge-base';
+import { GitFolder } from './git-folder';
+import type { LocalConfig } from './local-configs';
+import type { MergeRange } from './merged-commits';
+import { findUnpublished } from './merged-commits';
+import type { SchemasFile } from './schemas-file';
+import type { MergeBase, Plan, Step } from './plan';
+import { createPlan } from './plan';
+import { PulledMergeBase } from './pulled-merge-base';
+import { PulledVersions } from './pulled-versions';
+
+/** The result of comparing a directory of config files with a project on the server. */
+export interface Comparison {
+  readonly project: Project;
+  /** The flags to append to suggested commands. */
+  readonly targetFlags: string;
+  readonly plan: Plan;
+  readonly files: ReadonlyMap<string, LocalConfig>;
+  readonly serverConfigs: ReadonlyMap<string, StoredConfig>;
+  /** Undefined when the base is a commit. */
+  readonly pulledVersions: PulledVersions | undefined;
+  /** The git checkout that contains the files, or the reason why there is none. */
+  readonly folder: GitFolder | string;
+  /** The commits that are being applied. Undefined when the base is the last pull. */
+  readonly merge: MergeRange | undefined;
+}
+
+export interface ComparisonOptions {
+  readonly keys?: readonly string[];
+  /** The commit that the files are based on. */
+  readonly base?: string | undefined;
+  /** In a dry run, a stale checkout is only a warning. */
+  readonly isDryRun?: boolean;
+  /**
+   * Whether the changes go into a change request, which then also includes the changes of earlier unpublished change
+   * requests.
+   */
+  readonly isRequest?: boolean;
+  /** Compare with the server at this point in time. */
+  readonly asOf?: string | undefined;
+}
+
+/** Runs a three-way comparison of the files and the server, based on the last pull or the given commit. */
+export async function compareDirectory(
+  { api, currentProject, out, targetFlags }: Pick<Context, 'api' | 'currentProject' | 'out' | 'targetFlags'>,
+  directory: string,
+  files: ReadonlyMap<string, LocalConfig>,
+  { keys = [], base, isDryRun = false, isRequest = false, asOf }: ComparisonOptions,
+): Promise<Comparison> {
+  const project = await currentProject();
+  const pulledVersions = base === undefined ? new PulledVersions(directory, project.id) : undefined;
+  const folder = await GitFolder.open(directory);
+  let mergeBase: MergeBase;
+  let merge: MergeRange | undefined;
+  if (pulledVersions) mergeBase = new PulledMergeBase(api, project, folder, pulledVersions);
+  else if (typeof folder === 'string') abortCommand('failed', `--base requires a git checkout, but ${folder}`);
+  else {
+    const onStaleCheckout = isDryRun ? (reason: string): void => out.message(reason) : undefined;
+    const earlierRequest =
+      isRequest && keys.length === 0 ? await findUnpublished(api, project, folder, onStaleCheckout) : undefined;
+    const commitBase = await CommitMergeBase.read(
+      folder,
+      earlierRequest?.base ?? base ?? '',
+      new AppliedCommits(api, project, folder, onStaleCheckout),
+    );
+    merge = { folder, base: commitBase.commit, earlierRequest };
+    mergeBase = commitBase;
+  }
+  const storedConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, {
+    include: 'content',
+    at: asOf,
+  });
+  const isSelected = (key: string): boolean => keys.length === 0 || keys.includes(key);
+  const serverConfigs = new Map(
+    storedConfigs.filter(({ key }) => isSelected(key)).map((config) => [config.key, config]),
+  );
+  const selectedFiles = new Map(
+    [...files]
+      .filter(([key]) => isSelected(key))
+      .map(([key, local]) => [key, withStoredTypes(local, serverConfigs.get(key))]),
+  );
+  const baseKeys = [...mergeBase.keys].filter(isSelected);
+  const unknownKey = keys.find((key) => !files.has(key) && !serverConfigs.has(key) && !baseKeys.includes(key));
+  if (unknownKey !== undefined)
+    abortCommand('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
+  const plan = await createPlan(selectedFiles, serverConfigs, baseKeys, mergeBase);
+  return {
+    project,
+    targetFlags,
+    plan,
+    files: selectedFiles,
+    serverConfigs,
+    pulledVersions,
+    folder,
+    merge,
+  };
+}
+
+/** A .env file only holds strings. Where the stored config has a number with the same text, use the number. */
+const withStoredTypes = (local: LocalConfig, stored: StoredConfig | undefined): LocalConfig =>
+  local.extension === 'env' && stored && isJsonObject(local.value)
+    ? { ...local, value: withTypesOf(local.value, stored.content) }
+    : local;
+
+/** Converts values from .env files to the types that the schema expects. */
+export async function convertEnvValues(
+  api: Api,
+  steps: readonly Step[],
+  schemas: SchemasFile,
+): Promise<readonly Step[]> {
+  const convertedSteps: Step[] = [];
+  for (const step of steps) {
+    if (step.kind === 'delete' || step.local.extension !== 'env') {
+      convertedSteps.push(step);
+      continue;
+    }
+    const { local } = step;
+    const stored = step.kind === 'update' ? step.stored : undefined;
+    const schema = schemas.get(local.key);
+    // If a new config has no known schema, its values remain strings.
+    const schemaId = stored?.schemaId ?? (schema === undefined ? undefined : await findSchema(api, schema));
+    const value =
+      schemaId === undefined
+        ? local.value
+        : await inferTypes(api, schemaId, local.value, wholeContent(stored?.content));
+    convertedSteps.push({ ...step, local: { ...local, value } });
+  }
+  return convertedSteps;
+}
+
+export interface Difference {
+  readonly key: string;
+  /**
+   * What `cg apply` would do on the server. `newer` means that only the server has changed, so the file is outdated.
+   */
+  readonly state: 'new' | 'changed' | 'deleted' | 'newer' | 'conflict';
+  /** The diff from the server to the file, or from the file to the server for `newer`. */
+  readonly changes: readonly Change[];
+}
+
+const diffMarkers = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
+const stateLabels: Readonly<Record<Difference['state'], string>> = {
+  new: '',
+  changed: '',
+  deleted: '  (file removed)',
+  newer: '  (changed on the server; run cg pull)',
+  conflict: '  (changed on both sides, or never pulled)',
+};
+
+export function listDifferences({ plan, files, serverConfigs }: Comparison): readonly Difference[] {
+  const toDifference = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
+    const [serverValue, localValue] = [serverConfigs.get(key)?.content, local?.value];
+    const [before, after] = state === 'newer' ? [localValue, serverValue] : [serverValue, localValue];
+    if (before !== undefined && after !== undefined) return { key, state, changes: changesBetween(before, after) };
+    const wholeValue: { before?: JsonValue; after?: JsonValue } = before === undefined ? { after } : { before };
+    return { key, state, changes: [{ pointer: '', kind: before === undefined ? 'added' : 'removed', ...wholeValue }] };
+  };
+  const states = { create: 'new', update: 'changed' } as const;
+  return [
+    ...plan.steps.map((step) =>
+      step.kind === 'delete'
+        ? toDifference(step.stored.key, 'deleted')
+        : toDifference(step.local.key, states[step.kind], step.local),
+    ),
+    ...plan.outdatedKeys.map((key) => toDifference(key, 'newer')),
+    ...plan.conflicts.map(({ key }) => toDifference(key, 'conflict')),
+  ].sort((a, b) => (a.key < b.key ? -1 : 1));
+}
+
+export const describeDifferences = (differences: readonly Difference[]): readonly string[] =>
+  differences.flatMap(({ key, state, changes }) =>
+    hangingIndent([`${diffMarkers[state]} ${key}${stateLabels[state]}`, ...describeChanges(changes)], 4),
+  );

@@ -1,0 +1,66 @@
+import { jsonText } from '@config-guardian/values';
+import { formatShortValue, formatShortValuePair } from '../command-line/output';
+import { quoteForShell } from '../command-line/shell-quoting';
+import { abortCommand } from '../command-line/command-error';
+import type { Comparison } from './compare-directory';
+import type { Conflict } from './plan';
+import { backupDirectory } from './backups';
+
+/** Fails if there are conflicts, describing each one and how to resolve it. */
+export function requireNoConflict(
+  { plan, pulledVersions, project, targetFlags }: Comparison,
+  directory: string,
+  prune: boolean,
+): void {
+  // Without --prune, configs without a file are left alone, so they cannot conflict.
+  const conflicts = plan.conflicts.filter(({ local }) => prune || local);
+  if (conflicts.length === 0) return;
+  const keys = conflicts.map(({ key }) => key).join(' ');
+  const reason = pulledVersions
+    ? `changed in ${project.name} since the last pull, or never pulled.`
+    : `the content in ${project.name} matches neither the base nor the files.`;
+  const locationHint = pulledVersions ? '' : 'in a local clone ';
+  abortCommand('differs', [
+    `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff\` for details. To take ` +
+      `the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
+      `${directory} ${keys} --force${targetFlags}`,
+    ...conflicts.flatMap((conflict) => describeConflict(conflict, targetFlags)),
+    ...(pulledVersions ? [] : ['Then commit the resolution. The next run continues from that commit.']),
+  ]);
+}
+
+/** Describes both sides of a conflict, and how to keep the local one. */
+export function describeConflict(
+  { key, local, stored, conflictingPaths }: Conflict,
+  targetFlags: string,
+): readonly string[] {
+  if (!local)
+    return [
+      `The file for ${key} was removed, but the config has since changed on the server. To delete it anyway, ` +
+        `run: cg delete ${key} --yes${targetFlags}`,
+    ];
+  if (!stored)
+    return [
+      `${key} was deleted on the server. To recreate it, run: cg set ${key} -f ${local.path} --schema NAME${targetFlags}`,
+    ];
+  if (!conflictingPaths)
+    return [
+      `Cannot tell which version of ${key} is newer. To keep yours: cg set ${key} -f ${local.path}${targetFlags}`,
+    ];
+  return conflictingPaths.map(({ pointer, value, parentValue }) => {
+    const [localText, serverText] =
+      value === undefined || parentValue === undefined
+        ? [value, parentValue].map((side) => (side === undefined ? 'nothing' : formatShortValue(side)))
+        : formatShortValuePair(value, parentValue);
+    const path = pointer === '' ? key : `${key}#${pointer}`;
+    const text = value === undefined ? undefined : jsonText(value);
+    const keepHint =
+      text === undefined
+        ? ''
+        : ` To keep yours: cg set ${quoteForShell(path)} ${text.length > maxInlineValueLength ? 'VALUE' : quoteForShell(text)}${targetFlags}`;
+    return `${path} is ${localText} in the file, but ${serverText} on the server.${keepHint}`;
+  });
+}
+
+/** Longer values are not included in a suggested command. */
+const maxInlineValueLength = 120;

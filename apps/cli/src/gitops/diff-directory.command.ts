@@ -1,0 +1,39 @@
+import { existsSync } from 'node:fs';
+import type { Command } from 'commander';
+import { defineCommand, withContext } from '../command-line/command';
+import { exitCodes, abortCommand } from '../command-line/command-error';
+import { compareDirectory, listDifferences, describeDifferences, convertEnvValues } from './compare-directory';
+import { parseDirectory, readDirectory } from './local-configs';
+import { SchemasFile } from './schemas-file';
+import { warnAboutSkippedFiles, findSkippedFiles } from './skipped-files';
+
+export const diffCommand = (): Command =>
+  defineCommand('diff', 'Compare local files with the server. Exits with 1 if they differ', [
+    'cg diff configs',
+    '# In CI: show what a branch would change',
+    'cg diff configs --base origin/main',
+  ])
+    .argument('<dir>', 'Directory with one file per config, as written by cg pull', parseDirectory)
+    .argument('[keys...]', 'Config keys to compare; defaults to all')
+    .option('--base <commit>', 'Compare against this commit instead of the last pull')
+    .action(
+      withContext(async (context, directory: string, keys: readonly string[], { base }: { readonly base?: string }) => {
+        if (!existsSync(directory) && keys.length > 0 && keys.every((key) => /^\d+$/.test(key)))
+          abortCommand(
+            'failed',
+            `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`,
+          );
+        const comparison = await compareDirectory(context, directory, readDirectory(directory, keys), {
+          keys,
+          base,
+          isDryRun: true,
+        });
+        if (keys.length === 0) warnAboutSkippedFiles(context.out, directory, findSkippedFiles(directory));
+        const steps = await convertEnvValues(context.api, comparison.plan.steps, new SchemasFile(directory));
+        const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } });
+        if (differences.length > 0) process.exitCode = exitCodes.differs;
+        else context.out.message(`No differences from ${comparison.project.name}.`);
+        if (differences.length > 0 || context.out.format === 'json')
+          context.out.differences(differences, describeDifferences(differences));
+      }),
+    );

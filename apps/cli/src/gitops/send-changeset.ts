@@ -1,0 +1,113 @@
+import { jsonText, tokensOf } from '@config-guardian/values';
+import type { InputError } from '../api/api-error';
+import type { Api } from '../api/api';
+import type { ApiSchemas } from '../api/api-schemas';
+import { ApiError } from '../api/api-error';
+import { formatCount } from '../command-line/output';
+import { abortCommand } from '../command-line/command-error';
+import { findSchema } from '../configs/find-schema';
+import type { ChangesetItem } from '../change-requests/open-request';
+import { isApprovalError } from '../change-requests/open-request';
+import { fileFormats } from '../files/file-formats';
+import { yamlFile } from '../files/yaml-file';
+import { missingSecretHints } from '../secrets/missing-secrets';
+import type { SchemasFile } from './schemas-file';
+import type { Step } from './plan';
+
+/** The response to a changeset. Only the items of a dry run have `errors`. */
+export interface Changeset {
+  readonly items: readonly ChangesetResultItem[];
+}
+
+type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] & Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors'>>;
+
+/** The server's limits for one changeset (docs/guides/changesets.md). */
+const limits = { items: 200, bytes: 4_500_000 };
+
+export async function toChangesetItems(
+  api: Api,
+  projectId: string,
+  steps: readonly Step[],
+  schemas: SchemasFile,
+): Promise<readonly ChangesetItem[]> {
+  requireSchemas(steps, schemas);
+  const items: ChangesetItem[] = [];
+  const schemaIds = new Map<string, string>();
+  for (const step of steps) {
+    if (step.kind === 'delete') {
+      const { key, version: expectedVersion } = step.stored;
+      items.push({ projectId, key, operation: 'delete', expectedVersion });
+      continue;
+    }
+    const { key, value: content } = step.local;
+    const stored = step.kind === 'update' ? step.stored : undefined;
+    const schema = stored ? '' : (schemas.get(key) ?? '');
+    const schemaId = stored?.schemaId ?? schemaIds.get(schema) ?? (await findSchema(api, schema));
+    if (!stored) schemaIds.set(schema, schemaId);
+    const change = { projectId, key, content };
+    if (stored) items.push({ ...change, operation: 'update', expectedVersion: stored.version });
+    else items.push({ ...change, operation: 'create', schemaId });
+  }
+  const bytes = items.reduce((sum, item) => sum + Buffer.byteLength(jsonText(item)), 0);
+  if (items.length > limits.items || bytes > limits.bytes)
+    abortCommand(
+      'failed',
+      `Cannot apply ${items.length} configs (${bytes} bytes) at once: the limit is ${limits.items} configs and ` +
+        `${limits.bytes} bytes. Nothing was sent. Apply them in batches: cg apply DIR KEY...`,
+    );
+  return items;
+}
+
+/** Fails if a new config has no schema, and prints the lines to add to the schemas file. */
+function requireSchemas(steps: readonly Step[], schemas: SchemasFile): void {
+  const created = steps.flatMap((step) => (step.kind === 'create' ? [step.local] : []));
+  const withoutSchema = created.filter(({ key }) => schemas.get(key) === undefined);
+  const [first] = withoutSchema;
+  if (!first) return;
+  const [subject, pronoun] =
+    withoutSchema.length === 1
+      ? [`${first.path} is a new config`, 'it']
+      : [`${first.path} and ${formatCount(withoutSchema.length - 1, 'other file')} are new configs`, 'them'];
+  abortCommand('differs', [
+    `${subject}. Specify the schema for ${pronoun} in ${schemas.path}:`,
+    ...yamlFile
+      .write(Object.fromEntries(withoutSchema.map(({ key }) => [key, 'NAME'])))
+      .trimEnd()
+      .split('\n'),
+    'Run `cg schema list` to see the schemas. To skip files, list only the keys to apply: cg apply DIR KEY...',
+  ]);
+}
+
+export const sendChangeset = (api: Api, request: ApiSchemas['CreateChangesetDto']): Promise<Changeset> =>
+  api.change('POST', '/v1/changesets', request);
+
+/**
+ * Runs `send`, which sends the steps as a changeset or change request. If the server rejects the steps, nothing was
+ * changed, and the command fails with the file and line of every error.
+ */
+export async function withFileLocations<Result extends Changeset | undefined>(
+  steps: readonly Step[],
+  targetFlags: string,
+  send: () => Promise<Result>,
+): Promise<Result> {
+  const result = await send().catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.errors.length === 0) throw error;
+    return abortCommand(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, targetFlags));
+  });
+  // Only a dry run returns errors in its items.
+  const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isApprovalError(error)) ?? [];
+  return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
+}
+
+function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
+  const lines = errors.map(({ pointer = '', message }) => {
+    const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
+    const step = steps[Number(index)];
+    if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
+    const { path, extension, file } = step.local;
+    if (field !== 'content') return `${path}: ${message}`;
+    const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
+    return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${location} ${message}`;
+  });
+  return [...lines, ...missingSecretHints(errors, targetFlags), 'Nothing was changed.'];
+}

@@ -1,0 +1,115 @@
+import type { ApiSchemas } from '../../api/client';
+import { api, dataOf } from '../../api/client';
+import { retryWrite } from '../../api/retry-write';
+import { configQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
+import type { ChangeRequestInput } from '../../api/change-requests';
+import type { BaseVersion } from '../../document/edit-session';
+import type { DraftKey } from '../../document/drafts';
+import { JsonText } from '../../json/json-text';
+import { truncateTitle } from '../../publishing/request-notices';
+
+type Config = ApiSchemas['ConfigDto'];
+/** A version that the user has seen. */
+export type SeenVersion = Pick<BaseVersion, 'version' | 'text'>;
+
+export interface Publication {
+  readonly text: string;
+  readonly note: string;
+  /** If absent, the config keeps its schema. */
+  readonly schemaId?: string;
+  /** The reason for bypassing approval. */
+  readonly emergency?: string | undefined;
+}
+
+/** Builds a change request that makes the same change as `publishText`. */
+export const buildPublishRequest = (
+  { projectId, key }: DraftKey,
+  expectedVersion: number,
+  { text, note, schemaId }: Publication,
+  title: string,
+): ChangeRequestInput => ({
+  title: truncateTitle(title),
+  note: note || null,
+  items: [
+    {
+      projectId,
+      key,
+      operation: 'update',
+      expectedVersion,
+      content: new JsonText(text),
+      ...(schemaId && { schemaId }),
+    },
+  ],
+});
+
+/** Puts a new version in the cache, so that all screens show it immediately. */
+function cacheConfig(published: Config): Config {
+  const { projectId, key } = published;
+  queryClient.setQueryData(configQuery(projectId, key).queryKey, published);
+  for (const kind of ['configs', 'revisions'])
+    void queryClient.invalidateQueries({ queryKey: ['project', projectId, kind] });
+  return published;
+}
+
+/** Publishes a new version, but only if the current version is still `expectedVersion`. */
+export async function publishText(
+  { projectId, key }: DraftKey,
+  expectedVersion: number,
+  { text, note, schemaId, emergency }: Publication,
+  onRetry?: (reason: string) => void,
+): Promise<Config> {
+  const optionalFields = { ...(schemaId && { schemaId }), ...(note && { note }), ...(emergency && { emergency }) };
+  const body = { content: new JsonText(text), expectedVersion, ...optionalFields };
+  const write = (header: { readonly 'Idempotency-Key': string }) =>
+    dataOf(api.PUT('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key }, header }, body }));
+  return cacheConfig(await retryWrite(write, onRetry));
+}
+
+const formatRestoreNote = (version: number): string => `Restored from version ${version}`;
+
+/** Republishes an earlier version. For administrators this includes its schema; for editors, only the values. */
+export async function rollBack(
+  current: Config,
+  { version, text }: SeenVersion,
+  note: string,
+  emergency?: string,
+): Promise<Config> {
+  const { projectId, key, version: expectedVersion } = current;
+  const access = await queryClient.fetchQuery(projectPermissionsQuery(projectId));
+  if (!access.permissions.includes('config.rollback'))
+    return publishText(current, expectedVersion, { text, note: note || formatRestoreNote(version), emergency });
+  const optionalFields = { ...(note && { note }), ...(emergency && { emergency }) };
+  const body = { targetVersion: version, expectedVersion, withSchema: true, ...optionalFields };
+  return cacheConfig(
+    await retryWrite((header) =>
+      dataOf(
+        api.POST('/v1/projects/{projectId}/configs/{key}/rollback', {
+          params: { path: { projectId, key }, header },
+          body,
+        }),
+      ),
+    ),
+  );
+}
+
+type DeletedConfig = Pick<Config, 'projectId' | 'key' | 'schemaId' | 'version' | 'content'>;
+
+export const buildRestoreRequest = ({
+  projectId,
+  key,
+  schemaId,
+  version,
+  content,
+}: DeletedConfig): ChangeRequestInput => ({
+  title: truncateTitle(`Restore ${key}`),
+  note: formatRestoreNote(version),
+  items: [{ projectId, key, operation: 'create', schemaId, content: new JsonText(content.text) }],
+});
+
+/** Recreates a deleted config with its last content. Its history continues. */
+export async function recreateConfig({ projectId, key, schemaId, version, content }: DeletedConfig): Promise<Config> {
+  const body = { key, schemaId, content: new JsonText(content.text), note: formatRestoreNote(version) };
+  const write = (header: { readonly 'Idempotency-Key': string }) =>
+    dataOf(api.POST('/v1/projects/{projectId}/configs', { params: { path: { projectId }, header }, body }));
+  return cacheConfig(await retryWrite(write));
+}

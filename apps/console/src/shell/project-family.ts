@@ -1,0 +1,58 @@
+import { useQueries, useQuery } from '@tanstack/react-query';
+import type { ApiSchemas } from '../api/client';
+import { byEnvironment, environmentsQuery, currentUserQuery, projectQuery } from '../api/queries';
+import { stageOf } from '../ui/environment';
+
+export type Project = ApiSchemas['ProjectDto'];
+
+/** A base project and its environments, which the user can switch between. */
+export interface ProjectFamily {
+  readonly current: Project;
+  readonly parent: Project | undefined;
+  /** The projects in the family that the user can open, base project first. */
+  readonly accessible: readonly Project[];
+  /** Environments that the user can see by name but cannot open. */
+  readonly inaccessible: readonly Project[];
+  /** Whether there are any environments. If not, no environment badge is needed. */
+  readonly hasEnvironments: boolean;
+}
+
+const stageRank = (project: Project): number => (project.parentId === null ? 0 : stageOf(project) || 0.5);
+/** Base project first, then environments with no recognizable stage, then the stages up to production. */
+const byStage = (a: Project, b: Project): number => stageRank(a) - stageRank(b);
+
+/**
+ * Loads the family of a project. Only admins of the base project can list all its environments; other users see only
+ * the environments in which they have a role.
+ */
+export function useProjectFamily(projectId: string | undefined): ProjectFamily | undefined {
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const { data: current } = useQuery({ ...projectQuery(projectId ?? ''), enabled: projectId !== undefined });
+  const parentId = current && (current.parentId ?? current.id);
+  const parentRole = currentUser?.roles.find((role) => role.projectId === parentId);
+  const canReadParent = parentId !== undefined && (currentUser?.isAdmin === true || parentRole !== undefined);
+  const canListEnvironments = parentId !== undefined && (currentUser?.isAdmin === true || parentRole?.role === 'admin');
+  const environmentRoles = canListEnvironments
+    ? []
+    : (currentUser?.roles ?? []).filter((role) => role.parentId === parentId && parentId);
+  const { data: parent, isLoading } = useQuery({ ...projectQuery(parentId ?? ''), enabled: canReadParent });
+  const { data: allEnvironments = [] } = useQuery({
+    ...environmentsQuery(parentId ?? ''),
+    enabled: canListEnvironments,
+  });
+  const memberEnvironments = useQueries({
+    queries: environmentRoles.map((role) => projectQuery(role.projectId)),
+    combine: (results) => results.flatMap(({ data }) => data ?? []).toSorted(byEnvironment),
+  });
+  // Wait for the parent, or an environment would briefly look like a standalone project.
+  if (!current || !currentUser || isLoading) return undefined;
+  const canOpen = ({ id }: Project): boolean =>
+    currentUser.isAdmin || currentUser.roles.some((role) => role.projectId === id);
+  const accessible = [
+    ...(parent ? [parent] : []),
+    ...(canListEnvironments ? allEnvironments.filter(canOpen) : memberEnvironments),
+  ].toSorted(byStage);
+  const inaccessible = allEnvironments.filter((each) => !canOpen(each));
+  const hasEnvironments = current.parentId !== null || accessible.length + inaccessible.length > 1;
+  return { current, parent, accessible: accessible.length > 0 ? accessible : [current], inaccessible, hasEnvironments };
+}

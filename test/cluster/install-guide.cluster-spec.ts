@@ -1,0 +1,221 @@
+import { spawn } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
+import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+import { eventually } from '../support/eventually';
+import { describeUnless } from '../support/skip-reasons';
+import { processesOf, runAsRoot, withoutAccounts } from './install-guide/machine';
+import { InstalledCluster } from './install-guide/installed-cluster';
+import type { Server } from './install-guide/server';
+import { OperatorSession } from './install-guide/operator-session';
+import { LeakScanner } from './install-guide/leak-scanner';
+import { aSecret, Rotation } from './rotation/rotation';
+
+const timings: string[] = [];
+async function timed<T>(label: string, work: () => Promise<T>): Promise<T> {
+  const start = performance.now();
+  const result = await work();
+  timings.push(`${((performance.now() - start) / 1000).toFixed(1).padStart(6)} s  ${label}`);
+  return result;
+}
+
+/** Checks the mode and owner of the server's secret files and directories. */
+async function expectPrivateFiles({ files, account, processId }: Server): Promise<void> {
+  const etc = `${files}/etc/config-guardian`;
+  const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
+  const credentialsDir = `${files}/run/credentials/config-guardian.service`;
+  const expected = [
+    ...shared.map((name) => `400 root ${etc}/${name}`),
+    ...shared.map((name) => `400 ${account} ${credentialsDir}/${name}`),
+    ...['api.key', 'peer.key'].map((name) => `400 ${account} ${etc}/${name}`),
+    `700 ${account} ${files}/var/lib/config-guardian`,
+    `500 ${account} ${credentialsDir}`,
+    `750 root ${etc}`,
+  ];
+  const paths = expected.map((line) => line.split(' ')[2]).join(' ');
+  expect((await runAsRoot(`stat -c '%a %U %n' ${paths}`)).trim().split('\n')).toEqual(expected);
+  expect(await runAsRoot(`find ${files}/var/lib/config-guardian -type f -perm /0077`)).toBe('');
+  // The node and its PostgreSQL both run as the service account.
+  expect(await runAsRoot(`ps -o uid= -p ${processId} | tr -d ' '`)).toBe(await runAsRoot(`id -u ${account}`));
+  expect(await runAsRoot(`ps -o comm= -u ${account}`)).toMatch(/postgres/);
+}
+
+describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
+  let cluster: InstalledCluster;
+  let session: OperatorSession;
+
+  beforeAll(async () => {
+    cluster = new InstalledCluster();
+    session = new OperatorSession(cluster);
+    await cluster.machine.removeAccounts();
+  });
+  afterAll(() => cluster.close());
+
+  /** Checks that no secret is visible to other users. */
+  async function expectNoLeaks(): Promise<void> {
+    for (const server of cluster.nodes) await expectPrivateFiles(server);
+    const folders = [...cluster.nodes.map(({ files }) => files), cluster.machine.home];
+    const processes = await Promise.all(cluster.nodes.map(({ account }) => processesOf(account)));
+    expect(await cluster.leakScanner.findLeaks(folders, processes.flat())).toEqual([]);
+  }
+
+  async function loseSecondNode(): Promise<void> {
+    const [, second] = cluster.nodes;
+    await second!.lose();
+    cluster.nodes = cluster.nodes.filter((node) => node !== second);
+    await session.port(1, 9002);
+    await eventually('the other nodes report node-2 as unreachable', async () => {
+      const member = await session.member(1, 'node-2');
+      return Number(member?.['lastContactMs'] ?? 0) > 2_000;
+    });
+    expect(await session.metric(2, 'config_guardian')).toEqual([]);
+    const lag = /^config_guardian_raft_peer_lag_entries\{.*member="node-2".*\} [1-9]/;
+    await eventually('the leader reports the lag of node-2', async () => {
+      const lines = [...(await session.metric(1, lagMetric)), ...(await session.metric(3, lagMetric))];
+      return lines.some((line) => lag.test(line));
+    });
+    expect(await session.port(3)).toBe(9002);
+  }
+
+  async function untilVoter(n: number, id: string): Promise<void> {
+    await eventually(`${id} is a voter`, async () => (await session.member(n, id))?.['role'] === 'voter');
+  }
+
+  async function replaceSecondNode(): Promise<void> {
+    await session.run('issue 4');
+    const fourth = await cluster.joiningServer(4);
+    cluster.nodes = [...cluster.nodes, fourth];
+    await fourth.start();
+    await untilVoter(1, 'node-4');
+    expect(await session.remove('node-2')).toMatch(/^node-1 sees: (?!.*node-2).*node-1 .*node-3 .*node-4 /);
+    expect(await session.port(4)).toBe(9002);
+    await cluster.caughtUp(cluster.nodes);
+  }
+
+  async function rotateCertificates(rotation: Rotation<Server>): Promise<void> {
+    const [api, peer] = [cluster.authority('api'), cluster.authority('peer')];
+    await rotation.renewApiCertificates(api);
+    await rotation.renewPeerCertificates(peer);
+    await session.newAuthorities();
+    await rotation.changeApiAuthority(api, cluster.authority('api'));
+    await rotation.changePeerAuthority(peer, cluster.authority('peer'));
+    const issuer = new X509Certificate(cluster.secret('api-ca.crt'));
+    expect(issuer.fingerprint256).not.toBe(new X509Certificate(api.ca).fingerprint256);
+  }
+
+  async function rotateShared(rotation: Rotation<Server>): Promise<void> {
+    const next = {
+      'cluster-secret': aSecret(),
+      'jwt-secrets': `next:${aSecret()}`,
+      'password-peppers': `next:${aSecret()}`,
+    };
+    cluster.leakScanner.register(...Object.values(next));
+    const pair = (name: keyof typeof next): readonly [string, string] => [cluster.secret(name), next[name]];
+    await rotation.rotateSharedSecrets({
+      tokens: pair('jwt-secrets'),
+      cluster: pair('cluster-secret'),
+      peppers: pair('password-peppers'),
+    });
+    for (const [name, secret] of Object.entries(next)) await session.saveSecret(name, secret);
+    await session.run('log_in');
+    await session.changePassword();
+    // No password hash uses the old pepper any more.
+    await rotation.put('password-peppers', next['password-peppers']);
+    await rotation.rollingRestart();
+    await session.run('log_in');
+    cluster.registerSecrets();
+    session.registerToken();
+  }
+
+  /** Restores the backup to two new servers while the old cluster keeps running. */
+  async function restoreToNewCluster(hash: string): Promise<readonly [Server, Server]> {
+    const history = await session.history(1);
+    expect(await session.port(1, 9003)).toBe(9003);
+    await session.run('issue 5; issue 6');
+    const fifth = await cluster.server(5, 'MEMBERS=\n');
+    expect(await session.restore(fifth)).toBe(hash);
+    // The old cluster's access token stays valid here until it expires.
+    expect(await session.history(5)).toEqual(history);
+    expect(await session.run('URL=https://10.0.0.5:8443 api /v1/audit/verify | json valid')).toBe('true\n');
+    expect(await session.port(5)).toBe(9002);
+    expect(await session.port(1)).toBe(9003);
+    await session.run('URL=https://10.0.0.5:8443 log_in');
+    const sixth = await cluster.server(6, 'MEMBERS=CLUSTER_JOIN=10.0.0.5:7400\n');
+    await sixth.start();
+    expect(await session.port(6)).toBe(9002);
+    return [fifth, sixth];
+  }
+
+  async function recoverWithout(lost: Server, survivor: Server): Promise<void> {
+    await untilVoter(survivor.number, lost.id);
+    await lost.lose();
+    const [dryRunOutput, done] = await session.recover(survivor);
+    expect(dryRunOutput).toContain('Nothing was changed. To proceed, run:');
+    expect(done).toContain(`Done. ${survivor.id} is the only voter of the new cluster`);
+    await survivor.start();
+    expect(await session.port(survivor.number, 9004)).toBe(9004);
+  }
+
+  it('detects a secret in a command line, an environment and a world-readable file', async () => {
+    const folder = join(cluster.machine.directory, 'shown');
+    const scanner = new LeakScanner(cluster.machine.directory);
+    const secret = aSecret();
+    scanner.register(secret);
+    const child = spawn(process.execPath, ['-e', 'setTimeout(() => 0, 300_000)', secret], { env: { SECRET: secret } });
+    await runAsRoot(`mkdir -m 0755 ${folder}; cat > ${folder}/open; (umask 077; cp ${folder}/open ${folder}/closed)`, {
+      input: secret,
+    });
+    await wait(500);
+    const leaks = await scanner.findLeaks([folder], [child.pid!]);
+    scanner.close();
+    child.kill();
+    expect(leaks).toEqual([
+      expect.stringContaining(`process ${child.pid}: `),
+      `${folder}/open`,
+      `/proc/${child.pid}/environ`,
+    ]);
+  });
+
+  it('installs three nodes, replaces one, rotates every secret, restores a backup and recovers a lost quorum', async () => {
+    const start = performance.now();
+    await timed('secrets and certificates', async () => {
+      await session.makeSecrets();
+      cluster.registerSecrets();
+    });
+    await timed('three servers installed', async () => {
+      cluster.nodes = [await cluster.server(1), await cluster.server(2), await cluster.server(3)];
+    });
+    await timed('cluster started', async () => {
+      await Promise.all(cluster.nodes.map((server) => server.start()));
+      await session.logIn();
+      await cluster.admin.logIn();
+    });
+    await timed('project, schema, config, read', async () => {
+      await session.runTutorial();
+      expect(await session.read()).toBe('{"port":8080}');
+      expect(await session.members(2)).toMatch(/^node-2 sees: .*LEADER/);
+    });
+    await expectNoLeaks();
+    await timed('node-2 lost with its disk', loseSecondNode);
+    await timed('node-2 replaced by node-4', replaceSecondNode);
+    const rotation = new Rotation(cluster, cluster, []);
+    await timed('certificates renewed, both CAs changed', () => rotateCertificates(rotation));
+    await timed('shared secrets and admin password rotated', () => rotateShared(rotation));
+    await timed('API key', async () => {
+      const old = await session.run('cat api-key');
+      await session.changeApiKey();
+      expect(await session.run('cat api-key')).not.toBe(old);
+      expect(await session.read()).toBe('{"port":9002}');
+    });
+    await expectNoLeaks();
+    const hash = await timed('backup', () => session.backUp());
+    const [fifth, sixth] = await timed('backup restored into a new two-node cluster', () => restoreToNewCluster(hash));
+    await timed('lost quorum recovered', () => recoverWithout(sixth, fifth));
+    await expectNoLeaks();
+    expect(cluster.leakScanner.scanCount).toBeGreaterThan(50);
+    const totalSeconds = ((performance.now() - start) / 1000).toFixed(1);
+    console.log(`Timings on six servers:\n${timings.join('\n')}\n${totalSeconds.padStart(6)} s  total`);
+  });
+});
+
+const lagMetric = 'config_guardian_raft_peer_lag_entries';

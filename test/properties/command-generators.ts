@@ -1,0 +1,377 @@
+import { beginSession } from '../../apps/server/src/auth/commands/begin-session.command';
+import { endSession } from '../../apps/server/src/auth/commands/end-session.command';
+import { purgeExpiredSessions } from '../../apps/server/src/auth/commands/purge-expired-sessions.command';
+import { renewSession } from '../../apps/server/src/auth/commands/renew-session.command';
+import type { ChangesetItem } from '../../apps/server/src/changesets/changeset.rules';
+import { applyChangeset, applyChangesetV1 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
+import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
+import { deleteSchema } from '../../apps/server/src/configs/commands/delete-schema.command';
+import { hardDeleteSchema } from '../../apps/server/src/configs/commands/hard-delete-schema.command';
+import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-config.command';
+import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
+import { updateSchema } from '../../apps/server/src/configs/commands/update-schema.command';
+import { configs as configRows } from '../../apps/server/src/configs/configs.table';
+import type { CommandDefinition } from '../../apps/server/src/consensus/command';
+import { withNote } from '../../apps/server/src/consensus/command-note';
+import { createEnvironment } from '../../apps/server/src/environments/commands/create-environment.command';
+import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
+import { deleteProject } from '../../apps/server/src/projects/commands/delete-project.command';
+import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-delete-project.command';
+import { expireApiKeys } from '../../apps/server/src/projects/commands/expire-api-keys.command';
+import { regenerateApiKey } from '../../apps/server/src/projects/commands/regenerate-api-key.command';
+import { restoreProject } from '../../apps/server/src/projects/commands/restore-project.command';
+import { updateProject } from '../../apps/server/src/projects/commands/update-project.command';
+import { changeRole } from '../../apps/server/src/roles/commands/change-role.command';
+import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
+import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
+import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
+import { createSchemaCycle } from '../../apps/server/src/schemas/commands/create-schema-cycle.command';
+import { holdSchema } from '../../apps/server/src/schemas/commands/hold-schema.command';
+import { restoreSchema } from '../../apps/server/src/schemas/commands/restore-schema.command';
+import { schemas as schemaRows } from '../../apps/server/src/schemas/schemas.table';
+import { createFirstAdmin } from '../../apps/server/src/users/commands/create-first-admin.command';
+import { createUser } from '../../apps/server/src/users/commands/create-user.command';
+import { deleteUser } from '../../apps/server/src/users/commands/delete-user.command';
+import { hardDeleteUser } from '../../apps/server/src/users/commands/hard-delete-user.command';
+import { resetPassword } from '../../apps/server/src/users/commands/reset-password.command';
+import { restoreUser } from '../../apps/server/src/users/commands/restore-user.command';
+import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
+import { accountGenerators, frequentAccountGenerators } from './account-generators';
+import type { ProposalGenerator, Proposal } from './proposal-generator';
+import { generatorFor } from './proposal-generator';
+import { clusterGenerators } from './cluster-generators';
+import { frequentRemovalGenerators, removalGenerators } from './removal-generators';
+import { frequentChangeRequestGenerators, changeRequestGenerators } from './change-request-generators';
+import { secretReferenceFields, secretGenerators } from './secret-generators';
+import { text } from './random-strings';
+import type { GeneratorContext } from './generator-context';
+import { frequentTokenGenerators, tokenGenerators } from './token-generators';
+import { frequentWebhookGenerators, webhookGenerators } from './webhook-generators';
+
+const apiKeyFields = (context: GeneratorContext) => ({ apiKeyHash: context.newId('key'), apiKeyHint: 'hint' });
+
+const users: readonly ProposalGenerator[] = [
+  generatorFor(createFirstAdmin, (context) => ({
+    userId: context.newId('user'),
+    email: text(context.pick, 'mail'),
+    passwordHash: context.newId('hash'),
+  })),
+  generatorFor(createUser, (context) => ({
+    userId: context.newId('user'),
+    email: text(context.pick, 'mail'),
+    name: context.orNull(() => text(context.pick, 'name')),
+    passwordHash: context.newId('hash'),
+    isAdmin: context.pick.chance(0.3),
+  })),
+  generatorFor(updateUser, (context) => ({
+    userId: context.userId(),
+    ifMatch: context.ifMatch('users'),
+    ...context.maybe('email', () => text(context.pick, 'mail')),
+    ...context.maybe('name', () => context.orNull(() => text(context.pick, 'name'))),
+    ...context.maybe('isAdmin', () => context.pick.chance(0.5)),
+    ...context.maybe('passwordHash', () => context.newId('hash')),
+    ...context.maybe('checkedPasswordHash', () => context.passwordHash()),
+  })),
+  generatorFor(hardDeleteUser, (context) => ({ userId: context.userId(), ifMatch: context.ifMatch('users') })),
+  generatorFor(resetPassword, (context) => ({
+    userId: context.userId(),
+    passwordHash: context.newId('hash'),
+    nodeId: 'node-1',
+  })),
+  generatorFor(beginSession, (context) => {
+    const userId = context.userId();
+    const session = {
+      familyId: context.newId('family'),
+      userId,
+      tokenHash: context.newId('token'),
+      ttlMs: context.pick.below(20_000),
+    };
+    return { ...session, checkedPasswordHash: context.passwordHash(userId) };
+  }),
+  generatorFor(renewSession, (context) => {
+    const familyId = context.familyId();
+    const renewal = { familyId, nextHash: context.newId('token'), ttlMs: context.pick.below(20_000) };
+    return { ...renewal, presentedHash: context.tokenHash(familyId) };
+  }),
+  generatorFor(endSession, (context) => ({ familyId: context.familyId() })),
+  generatorFor(purgeExpiredSessions, (context) => ({
+    familyIds: [context.familyId(), context.familyId(), context.familyId()],
+  })),
+];
+
+const userDeletions: readonly ProposalGenerator[] = [
+  generatorFor(deleteUser, (context) => ({ userId: context.userId(), ifMatch: context.ifMatch('users') })),
+  generatorFor(restoreUser, (context) => ({
+    userId: context.deletedId('users'),
+    ...context.maybe('email', () => text(context.pick, 'mail')),
+  })),
+];
+
+/**
+ * Half of the time, the two project deletion commands target a nonexistent project, because configs need projects that
+ * survive for a while.
+ */
+const deletion = (context: GeneratorContext) => ({
+  projectId: context.pick.chance(0.5) ? context.projectId() : 'nothing',
+  ifMatch: context.ifMatch('projects'),
+});
+
+const projectRestores: readonly ProposalGenerator[] = [
+  generatorFor(restoreProject, (context) => ({
+    projectId: context.deletedId('projects'),
+    ...context.maybe('name', () => text(context.pick, 'project')),
+  })),
+];
+
+const projects: readonly ProposalGenerator[] = [
+  generatorFor(createProject, (context) => ({
+    projectId: context.newId('project'),
+    name: text(context.pick, 'project'),
+    description: context.orNull(() => text(context.pick, 'words')),
+    ...apiKeyFields(context),
+  })),
+  generatorFor(updateProject, (context) => ({
+    projectId: context.projectId(),
+    ifMatch: context.ifMatch('projects'),
+    ...context.maybe('name', () => text(context.pick, 'project')),
+    ...context.maybe('description', () => context.orNull(() => text(context.pick, 'words'))),
+  })),
+  generatorFor(createEnvironment, (context) => ({
+    projectId: context.projectId(),
+    environmentId: context.newId('project'),
+    name: text(context.pick, 'environment'),
+    description: context.orNull(() => text(context.pick, 'words')),
+    ...apiKeyFields(context),
+  })),
+  generatorFor(hardDeleteProject, deletion),
+  generatorFor(deleteProject, deletion),
+  ...projectRestores,
+  generatorFor(regenerateApiKey, (context) => ({
+    projectId: context.projectId(),
+    ifMatch: context.ifMatch('projects'),
+    graceMs: context.pick.of([0, 1, 5_000, 604_800_000]),
+    ...apiKeyFields(context),
+  })),
+  generatorFor(expireApiKeys, (context) => ({ projectId: context.projectId() })),
+  generatorFor(grantRole, (context) => ({
+    projectId: context.projectId(),
+    userId: context.userId(),
+    role: context.role(),
+  })),
+  generatorFor(changeRole, (context) => ({
+    ...context.pickMembership(),
+    role: context.role(),
+    ifMatch: context.ifMatch('roles'),
+  })),
+  generatorFor(revokeRole, (context) => ({ ...context.pickMembership(), ifMatch: context.ifMatch('roles') })),
+];
+
+const schemaDeletion = (context: GeneratorContext) => {
+  const schemaId = context.unusedSchemaId();
+  return { schemaId, ...context.schemaPrecondition(schemaId) };
+};
+
+/** Each of these commands also gets a variant with a note: see `withNotes`. */
+const schemas: readonly ProposalGenerator[] = [
+  generatorFor(createSchema, (context) => ({
+    schemaId: context.newId('schema'),
+    ...context.schemaNames(),
+    ...context.schemaFields(),
+    ...context.maybe('projectId', context.projectId),
+  })),
+  generatorFor(updateSchema, (context) => {
+    const schemaId = context.schemaId();
+    const change = {
+      schemaId,
+      ...context.schemaPrecondition(schemaId),
+      ...context.maybe('name', () => text(context.pick, 'schema')),
+    };
+    const inspected = {
+      ...context.schemaFields(),
+      schemaUri: context.schemaUri(schemaId),
+      checkedIndex: context.checkedIndex(),
+    };
+    return { ...change, ...inspected, ...context.maybe('projectId', () => context.orNull(context.projectId)) };
+  }),
+  generatorFor(hardDeleteSchema, schemaDeletion),
+  generatorFor(deleteSchema, schemaDeletion),
+];
+
+const schemaRestores: readonly ProposalGenerator[] = [
+  generatorFor(restoreSchema, (context) => {
+    const { references, closure, schemaUri } = context.schemaFields();
+    const schemaId = context.deletedId('schemas');
+    const version = context.state.withDeleted(schemaRows).get(schemaId)?.version ?? 1;
+    return {
+      schemaId,
+      version,
+      schemaUri,
+      references,
+      closure,
+      ...context.maybe('name', () => text(context.pick, 'schema')),
+    };
+  }),
+];
+
+const configs: readonly ProposalGenerator[] = [
+  generatorFor(createConfig, (context) => ({
+    projectId: context.projectId(),
+    key: context.key(),
+    ...context.contentFields(),
+  })),
+  generatorFor(updateConfig, (context) => {
+    const configRef = context.pickConfig();
+    const content = {
+      ...context.contentFields(configRef),
+      ...(context.pick.chance(0.2) && secretReferenceFields(context, configRef.projectId)),
+    };
+    const update = { ...configRef, ...content, ...context.configPrecondition(configRef) };
+    const isRollback = context.pick.chance(0.2);
+    return {
+      ...update,
+      namesSchema: context.pick.chance(0.5),
+      ...(isRollback && { targetVersion: 1 + context.pick.below(5) }),
+    };
+  }),
+  generatorFor(rollbackConfig, (context) => {
+    const configRef = context.pickConfig();
+    const target = { ...context.configPrecondition(configRef), targetVersion: 1 + context.pick.below(5) };
+    return { ...configRef, ...context.contentFields(configRef), ...target };
+  }),
+  generatorFor(deleteConfig, (context) => {
+    const configRef = context.pickConfig();
+    return { ...configRef, ...context.configPrecondition(configRef) };
+  }),
+];
+
+/** Items refer to distinct configs, as the API guarantees. Some are based on stale state. */
+const changesets: readonly ProposalGenerator[] = [applyChangesetV1, applyChangeset].map((command) =>
+  generatorFor(command, (context) => {
+    const targets = Array.from({ length: 1 + context.pick.below(4) }, () => context.pickConfig());
+    const items = [
+      ...new Map(targets.map((configRef) => [`${configRef.projectId} ${configRef.key}`, configRef])).values(),
+    ].map((configRef) => anItem(context, configRef));
+    const identity = { changesetId: context.newId('changeset'), title: text(context.pick, 'changeset') };
+    const extraFields = {
+      reverts: context.orNull(() => 'another'),
+      ...context.maybe('reads', () => [context.projectId()]),
+    };
+    return { ...identity, note: context.orNull(() => text(context.pick, 'words')), ...extraFields, items };
+  }),
+);
+
+function anItem(
+  context: GeneratorContext,
+  configRef: { readonly projectId: string; readonly key: string },
+): ChangesetItem {
+  const exists = context.state.of(configRows).get(configRef.projectId, configRef.key) !== undefined;
+  const operation =
+    exists && context.pick.chance(0.9) ? context.pick.of(['update', 'rollback', 'delete'] as const) : 'create';
+  const precondition = {
+    ...context.configPrecondition(configRef),
+    ...context.maybe('baseVersion', () => context.orNull(() => 1 + context.pick.below(5))),
+  };
+  if (operation === 'delete') return { operation, ...configRef, ...precondition };
+  const item = { ...configRef, ...context.contentFields(configRef), ...precondition };
+  if (operation === 'create') return { operation, ...item, expectedVersion: null };
+  if (operation === 'update') return { operation, ...item, namesSchema: context.pick.chance(0.5) };
+  return { operation, ...item, targetVersion: 1 + context.pick.below(5) };
+}
+
+const noteField = (context: GeneratorContext) => ({ note: text(context.pick, 'words') });
+
+const schemaCycles: readonly ProposalGenerator[] = [
+  generatorFor(createSchemaCycle, (context) => {
+    const ids = Array.from({ length: 2 + context.pick.below(2) }, () => context.newId('schema'));
+    const created = ids.map((schemaId) => {
+      const { references, ...inspected } = context.schemaFields();
+      return { schemaId, ...context.schemaNames(), ...inspected, references: [...references, ...ids] };
+    });
+    return {
+      schemas: created,
+      ...context.maybe('projectId', context.projectId),
+      ...context.maybe('note', () => text(context.pick, 'words')),
+    };
+  }),
+];
+
+const holds: readonly ProposalGenerator[] = [
+  generatorFor(holdSchema, (context) => ({ schemaId: context.schemaId(), forMs: context.pick.of([0, 5_000]) })),
+];
+
+/** Derives generators for the same commands with a note. */
+const withNotes = (generators: readonly ProposalGenerator[]): readonly ProposalGenerator[] =>
+  generators.map((generate) => (context) => {
+    const { command, payload } = generate(context);
+    return { command: withNote(command), payload: { ...payload, ...noteField(context) } };
+  });
+
+/** One generator for every command. */
+export const generators: readonly ProposalGenerator[] = [
+  ...users,
+  ...userDeletions,
+  ...projects,
+  ...schemas,
+  ...schemaRestores,
+  ...schemaCycles,
+  ...holds,
+  ...configs,
+  ...webhookGenerators,
+  ...tokenGenerators,
+  ...accountGenerators,
+  ...changeRequestGenerators,
+  ...secretGenerators,
+  ...clusterGenerators,
+  ...removalGenerators,
+  ...changesets,
+  ...withNotes(schemas),
+  ...withNotes(configs),
+];
+
+/**
+ * All generators, with some repeated to raise their weight. Configs are weighted highest, because their history gets
+ * the most checks.
+ */
+export const weightedGenerators: readonly ProposalGenerator[] = [
+  ...generators,
+  ...generators,
+  ...frequentWebhookGenerators,
+  ...frequentTokenGenerators,
+  ...frequentAccountGenerators,
+  ...secretGenerators,
+  ...Array.from({ length: 4 }, () => frequentChangeRequestGenerators).flat(),
+  ...Array.from({ length: 4 }, () => [
+    ...userDeletions,
+    ...projectRestores,
+    ...projectRestores,
+    ...schemaRestores,
+    ...frequentRemovalGenerators,
+  ]).flat(),
+  ...webhookGenerators,
+  ...webhookGenerators,
+  ...configs,
+  ...configs,
+  ...configs,
+  ...withNotes(configs),
+  ...withNotes(configs),
+  ...changesets,
+  ...changesets,
+  ...changesets,
+];
+
+/** Builds three commands that swap the unique values of two users or two projects. */
+export function swapUniqueValues(context: GeneratorContext): readonly Proposal[] {
+  const temporary = `between ${context.newId('exchange')}`;
+  const change = context.pick.of([
+    (userId: string, email: string) => ({ command: updateUser, payload: { userId, email, ifMatch: null } }),
+    (projectId: string, name: string) => ({ command: updateProject, payload: { projectId, name, ifMatch: null } }),
+  ]);
+  const pairs = change('', '').command === updateUser ? context.twoUsers() : context.twoProjects();
+  if (!pairs) return [];
+  const [[one, valueOfOne], [other, valueOfOther]] = pairs;
+  return [change(one, temporary), change(other, valueOfOne), change(one, valueOfOther)].map(({ command, payload }) => ({
+    command: command as unknown as CommandDefinition,
+    payload,
+  }));
+}

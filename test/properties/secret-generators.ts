@@ -1,0 +1,46 @@
+import { deleteSecret } from '../../apps/server/src/secrets/commands/delete-secret.command';
+import { putSecret } from '../../apps/server/src/secrets/commands/put-secret.command';
+import { reencryptSecrets } from '../../apps/server/src/secrets/core/commands/reencrypt-secrets.command';
+import { secrets as secretRows } from '../../apps/server/src/secrets/core/secrets.table';
+import type { ProposalGenerator } from './proposal-generator';
+import { generatorFor } from './proposal-generator';
+import type { GeneratorContext } from './generator-context';
+
+/** Only a few names, so that configs often reference an existing secret. */
+export const secretNames = ['db', 'mail'] as const;
+
+const pickSecret = (context: GeneratorContext) => ({
+  projectId: context.projectId(),
+  name: context.pick.of(secretNames),
+});
+const versionOf = (context: GeneratorContext, { projectId, name }: ReturnType<typeof pickSecret>): number =>
+  context.state.of(secretRows).get(projectId, name)?.version ?? 0;
+const expectedVersion = (context: GeneratorContext): number | null =>
+  context.pick.chance(0.8) ? null : context.pick.below(3);
+
+/** The payload fields of a config that references a secret, usually at its current version. */
+export function secretReferenceFields(context: GeneratorContext, projectId: string) {
+  const name = context.pick.of(secretNames);
+  const version = versionOf(context, { projectId, name }) || 1;
+  return { content: `{"password":{"$secret":"${name}"}}`, secrets: JSON.stringify({ [name]: version }) };
+}
+
+export const secretGenerators: readonly ProposalGenerator[] = [
+  generatorFor(putSecret, (context) => {
+    const secret = pickSecret(context);
+    const version = versionOf(context, secret) + (context.pick.chance(0.9) ? 1 : 0);
+    const checkedIndex = context.pick.chance(0.9) ? 1_000_000 : context.pick.below(20);
+    return {
+      ...secret,
+      version,
+      sealed: context.newId('sealed'),
+      expectedVersion: expectedVersion(context),
+      checkedIndex,
+    };
+  }),
+  generatorFor(deleteSecret, (context) => ({ ...pickSecret(context), expectedVersion: expectedVersion(context) })),
+  generatorFor(reencryptSecrets, (context) => {
+    const secret = pickSecret(context);
+    return { items: [{ ...secret, version: versionOf(context, secret), sealed: context.newId('sealed') }] };
+  }),
+];

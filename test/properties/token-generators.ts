@@ -1,0 +1,45 @@
+import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
+import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
+import { revokeToken } from '../../apps/server/src/tokens/commands/revoke-token.command';
+import { tokens as tokensTable } from '../../apps/server/src/tokens/tokens.table';
+import type { ProposalGenerator } from './proposal-generator';
+import { generatorFor } from './proposal-generator';
+import type { GeneratorContext } from './generator-context';
+import { text } from './random-strings';
+
+function pickToken(context: GeneratorContext): { readonly userId: string; readonly tokenId: string } {
+  const existing = [...context.state.of(tokensTable).all()];
+  if (existing.length === 0 || context.pick.chance(0.1)) return { userId: context.userId(), tokenId: 'nothing' };
+  const { id: tokenId, userId } = context.pick.of(existing);
+  return { userId, tokenId };
+}
+
+/** Users can only create tokens for themselves, so `actor` is usually the owner. */
+const aToken: ProposalGenerator = (context) => {
+  const userId = context.actor();
+  const limits = {
+    projectId: context.pick.chance(0.3) ? context.projectId() : null,
+    role: context.pick.chance(0.3) ? context.role() : null,
+  };
+  const secret = {
+    tokenId: context.newId('token-id'),
+    tokenHash: context.newId('token'),
+    ttlMs: context.pick.chance(0.2) ? 30_000 : 7_776_000_000,
+  };
+  const proposal = generatorFor(createToken, () => ({
+    userId,
+    ...secret,
+    name: text(context.pick, 'token'),
+    ...limits,
+  }))(context);
+  return { ...proposal, ...(context.pick.chance(0.9) && { actor: userId }) };
+};
+
+export const tokenGenerators: readonly ProposalGenerator[] = [
+  aToken,
+  generatorFor(revokeToken, pickToken),
+  generatorFor(recordTokenUse, (context) => ({ tokenIds: [pickToken(context).tokenId, pickToken(context).tokenId] })),
+];
+
+/** Extra weight, because token callers need an existing token and a cluster version that supports tokens. */
+export const frequentTokenGenerators: readonly ProposalGenerator[] = Array.from({ length: 8 }, () => aToken);

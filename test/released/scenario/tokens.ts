@@ -1,0 +1,69 @@
+import { ApiClient } from '../../support/api-client';
+import { eventually } from '../../support/eventually';
+import { recordedUsers } from '../recorded-users';
+import type { SeededBasics } from './basics';
+import type { Seeder } from './seeder';
+
+interface CreatedToken {
+  readonly id: string;
+  readonly token: string;
+}
+
+const createToken = (client: ApiClient, userId: string, body: object): Promise<CreatedToken> =>
+  client.call('POST', `/v1/users/${userId}/tokens`, body);
+
+/** Sends a request with an API token. */
+async function sendWithToken(url: string, token: string, method: string, path: string, body?: unknown): Promise<void> {
+  const headers = { authorization: `Bearer ${token}`, 'if-match': '*' };
+  const { status, body: responseBody } = await new ApiClient(url).send(method, path, body, headers);
+  if (status >= 300) throw new Error(`${method} ${path} with a token: ${status} ${JSON.stringify(responseBody)}`);
+}
+
+/** Seeds an API token that expires after a day. Runs two days before the rest of the scenario. */
+export async function seedOneDayToken({ admin }: Seeder): Promise<string> {
+  const { id } = await admin.call<{ id: string }>('GET', '/v1/auth/me');
+  const { token } = await createToken(admin, id, { name: 'only for a day', expiresInDays: 1 });
+  await sendWithToken(admin.url, token, 'GET', '/v1/auth/me');
+  await untilUsesAreRecorded(admin, id, 1);
+  return token;
+}
+
+/** Seeds API tokens for two users: restricted, unrestricted and revoked. Returns the token values. */
+export async function seedTokens(
+  seeder: Seeder,
+  { admin: adminId, olga: olgaId }: SeededBasics,
+  teaHouse: string,
+): Promise<readonly string[]> {
+  const { admin } = seeder;
+  const { url } = admin;
+  const pipeline = await createToken(admin, adminId, {
+    name: 'deploy "from CI"',
+    expiresInDays: 30,
+    projectId: teaHouse,
+    role: 'editor',
+  });
+  const reader = await createToken(admin, adminId, { name: 'читатель 📖', role: 'viewer' });
+  const revoked = await createToken(admin, adminId, { name: 'revoked' });
+  const olga = new ApiClient(url);
+  await olga.logIn(recordedUsers.olga.email, recordedUsers.olga.password);
+  const olgasToken = await createToken(olga, olgaId, { name: 'a script of Olga', expiresInDays: 365 });
+
+  await sendWithToken(url, pipeline.token, 'PUT', `/v1/projects/${teaHouse}/configs/menu`, {
+    content: 'by a pipeline',
+  });
+  const { version } = await admin.call<{ version: number }>('GET', `/v1/projects/${teaHouse}/configs/menu`);
+  seeder.recordVersions([{ projectId: teaHouse, key: 'menu', version }]);
+  for (const { token } of [reader, revoked, olgasToken]) await sendWithToken(url, token, 'GET', '/v1/projects');
+  await untilUsesAreRecorded(admin, adminId, 4);
+  await untilUsesAreRecorded(admin, olgaId, 1);
+  await seeder.change('DELETE', `/v1/users/${adminId}/tokens/${revoked.id}`);
+  return [pipeline, reader, revoked, olgasToken].map(({ token }) => token);
+}
+
+/** The node records a token's last-used date after a short delay. */
+const untilUsesAreRecorded = (admin: ApiClient, userId: string, tokens: number): Promise<true> =>
+  eventually('the use of each token is recorded', async () => {
+    const path = `/v1/users/${userId}/tokens`;
+    const { items } = await admin.call<{ items: readonly { lastUsedOn: string | null }[] }>('GET', path);
+    return items.filter(({ lastUsedOn }) => lastUsedOn !== null).length === tokens;
+  });
