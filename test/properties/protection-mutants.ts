@@ -41,8 +41,8 @@ const mutants: readonly Mutant[] = [
   {
     name: 'publishes for an author who has lost the role',
     file: publicationRules,
-    find: 'if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRolesOf(state, request)))',
-    replace: 'if (requiredRolesOf(state, request).length === 0)',
+    find: 'if (!hasRequiredRoles(state, { actorId: createdBy }, requiredRolesOf(state, changeRequest)))',
+    replace: 'if (requiredRolesOf(state, changeRequest).length === 0)',
   },
   {
     name: 'lets co-authors approve their own change request',
@@ -84,7 +84,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'expires a temporary change before it is due',
     file: publicationRules,
-    find: ' || request.until > at)',
+    find: ' || changeRequest.until > at)',
     replace: ')',
   },
 ];

@@ -18,8 +18,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'vote not persisted',
     file: core('raw-node'),
-    find: 'return this.raft.term !== this.handedOut.term || this.raft.vote !== this.handedOut.vote;',
-    replace: 'return this.raft.term !== this.handedOut.term;',
+    find: 'return this.raft.term !== this.reportedHardState.term || this.raft.vote !== this.reportedHardState.vote;',
+    replace: 'return this.raft.term !== this.reportedHardState.term;',
   },
   {
     name: 'term and vote not written to the log',
@@ -30,8 +30,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'votes and acknowledgements sent before the sync',
     file: core('raft-state'),
-    find: 'this.untilDurable.push(message);',
-    replace: 'if (message.to === this.id) this.untilDurable.push(message); else this.outbox.push(message);',
+    find: 'this.messagesAfterWrite.push(message);',
+    replace: 'if (message.to === this.id) this.messagesAfterWrite.push(message); else this.outbox.push(message);',
   },
   {
     name: 'the driver reports persistence before the sync',
@@ -42,13 +42,13 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'sync skipped',
     file: node('wal/write-ahead-log'),
-    find: 'active.file.writeAt(this.end, frame);\n    active.file.sync();',
-    replace: 'active.file.writeAt(this.end, frame);',
+    find: 'active.file.writeAt(this.endOffset, frame);\n    active.file.sync();',
+    replace: 'active.file.writeAt(this.endOffset, frame);',
   },
   {
     name: 'an entry from an old term committed by counting replicas',
     file: core('commit'),
-    find: 'if (index <= raft.log.committed || index < raft.leadsFrom) return;',
+    find: 'if (index <= raft.log.committed || index < raft.noOpIndex) return;',
     replace: 'if (index <= raft.log.committed) return;',
   },
   {
@@ -117,8 +117,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'an overwritten configuration stays in effect',
     file: core('configuration-history'),
-    find: 'let changed = entries.length > 0 && this.fallBackBefore(entries[0]!.index);',
-    replace: 'let changed = false;',
+    find: 'let hasChanged = entries.length > 0 && this.truncateFrom(entries[0]!.index);',
+    replace: 'let hasChanged = false;',
   },
   {
     name: 'two votes in a term',
@@ -153,8 +153,9 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'conflicting entries not overwritten',
     file: core('log'),
-    find: 'while (same < entries.length && this.matches(entries[same]!.index, entries[same]!.term)) same++;',
-    replace: 'while (same < entries.length && entries[same]!.index <= this.lastIndex()) same++;',
+    find: 'while (matchingCount < entries.length && this.matches(entries[matchingCount]!.index, entries[matchingCount]!.term))\n      matchingCount++;',
+    replace:
+      'while (matchingCount < entries.length && entries[matchingCount]!.index <= this.lastIndex()) matchingCount++;',
   },
   {
     name: 'heartbeats carry a commit index beyond the match index',
@@ -202,20 +203,20 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'a read without a round of heartbeats',
     file: core('read-index'),
-    find: 'else this.waiting.push({ origin, index: log.committed, round: this.nextRound });',
-    replace: 'else this.answer(origin, log.committed);',
+    find: 'else this.readsAwaitingRound.push({ origin, index: log.committed, round: this.nextRound });',
+    replace: 'else this.respond(origin, log.committed);',
   },
   {
     name: 'a read before the term’s first commit',
     file: core('read-index'),
-    find: 'if (log.committed < leadsFrom) this.early.push(origin);\n    else this',
+    find: 'if (log.committed < noOpIndex) this.readsBeforeNoOp.push(origin);\n    else this',
     replace: 'this',
   },
   {
     name: 'a response to an earlier read round counts for the latest',
     file: core('read-index'),
-    find: 'if (round > (this.acked.get(member) ?? 0)) this.acked.set(member, round);',
-    replace: 'if (round >= 0) this.acked.set(member, this.nextRound - 1);',
+    find: 'if (round > (this.ackedRounds.get(member) ?? 0)) this.ackedRounds.set(member, round);',
+    replace: 'if (round >= 0) this.ackedRounds.set(member, this.nextRound - 1);',
   },
   {
     name: 'a reused read context',

@@ -16,24 +16,25 @@ export interface BuildMutation {
 export const unconfirmedReads: BuildMutation = {
   name: 'unconfirmed-reads',
   file: 'libs/raft/src/read-index.js',
-  original: 'if (log.committed < leadsFrom) this.early.push(origin);',
-  mutated: 'if (log.committed < leadsFrom) this.early.push(origin); else if (true) this.answer(origin, log.committed);',
+  original: 'if (log.committed < noOpIndex) this.readsBeforeNoOp.push(origin);',
+  mutated:
+    'if (log.committed < noOpIndex) this.readsBeforeNoOp.push(origin); else if (true) this.respond(origin, log.committed);',
 };
 
 /** The fast path serves reads from the node's state without confirming it. */
 export const unconfirmedFastReads: BuildMutation = {
   name: 'unconfirmed-fast-reads',
   file: 'apps/server/src/read/fast/node-read-source.js',
-  original: 'observedRound)(this.node.observed, this.node.barrier.confirm());',
-  mutated: 'observedRound)(this.node.observed, Promise.resolve());',
+  original: 'observeRound)(this.node.observed, this.node.barrier.confirm());',
+  mutated: 'observeRound)(this.node.observed, Promise.resolve());',
 };
 
 /** Read workers sync with the node, but do not wait for a confirmed round. */
 export const unconfirmedWorkers: BuildMutation = {
   name: 'unconfirmed-workers',
   file: 'apps/server/src/read/workers/replica.js',
-  original: "return this.#question('linearizable');",
-  mutated: "return this.#question('local');",
+  original: "return this.#requestConfirmation('linearizable');",
+  mutated: "return this.#requestConfirmation('local');",
   variables: { READ_WORKERS: '1' },
 };
 

@@ -17,8 +17,8 @@ export const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: 'one node: sync skipped',
     file: node('wal/write-ahead-log'),
-    find: 'active.file.writeAt(this.end, frame);\n    active.file.sync();',
-    replace: 'active.file.writeAt(this.end, frame);',
+    find: 'active.file.writeAt(this.endOffset, frame);\n    active.file.sync();',
+    replace: 'active.file.writeAt(this.endOffset, frame);',
   },
   {
     name: 'one node: apply before the local sync',
@@ -72,8 +72,8 @@ export const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: 'one node: commits lost in a crash not resent',
     file: server('persister/queue'),
-    find: 'this.#sent = sent;',
-    replace: 'this.#sent = Math.max(this.#sent, sent);',
+    find: 'this.#sentGroupCount = sentCount;',
+    replace: 'this.#sentGroupCount = Math.max(this.#sentGroupCount, sentCount);',
   },
   {
     name: 'one node: the applied index read without waiting for an orphaned transaction',
@@ -96,9 +96,9 @@ export const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: 'one node: the first change of a row wins, not the last',
     file: server('persister/batch'),
-    find: 'else getOrCreate(last, table, () => new Map<string, PendingRow>()).set(key, pending);',
+    find: 'else getOrCreate(latestChanges, table, () => new Map<string, PendingRow>()).set(key, pending);',
     replace:
-      'else { const of = getOrCreate(last, table, () => new Map<string, PendingRow>()); if (!of.has(key)) of.set(key, pending); }',
+      'else { const of = getOrCreate(latestChanges, table, () => new Map<string, PendingRow>()); if (!of.has(key)) of.set(key, pending); }',
   },
   {
     name: 'one node: a command outcome deleted too early',
