@@ -96,7 +96,7 @@ const newKeyCommand = (): Command =>
         async (
           { api, out },
           projectName: string,
-          { graceMs, yes }: { readonly graceMs?: number; readonly yes?: true },
+          { grace: graceMs, yes }: { readonly grace?: number; readonly yes?: true },
         ) => {
           const project = await findProject(api, projectName);
           if (graceMs === undefined && !yes) await requireUnused(api, project, projectName);
