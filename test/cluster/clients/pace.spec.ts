@@ -1,6 +1,6 @@
 import { waitForNextTurn } from './pace';
 
-describe('nextTurn', () => {
+describe('waitForNextTurn', () => {
   it('measures a delayed operation from when it was due', async () => {
     const longAgo = performance.now() - 1_000;
     expect(await waitForNextTurn(longAgo, { paceMs: 0, everyMs: 100 })).toBe(longAgo + 100);

@@ -29,13 +29,14 @@ interface ContentError {
   readonly keyword: string;
   readonly message: string;
 }
-interface Judge {
+interface ContentValidator {
   errorsIn(schema: string, contents: readonly string[]): Promise<readonly (readonly ContentError[])[]>;
   close(): Promise<void>;
 }
-const { Judge, triedSchemas } = jest.requireActual<{ Judge: new () => Judge; triedSchemas: () => SampleSchema[] }>(
-  '../../../../test/support/sample-schemas',
-);
+const { ContentValidator, sampleSchemas } = jest.requireActual<{
+  ContentValidator: new () => ContentValidator;
+  sampleSchemas: () => SampleSchema[];
+}>('../../../../test/support/sample-schemas');
 
 const compile = (schema: unknown): Subschema => compileBundle({ root: schema as object, referencedSchemas: [] });
 
@@ -163,10 +164,10 @@ const isEmptyNumberError = (text: string, { pointer, message }: ContentError): b
 const exclusionKeyword = /^oneOf$/;
 
 describe('the form for the schema', () => {
-  const validator = new Judge();
+  const validator = new ContentValidator();
   afterAll(() => validator.close());
 
-  it.each(triedSchemas().map((schema) => [schema.name, schema] as const))(
+  it.each(sampleSchemas().map((schema) => [schema.name, schema] as const))(
     '%s',
     async (_name, { text: schema, documents }) => {
       const subschema = compile(JSON.parse(schema));

@@ -11,15 +11,15 @@ import { definitionsIn, childRulesOf, ruleAt } from './rule';
 import { RuleRow } from './rule-rows';
 import { TableContext } from './table-context';
 
-const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { name: string; text: string }[] }>(
-  '../../../../test/support/sample-schemas',
-);
+const { schemaStoreSchemas } = jest.requireActual<{
+  schemaStoreSchemas: () => readonly { name: string; text: string }[];
+}>('../../../../test/support/sample-schemas');
 
 const namesIn = (rules: readonly ChildRule[]): readonly string[] =>
   rules.flatMap(({ name, rule }) => [...(name === undefined ? [] : [name]), ...namesIn(childRulesOf(rule))]);
 
 describe('the table for the schema', () => {
-  it.each(storedSchemas().map(({ name, text }) => [name, text]))(
+  it.each(schemaStoreSchemas().map(({ name, text }) => [name, text]))(
     '%s has a row for each value and does not edit the text',
     (_name, text) => {
       const root = parseJson(text).root as JsonNode;

@@ -17,9 +17,9 @@ const text = `{ "type": "object",
   "$defs": { "mode": { "enum": ["fast", "safe"] } }
 }`;
 
-const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { name: string; text: string }[] }>(
-  '../../../../test/support/sample-schemas',
-);
+const { schemaStoreSchemas } = jest.requireActual<{
+  schemaStoreSchemas: () => readonly { name: string; text: string }[];
+}>('../../../../test/support/sample-schemas');
 
 describe('SchemaTable', () => {
   const open = (schema = text) => {
@@ -72,7 +72,7 @@ describe('SchemaTable', () => {
     expect(document.text).toBe(text);
   });
 
-  it.each(storedSchemas().map((schema) => [schema.name, schema.text]))(
+  it.each(schemaStoreSchemas().map((schema) => [schema.name, schema.text]))(
     'leaves %s unchanged after expanding every row',
     (_name, schema) => {
       const { document, container, unmount } = open(schema);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readOrCreateSecret } from './secret-file';
 import { InvalidSettingError } from './setting';
 
-describe('secretFile', () => {
+describe('readOrCreateSecret', () => {
   const directory = mkdtempSync(join(tmpdir(), 'secret-file-'));
   const path = join(directory, 'secret');
   afterAll(() => rmSync(directory, { recursive: true }));
