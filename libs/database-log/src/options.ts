@@ -37,8 +37,6 @@ export interface DatabaseLogOptions {
   readonly onWarning?: (message: string) => void;
   readonly timing?: Partial<DatabaseLogTiming>;
   readonly limits?: Partial<DatabaseLogLimits>;
-  /** Aborts the wait for the database. */
-  readonly signal?: AbortSignal;
 }
 
 /** All values are in milliseconds. */
