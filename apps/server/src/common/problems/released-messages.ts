@@ -32,6 +32,8 @@ const currentWording: Readonly<Record<string, string>> = {
     'The change request was scheduled for %, but could not be published within 15 minutes of that time.',
   'Its end, %, has passed.': 'The expiry time of the change request, %, has passed.',
   'The token that left it was revoked.': 'The API token that opened the change request was revoked.',
+  'Its author is suspended until they sign in with SSO again.':
+    'The author is suspended until they sign in with SSO again.',
   'Its author may not change this any more.': 'The author no longer has the roles to make this change.',
   'It has % of % approvals.': 'The change request has % of % required approvals.',
   '% has a value that ends already, by request %.': '% already has a temporary change, from change request %.',
@@ -54,9 +56,6 @@ const currentWording: Readonly<Record<string, string>> = {
     'The resource already exists, and If-None-Match requires that it does not.',
   'is only taken in an environment': 'is only allowed in an environment',
   "is no version of the parent's config": "is not a version of the base project's config",
-  'is no config of this project, and never was one': 'is not a current or former config of this project',
-  'is no command; there are %': 'is not a command; valid commands: %',
-  'needs projectId beside it: each project has its own keys': 'requires projectId, because keys are per project',
 
   'It could be brought back for a day.': 'It can no longer be restored: deletions are kept for 24 hours.',
   'It can still be brought back.': 'It can still be restored.',
