@@ -1,4 +1,4 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -9,13 +9,13 @@ import { freePort } from '../support/free-port';
 import { preloadArgs } from '../support/node-process';
 import { createNodeDatabase } from '../support/postgres';
 import type { TestDatabase } from '../support/postgres';
-import { isRoot, temporaryDirectory } from '../support/postgres-directory';
+import { temporaryDirectory } from '../support/postgres-directory';
 import { adminPassword } from '../support/remote-world';
+import { itUnless, withoutMounts } from '../support/skip-reasons';
 
 /** Enough log lines to fill a pipe. */
 const requestCount = 400;
-const canMount =
-  isRoot && spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { stdio: 'ignore' }).status === 0;
+const withoutDevFull = existsSync('/dev/full') ? undefined : '/dev/full is not available';
 
 /** Returns the numbers of the test's requests that have a complete line in the log. */
 const numbersIn = (log: string): readonly number[] =>
@@ -87,8 +87,7 @@ describe("a node's log output", () => {
     expect(await stopNode()).toEqual([0, null]);
   });
 
-  it('does not block requests or shutdown on a full disk, which is reported once', async () => {
-    if (!existsSync('/dev/full')) return void process.stdout.write('SKIPPED: this system has no /dev/full\n');
+  itUnless(withoutDevFull, 'does not block requests or shutdown on a full disk, which is reported once', async () => {
     const full = openSync('/dev/full', 'w');
     try {
       await spawnNode(full);
@@ -101,8 +100,7 @@ describe("a node's log output", () => {
     }
   });
 
-  it('is buffered while the disk is full, and written once there is space', async () => {
-    if (!canMount) return void process.stdout.write('SKIPPED: mounting a small disk needs root\n');
+  itUnless(withoutMounts(), 'is buffered while the disk is full, and written once there is space', async () => {
     const disk = join(directory.path, 'disk');
     mkdirSync(disk);
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'tmpfs', disk]);
