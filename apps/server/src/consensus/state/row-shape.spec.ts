@@ -35,7 +35,7 @@ describe('table column rules', () => {
   it('are met by every current table', () => {
     const current = createRegistry().tables.filter(({ kind }) => kind === 'current');
     expect(current.flatMap(findViolations)).toEqual([]);
-    expect(current.filter(({ originalColumns: originalColumns }) => !originalColumns)).toEqual([]);
+    expect(current.filter(({ originalColumns }) => !originalColumns)).toEqual([]);
   });
 
   it('detect an added column that is not nullable, which the compiler also rejects', () => {

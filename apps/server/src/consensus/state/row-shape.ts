@@ -18,7 +18,7 @@ export interface RowShape {
 
 const shapes = new Map<EntityClass<object>, RowShape>();
 
-export function shapeOf({ entity, originalColumns: originalColumns }: Table): RowShape {
+export function shapeOf({ entity, originalColumns }: Table): RowShape {
   let shape = shapes.get(entity);
   if (!shape) {
     const columns = [...listColumns(entity)];
