@@ -42,7 +42,7 @@ const esmOnly = [
 const shared = {
   // A shared id gives all projects one transform cache.
   id: 'config-guardian',
-  testEnvironment: 'node',
+  testEnvironment: '<rootDir>/test/support/jest-environment.cjs',
   setupFiles: ['<rootDir>/test/support/low-bcrypt-cost.cjs'],
   transform: { '^.+\\.ts$': swc, '^.+\\.tsx$': swcForReact, '^.+\\.m?js$': swc },
   transformIgnorePatterns: [`/node_modules/(?!(${esmOnly.join('|')})/)`, '<rootDir>/dist/'],
