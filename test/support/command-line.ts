@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { toShellExitCode } from '../../apps/cli/src/command-line/signals';
+import { compileCacheVariable } from './compile-cache';
 import type { TestProject, World } from './world';
 
 /** `TEST_CG` selects another executable to test, such as the output of `npm run build:standalone`. */
@@ -129,8 +130,8 @@ export class CommandLine {
 
   #options(variables: Variables): { readonly cwd: string; readonly env: NodeJS.ProcessEnv } {
     const path = `${dirname(process.execPath)}:${process.env['PATH']}`;
-    const env = { PATH: path, HOME: this.folder, TMPDIR: this.folder, ...this.variables, ...variables };
-    return { cwd: this.folder, env };
+    const defaults = { PATH: path, HOME: this.folder, TMPDIR: this.folder, ...compileCacheVariable };
+    return { cwd: this.folder, env: { ...defaults, ...this.variables, ...variables } };
   }
 }
 
