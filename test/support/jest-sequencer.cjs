@@ -22,7 +22,7 @@ const SLOWEST_SUITES = [
   'installed',
   'startup-checks',
   'raw-sockets',
-  'readme',
+  'guides',
   'clients',
   'operation',
   'database-mutations',

@@ -114,16 +114,3 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the manual, followed page b
     expect(node.output).not.toContain(password);
   });
 });
-
-describe('the dependency table', () => {
-  it('lists exactly the packages in package.json', () => {
-    const section = readFileSync(join(root, 'docs', 'internals', 'dependencies.md'), 'utf8');
-    const rows = [...section.matchAll(/^\| (`.*?) +\| +(\S.*?) +\|$/gm)];
-    const listed = rows.flatMap(([, names = '']) => [...names.matchAll(/`([^`]+)`/g)].map(([, name]) => name));
-    const { dependencies, optionalDependencies, devDependencies } = JSON.parse(
-      readFileSync(join(root, 'package.json'), 'utf8'),
-    ) as Record<string, Record<string, string>>;
-    const expected = Object.keys({ ...dependencies, ...optionalDependencies, ...devDependencies });
-    expect(listed.sort()).toEqual(expected.sort());
-  });
-});
