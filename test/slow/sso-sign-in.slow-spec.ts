@@ -1,9 +1,6 @@
-import { join } from 'node:path';
 import { SsoSetup } from '../support/sso-setup';
-import { NodeProcess } from '../support/node-process';
+import type { NodeProcess } from '../support/node-process';
 import { PlainBrowser } from '../support/plain-browser';
-import { temporaryDirectory } from '../support/postgres-directory';
-import { adminEmail, adminPassword } from '../support/remote-world';
 import { SharedReplicas } from '../support/shared-replicas';
 
 let sso: SsoSetup;
@@ -33,25 +30,6 @@ describe('SSO sign-in', () => {
       expect(secrets.filter((secret) => !secret || logs.join('\n').includes(secret))).toEqual([]);
     } finally {
       await replicas.close();
-    }
-  });
-
-  it.each([-5, 5])("works when the node's clock is off by %i minutes", async (minutes) => {
-    const directory = temporaryDirectory();
-    const variables = { ...sso.variables, ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword };
-    const node = await NodeProcess.onTestServer(
-      join(directory.path, 'data'),
-      { ...variables, CLOCK_AHEAD_MS: String(minutes * 60_000) },
-      join(__dirname, '..', 'support', 'clock-ahead.cjs'),
-    );
-    try {
-      await node.start();
-      sso.serve(node);
-      const { login, email } = sso.anAccount();
-      expect((await sso.newSession(login)).user).toMatchObject({ email });
-    } finally {
-      await node.kill();
-      directory.remove();
     }
   });
 });

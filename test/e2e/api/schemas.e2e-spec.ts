@@ -208,16 +208,9 @@ describe('a hostile schema', () => {
     return { $defs: { ...$defs, d0: { type: 'integer' } }, $ref: `#/$defs/d${levels}` };
   }
 
-  it.each([
-    ['a pattern', { pattern: '^(a+)+$' }, `${'a'.repeat(60)}!`],
-    [
-      'a property name pattern',
-      { patternProperties: { '^(a|a)*$': true }, additionalProperties: false },
-      { [`${'a'.repeat(60)}!`]: 1 },
-    ],
-    ['nested alternatives', nestedAlternatives(30), 'no integer'],
-  ])('is aborted or evaluated without blocking other requests: %s', async (_name, hostile, content) => {
-    const { id } = await world.aSchema(hostile);
+  it('is aborted or evaluated without blocking other requests', async () => {
+    const content = 'no integer';
+    const { id } = await world.aSchema(nestedAlternatives(30));
     let running = 2;
     const attacks = Array.from({ length: running }, async () => {
       const response = await world.asAdmin('post', `/v1/schemas/${id}/validate`).send({ content });

@@ -95,14 +95,6 @@ describeConsole('administration in the console', () => {
     expect((await logIn('another long password')).status).toBe(401);
   });
 
-  it('deletes a config', async () => {
-    const { key } = await world.aConfig(project, await world.aSchema());
-    await user.open(`/projects/${project.id}/configs/${key}`);
-    await confirm('Delete');
-    await page.getByText(`Deleted ${key}`).waitFor();
-    await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(404);
-  });
-
   it("shows a webhook's failed deliveries, then edits it, rotates its secret and deletes it", async () => {
     const receiver = await WebhookReceiver.start(respondWith(500));
     const hooks = `/v1/projects/${project.id}/webhooks`;

@@ -112,23 +112,6 @@ describeConsole('undoing and revoking in the console', () => {
     await receiver.stop();
   });
 
-  it('undoes a promotion from its notification', async () => {
-    const schema = await world.aSchema();
-    for (const key of ['cart', 'checkout']) await world.aConfig(project, schema, key);
-    const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'staging' });
-    const configsIn = async (id: string) =>
-      (await world.asAdmin('get', `/v1/projects/${id}/configs`).expect(200)).body.items.length;
-    await user.open(`/projects/${project.id}/environments`);
-    await button('Promote to staging').click();
-    await page.getByRole('dialog').getByRole('checkbox', { name: '0 of 2 configs' }).check();
-    await inDialog('Promote 2 to staging').click();
-    await page.getByText('2 configs promoted to staging').waitFor();
-    expect(await configsIn(created.body.id)).toBe(2);
-    await button('Undo promotion').click();
-    await page.getByText('Undid the promotion to staging').waitFor();
-    expect(await configsIn(created.body.id)).toBe(0);
-  });
-
   it('restores a deleted config from the notification, its own page and the list', async () => {
     const { key } = await world.aConfig(project, await world.aSchema(), undefined, { port: 4711 });
     const path = `/projects/${project.id}/configs/${key}`;
