@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { cases } from '../support/cases';
+import { cases, isNightly, sampleUnlessNightly } from '../support/cases';
 import { contentShapes, repeated } from '../support/limits/large-contents';
 import type { LargeInput } from '../support/limits/large-requests';
 import { contentFreeOperations, oversizedBodiesFor, largeRequests, pathOf } from '../support/limits/large-requests';
@@ -263,19 +263,22 @@ describe('every operation, with inputs and stored state that are large in two di
     return { query: query.map((name) => `${name}=${'a,'.repeat(4_000 / query.length)}`).join('&') };
   }
 
-  const isNightly = cases(1) > 1;
-  const shapeCount = Object.keys(contentShapes).length;
+  const sampledShapes: readonly string[] = [
+    'a long name over many fields',
+    'many references to a long secret',
+  ] satisfies (keyof typeof contentShapes)[];
+  const shapes = sampleUnlessNightly(Object.entries(contentShapes), ([name]) => sampledShapes.includes(name));
   const dimensions = fc.record({
     nameLength: fc.constantFrom(240, 3_000, 30_000, 300_000),
     // Full-size contents take minutes, so only the nightly run uses them.
     fill: fc.constantFrom(0.02, ...(isNightly ? [0.1, 0.3, 1] : [])),
   });
 
-  it.each(Object.entries(contentShapes).map(([name, shape], shapeIndex) => ({ name, shape, shapeIndex })))(
+  it.each(shapes.map(([name, shape], shapeIndex) => ({ name, shape, shapeIndex })))(
     'does not crash, fail or exceed its response limit for $name',
     ({ shape, shapeIndex }) => {
       // Each shape draws its own sample from the same seed.
-      const samples = fc.tuple(...Object.keys(contentShapes).map(() => fc.tuple(dimensions, fc.nat(1_000))));
+      const samples = fc.tuple(...shapes.map(() => fc.tuple(dimensions, fc.nat(1_000))));
       const property = fc.asyncProperty(
         samples.map((all) => all[shapeIndex]!),
         async ([size, choice]) => {
@@ -283,7 +286,7 @@ describe('every operation, with inputs and stored state that are large in two di
           const faults: string[] = [];
           // Oversized inputs barely depend on the stored state, so in CI the operations are divided among the shapes.
           for (const [offset, operation] of [...operations.values()].entries())
-            if (isNightly || offset % shapeCount === shapeIndex)
+            if (isNightly || offset % shapes.length === shapeIndex)
               faults.push(...(await faultsOf(operation, state, floodOf(operation, state, choice + offset))));
           // 401 and 404 also count as failures here, because such a request would not exercise anything.
           for (const [operationId, generate] of Object.entries(largeRequests))

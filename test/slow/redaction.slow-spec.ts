@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { cases } from '../support/cases';
+import { sampleUnlessNightly } from '../support/cases';
 import { freePort } from '../support/free-port';
 import { NodeProcess } from '../support/node-process';
 import { allOperations, fillPath } from '../support/operations';
@@ -196,8 +196,8 @@ describe('every operation of the API', () => {
         (wrongRequest) => [operation.operationId, wrongRequest] as const,
       ),
     );
-    // Each issued credential covers a third of the requests, or all of them in a long run.
-    const called = shard === undefined || cases(1) > 1 ? all : all.filter((_each, index) => index % 3 === shard);
+    // Each issued credential covers a third of the requests, or all of them in the nightly run.
+    const called = sampleUnlessNightly(all, (_each, index) => shard === undefined || index % 3 === shard);
     for (const [name, wrongRequest] of called) await sendWrongRequest(name, wrongRequest);
   });
 

@@ -1,3 +1,4 @@
+import { sampleUnlessNightly } from '../support/cases';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import type { ApiClient } from '../support/api-client';
@@ -150,7 +151,9 @@ describe('replicas that share a database', () => {
   });
 });
 
-describe.each(releaseNames)('the data of release %s', (name) => {
+const releases = sampleUnlessNightly(releaseNames, (name) => name === releaseNames.at(-1));
+
+describe.each(releases)('the data of release %s', (name) => {
   const release = new Release(name);
   let replicas: SharedReplicas;
   beforeAll(async () => (replicas = await SharedReplicas.start(2, release.variables)));

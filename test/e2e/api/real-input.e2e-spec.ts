@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
+import { sampleUnlessNightly } from '../../support/cases';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
 import type { TestProject, World } from '../../support/world';
@@ -13,7 +14,7 @@ const folders = foldersIn(store);
 const textsIn = (...path: readonly string[]): readonly { readonly name: string; readonly text: string }[] => {
   const folder = join(store, ...path);
   if (!existsSync(folder)) return [];
-  return readdirSync(folder).map((file) => ({
+  return sampleUnlessNightly(readdirSync(folder), (_file, index) => index < 10).map((file) => ({
     name: parse(file).name,
     text: readFileSync(join(folder, file), 'utf8'),
   }));

@@ -1,4 +1,5 @@
 import type { Browser, Locator, Page } from 'playwright-core';
+import { sampleUnlessNightly } from '../../support/cases';
 import { ConsoleUser, field } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import type { Session, TestProject, TestSchema, World } from '../../support/world';
@@ -52,7 +53,7 @@ const routingSchema = {
 
 const screens = { 'on a desktop': 1400, 'on a phone': 390 } as const;
 
-for (const [device, width] of Object.entries(screens))
+for (const [device, width] of sampleUnlessNightly(Object.entries(screens), ([name]) => name === 'on a phone'))
   describeConsole(`everyday tasks ${device}`, () => {
     let world: World;
     let browser: Browser;

@@ -1,4 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
+import { sampleUnlessNightly } from '../../support/cases';
 import { ConsoleUser, sharedBrowser } from '../../support/console-page';
 import { describeConsole } from '../../support/console-suite';
 import { sharedWorld } from '../../support/shared-node';
@@ -21,7 +22,9 @@ describeConsole('users who do not write JSON', () => {
   const press = (page: Page, name: string) =>
     page.getByRole('main').getByRole('button', { name, exact: true, disabled: false }).click();
 
-  describe.each([1400, 390])('on a screen %i pixels wide', (width) => {
+  const widths = sampleUnlessNightly([1400, 390], (width) => width === 390);
+
+  describe.each(widths)('on a screen %i pixels wide', (width) => {
     let user: ConsoleUser;
     let page: Page;
     beforeAll(async () => {
