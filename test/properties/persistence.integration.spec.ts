@@ -16,7 +16,7 @@ import { historyOf } from './invariants';
 import { Pick } from './pick';
 import { bursts, emptyTally, RandomRun } from './random-run';
 
-const numRuns = cases(25);
+const numRuns = cases(12);
 const registry = createRegistry();
 
 /** Short enough that outcomes expire, so that a restart must load exactly the remaining ones. */

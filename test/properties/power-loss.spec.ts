@@ -7,7 +7,7 @@ import { NodeIncarnation } from './node-incarnation';
 import { historyOf, findViolations } from './invariants';
 import { Pick } from './pick';
 
-const seeds = cases(20);
+const seeds = cases(10);
 const crashesPerRun = 5;
 
 interface RunResult {

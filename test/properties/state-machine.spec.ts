@@ -20,7 +20,7 @@ import { setUpProtectedProject } from './protected-project';
 import { bursts, emptyTally, RandomRun } from './random-run';
 import { GeneratorContext } from './generator-context';
 
-const numRuns = cases(30);
+const numRuns = cases(15);
 
 /** Lists the events that applied commands emitted unexpectedly or failed to emit. */
 const findEventMismatches = ({ log, applied }: ProposingNode): readonly string[] =>

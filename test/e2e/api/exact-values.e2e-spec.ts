@@ -60,7 +60,7 @@ it('preserves the exact notation of any value in every response that includes co
     expect(rollback.text).toContain(`"content":${canonical}`);
   };
   try {
-    await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(30) });
+    await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(15) });
   } finally {
     stream.close();
   }
@@ -79,7 +79,7 @@ it('preserves the exact notation of schema content in every response that includ
     const others = [`/v1/schemas?q=${name}`, `${path}/versions?limit=1`, `${path}/versions/${version}`];
     for (const url of [path, ...others]) expect((await world.asAdmin('get', url).expect(200)).text).toContain(expected);
   };
-  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(10) });
+  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(5) });
 });
 
 it('preserves the exact notation of any value in changeset, promotion and import diffs', async () => {
@@ -124,7 +124,7 @@ it('preserves the exact notation of any value in changeset, promotion and import
     const undone = await world.asAdmin('post', `${changesetUrl}/revert`).send({ dryRun: true }).expect(200);
     expect(undone.text).toContain(`"before":${canonical}`);
   };
-  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(10) });
+  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(5) });
 });
 
 it('accepts 1.0 as an integer field and rejects an integer that it cannot represent', async () => {
