@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { eventually } from '../support/eventually';
 import { isRoot } from '../support/postgres-directory';
-import { itUnless, withoutMounts, withoutRoot, withoutTools } from '../support/skip-reasons';
+import { describeNightly, itUnless, withoutMounts, withoutRoot, withoutTools } from '../support/skip-reasons';
 import { fetchConsoleStatuses } from '../support/console-files';
 import { freePort } from '../support/free-port';
 import { ImageBuild } from './build';
@@ -70,7 +70,7 @@ describe('the Dockerfile', () => {
   });
 });
 
-describe("the Dockerfile's commands, run in a clean directory", () => {
+describeNightly(withoutTools('npm'), "the Dockerfile's commands, run in a clean directory", () => {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-image-'));
   const volume = mkdtempSync(join(tmpdir(), 'config-guardian-volume-'));
   const build = new ImageBuild(folder, withoutMicromamba === undefined ? [] : ['postgresql']);
