@@ -108,7 +108,7 @@ async function openNode(
   const log = await openRaftLog<number>({
     directory: join(directory, nodeId),
     nodeId,
-    begin: {
+    initialLog: {
       identity: { clusterId: 'bench', nodeId, incarnation: 'bench' },
       configuration: configuration(LOG_NODES.map((node) => memberId(node, 'bench'))),
     },

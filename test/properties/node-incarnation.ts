@@ -67,7 +67,7 @@ export class NodeIncarnation {
     const log = await openRaftLog<AppliedEntry>({
       directory: '/log',
       nodeId: 'node-1',
-      begin: { ...singleNodeLog('node-1'), startIndex: 0 },
+      initialLog: { ...singleNodeLog('node-1'), startIndex: 0 },
       fileSystem: disk,
       onFatal,
       limits,

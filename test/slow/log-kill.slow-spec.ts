@@ -37,7 +37,7 @@ describe('the log on a worker thread and a real file system', () => {
     return raftNode.openRaftLog<string>({
       directory: dataDir,
       nodeId: 'node-1',
-      begin: { ...raftNode.singleNodeLog('node-1'), startIndex: 0 },
+      initialLog: { ...raftNode.singleNodeLog('node-1'), startIndex: 0 },
       onFatal,
       limits: SETTINGS,
     });

@@ -17,7 +17,7 @@ export function aConsensus(
   const events = new DomainEvents();
   const node = {
     machine,
-    observed: new NodeObservation(),
+    observation: new NodeObservation(),
     clock: new LogClock(() => undefined),
     applied: {
       get value() {

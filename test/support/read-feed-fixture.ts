@@ -79,7 +79,7 @@ export class ReadFeedFixture {
         },
       },
       issuedIndexes: new IssuedIndexes('cluster-1', () => machine.machine),
-      observed: { onBarrier: () => undefined },
+      observation: { onBarrier: () => undefined },
       barrier: { wasConfirmed: true, ageMs: 0, confirm: () => Promise.resolve(this.beforeConfirmed.shift()?.()) },
       onApplied: (listener: (applied: AppliedEntry) => void) => this.#listeners.push(listener),
     };

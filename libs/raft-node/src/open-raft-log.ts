@@ -24,7 +24,7 @@ export interface RaftLogOptions {
   readonly directory: string;
   readonly nodeId: string;
   /** How to create the log if it does not exist. If unset, a missing log is an error. */
-  readonly begin?: InitialLog;
+  readonly initialLog?: InitialLog;
   /**
    * The connection to the other members. The caller starts and closes it, sets its peers, and passes incoming traffic
    * to `handlers`. Not needed for a single node.
@@ -90,7 +90,7 @@ export async function openRaftLog<Result>(options: RaftLogOptions): Promise<Raft
 }
 
 async function openLog(options: RaftLogOptions, fileSystem: FileSystem): Promise<DurableLog> {
-  const { directory, nodeId, begin: initialLog, limits } = options;
+  const { directory, nodeId, initialLog, limits } = options;
   if (initialLog === undefined && !WriteAheadLog.exists(fileSystem, directory)) {
     throw new LogMismatch(`There is no log in ${directory}, and no initial configuration to create one from.`);
   }

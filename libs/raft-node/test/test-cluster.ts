@@ -69,7 +69,7 @@ export class ClusterNode {
     this.log = await openRaftLog<string>({
       directory: '/log',
       nodeId,
-      begin: {
+      initialLog: {
         identity: { clusterId: 'cluster', nodeId, incarnation },
         configuration: initialConfiguration,
         startIndex,

@@ -16,7 +16,7 @@ async function run() {
   const log = await openRaftLog({
     directory,
     nodeId: 'node-1',
-    begin: { ...singleNodeLog('node-1'), startIndex: 0 },
+    initialLog: { ...singleNodeLog('node-1'), startIndex: 0 },
     limits: JSON.parse(settings),
     onFatal: (error) => {
       console.error(error.message);

@@ -25,8 +25,8 @@ export const unconfirmedReads: BuildMutation = {
 export const unconfirmedFastReads: BuildMutation = {
   name: 'unconfirmed-fast-reads',
   file: 'apps/server/src/read/fast/node-read-source.js',
-  original: 'observeRound)(this.node.observed, this.node.barrier.confirm());',
-  mutated: 'observeRound)(this.node.observed, Promise.resolve());',
+  original: 'observeRound)(this.node.observation, this.node.barrier.confirm());',
+  mutated: 'observeRound)(this.node.observation, Promise.resolve());',
 };
 
 /** Read workers sync with the node, but do not wait for a confirmed round. */

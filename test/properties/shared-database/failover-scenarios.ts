@@ -114,7 +114,7 @@ export const twoWriters: Scenario = async (pair) => {
         onDurable: () => undefined,
         log: { warn: () => undefined, error: () => undefined },
         hashCheckpoints: new HashCheckpoints(),
-        observed: new NodeObservation(),
+        observation: new NodeObservation(),
         holdsLease: () => true,
       },
     );

@@ -132,7 +132,7 @@ export class Computer {
     return openRaftLog<AppliedEntry>({
       directory: LOG_DIRECTORY,
       nodeId: IDENTITY.nodeId,
-      begin: { identity: IDENTITY, configuration: INITIAL_CONFIGURATION[isSingleVoter ? 'alone' : 'group'] },
+      initialLog: { identity: IDENTITY, configuration: INITIAL_CONFIGURATION[isSingleVoter ? 'alone' : 'group'] },
       ...(!isSingleVoter && {
         transport: {
           send: (message: Message) => void (nodeProcess.hasExited || link.send(message)),

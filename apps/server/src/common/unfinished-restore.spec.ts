@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beginRestore, endRestore, requireNoUnfinishedRestore } from './unfinished-restore';
+import { beginRestore, removeRestoreMarker, requireNoUnfinishedRestore } from './unfinished-restore';
 
 describe('a restore that creates a node', () => {
   let dataDir: string;
@@ -14,7 +14,7 @@ describe('a restore that creates a node', () => {
     mkdirSync(join(dataDir, 'log'));
     writeFileSync(join(dataDir, 'log', 'lock'), '');
     expect(() => requireNoUnfinishedRestore(dataDir)).toThrow('config-guardian restore /backups/of today.gz\n');
-    endRestore(dataDir);
+    removeRestoreMarker(dataDir);
     requireNoUnfinishedRestore(dataDir);
     expect(readdirSync(dataDir)).toEqual(['log']);
   });

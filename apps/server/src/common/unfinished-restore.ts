@@ -9,7 +9,7 @@ export function beginRestore(dataDir: string, backup: string): void {
   writeFileSync(markerPath(dataDir), `${resolve(backup)}\n`, { mode: 0o600, flush: true });
 }
 
-export const endRestore = (dataDir: string): void => rmSync(markerPath(dataDir), { force: true });
+export const removeRestoreMarker = (dataDir: string): void => rmSync(markerPath(dataDir), { force: true });
 
 /**
  * Aborts startup if a restore was interrupted before it created the node. Starting would create an empty cluster

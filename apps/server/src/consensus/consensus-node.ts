@@ -1,5 +1,5 @@
 import type { CommittedEntry, LogConsumer, ReplicatedLog, StateSnapshots } from '@config-guardian/raft-node';
-import { LogError } from '@config-guardian/raft-node';
+import { LogError, Watermark } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
@@ -7,7 +7,6 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
 import { Readiness } from '../common/readiness';
 import { InvalidSettingError } from '../common/settings/setting';
-import { Watermark } from '@config-guardian/raft-node';
 import { NodeDatabase } from '../database/node-database';
 import { CommandRegistry } from './command.registry';
 import { CONSENSUS_OPTIONS } from './consensus.options';
@@ -15,16 +14,16 @@ import type { ConsensusOptions } from './consensus.options';
 import { DomainEvents } from './domain-events';
 import { HashCheckpoints } from './hash-checkpoints';
 import { LeaderTasks } from './leader-tasks';
-import type { LogEngine, EngineDependencies, OpenedNode } from './log-engine';
-import { NodeState } from './node-state';
 import { LogClock } from './log-clock';
+import type { LogEngine, EngineDependencies, OpenedNode } from './log-engine';
 import { NodeObservation } from './node-observation';
-import { RaftLogEngine } from './raft-log-engine';
+import { NodeState } from './node-state';
 import { PeerNetwork } from './peers/peer-network';
+import { RaftLogEngine } from './raft-log-engine';
 import { RaftMetaEntity } from './raft-meta.entity';
 import { ReadBarrier } from './read-barrier';
-import type { AppliedEntry, StateMachine } from './state-machine';
 import { DatabaseLogEngine } from './shared-database/database-log-engine';
+import type { AppliedEntry, StateMachine } from './state-machine';
 import { IssuedIndexes } from './succession/issued-indexes';
 
 /**
@@ -42,7 +41,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   /** The applied index, for callers that wait until it reaches a value. */
   readonly applied = new Watermark();
   readonly hashCheckpoints = new HashCheckpoints();
-  readonly observed = new NodeObservation();
+  readonly observation = new NodeObservation();
   readonly clock = new LogClock((aheadMs) =>
     this.logger.warn(
       { aheadMs },
@@ -152,7 +151,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
       log,
       this.applied,
       (index) => issuedIndexes.rejectForeignIndex(index),
-      this.observed,
+      this.observation,
     );
     this.#components = { log, state, barrier, issuedIndexes };
     this.applied.raise(state.appliedIndex);
@@ -166,10 +165,10 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   }
 
   #engineDependencies(): EngineDependencies {
-    const { clock, hashCheckpoints, observed, applied } = this;
+    const { clock, hashCheckpoints, observation, applied } = this;
     const onReplaced = (index: number): void => this.#onStateReplaced(index);
     const onBehind = (reason: string): void => this.#reload(reason);
-    return { clock, hashCheckpoints, observed, exposedIndex: applied.value, onReplaced, onBehind };
+    return { clock, hashCheckpoints, observation, exposedIndex: applied.value, onReplaced, onBehind };
   }
 
   /** Reloads the state from the tables, because the log no longer continues from this replica's applied index. */
@@ -237,7 +236,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     const isLeader = (): boolean => log.status().role === 'leader';
     let lastLeaderId = log.status().leaderId;
     log.onLeadership(({ leads: becameLeader, leaderId }) => {
-      if (leaderId !== lastLeaderId) this.observed.onLeaderChange();
+      if (leaderId !== lastLeaderId) this.observation.onLeaderChange();
       lastLeaderId = leaderId;
       if (becameLeader) this.tasks.wake();
     });
@@ -271,7 +270,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   apply(entries: readonly CommittedEntry[]): readonly AppliedEntry[] {
     const { state, log } = this.#runningComponents;
     const isLeader = (): boolean => log.status().role === 'leader';
-    const results = this.observed.traces.traceApply(entries, isLeader, () => state.apply(entries));
+    const results = this.observation.traces.traceApply(entries, isLeader, () => state.apply(entries));
     for (const applied of results) {
       this.events.publish(applied.events);
       for (const listener of this.#listeners) listener(applied);

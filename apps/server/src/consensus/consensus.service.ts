@@ -8,17 +8,16 @@ import { Deadline, beforeDeadline } from '../common/deadline';
 import type { ReadConsistency, RequestContext, RequestIdentity } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
 import { inSpan, tracing } from '../common/tracing';
-import type { CommandDefinition, CommandResult, Permission, PermissionSubject } from './command';
-import type { VersionChain } from './command';
 import { selectCommandVersion, minClusterVersion } from './command';
-import { observeBarrier } from './observed-barrier';
+import type { CommandDefinition, CommandResult, Permission, PermissionSubject, VersionChain } from './command';
 import { ConsensusNode } from './consensus-node';
-import type { Envelope } from './envelope';
 import { serializeEnvelope } from './envelope';
-import type { StoredOutcome, Outcome } from './outcome-window';
+import type { Envelope } from './envelope';
+import { observeBarrier } from './observed-barrier';
 import { keyedFingerprintsSince } from './outcome-window';
-import type { AppliedEntry } from './state-machine';
+import type { StoredOutcome, Outcome } from './outcome-window';
 import { requireStorable } from './persister/storable';
+import type { AppliedEntry } from './state-machine';
 import type { StateView } from './state/state';
 import { rejectIndex } from './succession/issued-indexes';
 
@@ -95,7 +94,7 @@ export class ConsensusService {
 
   /** Waits until this node's state can serve a read at the requested consistency. Resolves with the state's index. */
   async barrier(read: ReadConsistency, deadline: Deadline): Promise<number> {
-    return observeBarrier(this.node.observed, read.level, () =>
+    return observeBarrier(this.node.observation, read.level, () =>
       translateErrors(this.node.barrier.waitForIndex(read, deadline)),
     );
   }

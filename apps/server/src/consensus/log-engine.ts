@@ -13,7 +13,7 @@ export interface EngineDependencies {
   readonly exposedIndex: number;
   readonly clock: LogClock;
   readonly hashCheckpoints: HashCheckpoints;
-  readonly observed: NodeObservation;
+  readonly observation: NodeObservation;
   /** Called when a snapshot has replaced the state. */
   readonly onReplaced: (appliedIndex: number) => void;
   /** Called when the log no longer continues from this node's applied index and must be reopened. */

@@ -13,7 +13,7 @@ import type { AppliedEntry, StateMachine } from './state-machine';
 export interface NodeStateOptions extends Pick<PersisterOptions, 'onFatal' | 'log'> {
   readonly windowLength?: number;
   readonly hashCheckpoints: HashCheckpoints;
-  readonly observed?: NodeObservation;
+  readonly observation?: NodeObservation;
   /** Called after a snapshot from the leader has replaced the state and the database. */
   readonly onReplaced: (appliedIndex: number) => void;
   readonly persister?: Partial<PersisterOptions>;
@@ -43,7 +43,13 @@ export class NodeState implements LogConsumer<AppliedEntry> {
     this.#persister = this.#startPersister(machine);
     options.hashCheckpoints.clear();
     const replace = (install: () => Promise<InstalledSnapshot>): Promise<void> => this.#replace(install);
-    this.snapshots = new NodeSnapshots(dataSource, machine.registry, machine.window.length, replace, options.observed);
+    this.snapshots = new NodeSnapshots(
+      dataSource,
+      machine.registry,
+      machine.window.length,
+      replace,
+      options.observation,
+    );
   }
 
   /** Restores the state from the database. Rejects with a DatabaseError if the database does not match the log. */
@@ -108,7 +114,7 @@ export class NodeState implements LogConsumer<AppliedEntry> {
       ...this.options.persister,
       windowLength: machine.window.length,
       onFatal,
-      onBatch: (batch) => this.options.observed?.onWritten(batch),
+      onBatch: (batch) => this.options.observation?.onWritten(batch),
       onDurable: (index) => this.log.release(index),
       log,
     });

@@ -4,7 +4,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { dirname } from 'node:path';
 import type { DataSource } from 'typeorm';
-import { endRestore, requireNoUnfinishedRestore } from '../common/unfinished-restore';
+import { removeRestoreMarker, requireNoUnfinishedRestore } from '../common/unfinished-restore';
 import { CommandRegistry } from './command.registry';
 import { CONSENSUS_OPTIONS } from './consensus.options';
 import type { ConsensusOptions } from './consensus.options';
@@ -32,7 +32,7 @@ export class RaftLogEngine implements LogEngine {
     if (swapRecovery !== 'none') this.logger.warn(`an interrupted restore or recovery has now been ${swapRecovery}`);
     const dataDir = dirname(logDirectory);
     requireNoUnfinishedRestore(dataDir);
-    endRestore(dataDir);
+    removeRestoreMarker(dataDir);
     signal.throwIfAborted();
     const log = await this.#openLog(dependencies, signal);
     const state = await NodeState.restore(dataSource, this.registry, log, {
@@ -40,7 +40,7 @@ export class RaftLogEngine implements LogEngine {
       onFatal,
       log: this.logger,
       hashCheckpoints: dependencies.hashCheckpoints,
-      observed: dependencies.observed,
+      observation: dependencies.observation,
       onReplaced: dependencies.onReplaced,
     });
     this.network.serve(log);
@@ -59,20 +59,20 @@ export class RaftLogEngine implements LogEngine {
     return swapLog(logDirectory, newLog, install).finally(unlock);
   }
 
-  async #openLog({ clock, observed }: EngineDependencies, signal: AbortSignal): Promise<RaftLog<AppliedEntry>> {
+  async #openLog({ clock, observation }: EngineDependencies, signal: AbortSignal): Promise<RaftLog<AppliedEntry>> {
     const { nodeId, logDirectory: directory, snapshotsDirectory, onFatal, timing } = this.options;
-    const begin = await this.bootstrap.findInitialLog(directory, signal);
+    const initialLog = await this.bootstrap.findInitialLog(directory, signal);
     return openRaftLog<AppliedEntry>({
       clock: { ...systemClock, stamp: () => clock.now },
       ...this.options.log,
-      ...(begin && { begin }),
+      ...(initialLog && { initialLog }),
       ...(this.network.transport && { transport: this.network.transport }),
       ...(timing && { timing }),
       ...(snapshotsDirectory !== undefined && { snapshotsDirectory }),
       directory,
       nodeId,
       onFatal,
-      observeWrite: (entries) => observed.startWrite(entries),
+      observeWrite: (entries) => observation.startWrite(entries),
       onWarning: (message) => this.logger.warn(message),
     });
   }

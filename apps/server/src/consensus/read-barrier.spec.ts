@@ -50,8 +50,8 @@ describe('ReadBarrier', () => {
     clock = 1_000;
     resultsByName = new Map();
     seconds.length = 0;
-    const observed = { onRound: (durationSeconds: number) => void seconds.push(durationSeconds) };
-    barrier = new ReadBarrier(log, applied, undefined, observed, () => clock);
+    const observation = { onRound: (durationSeconds: number) => void seconds.push(durationSeconds) };
+    barrier = new ReadBarrier(log, applied, undefined, observation, () => clock);
   });
 
   /** Starts a read and records its result in `done` under this name. */

@@ -34,7 +34,7 @@ export class ReadBarrier {
     private readonly applied: Watermark,
     /** Rejects an index that was issued by another cluster, or by a predecessor cluster after the point of takeover. */
     private readonly rejectForeignIndex: (index: number) => void = () => undefined,
-    private readonly observed: BarrierObservation = { onRound: () => undefined },
+    private readonly observation: BarrierObservation = { onRound: () => undefined },
     private readonly now: () => number = () => performance.now(),
   ) {}
 
@@ -107,7 +107,7 @@ export class ReadBarrier {
     const sentAt = this.now();
     const index = await this.log.readIndex();
     await this.applied.untilReached(index);
-    this.observed.onRound((this.now() - sentAt) / 1000);
+    this.observation.onRound((this.now() - sentAt) / 1000);
     this.#confirmedAt = Math.max(this.#confirmedAt, sentAt);
     return index;
   }

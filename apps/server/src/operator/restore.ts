@@ -10,7 +10,7 @@ import { verifyBackup } from '../backup/unpack-backup';
 import { prepareDataDirectory } from '../common/data-directory';
 import { containsNode, requireUsableForNode } from '../common/node-directory';
 import type { Settings } from '../common/settings/settings';
-import { beginRestore, endRestore } from '../common/unfinished-restore';
+import { beginRestore, removeRestoreMarker } from '../common/unfinished-restore';
 import { Keyring } from '../encryption/keyring';
 import { createRegistry } from '../features';
 import { withStoppedNode, runCommand, printLines, UsageError } from './operator-command';
@@ -36,7 +36,7 @@ async function restoreFrom(file: string): Promise<void> {
       requireEmptyCluster(machine.state, node.membersOf(machine).length);
       printBackup(verifiedBackup);
       const restored = await installBackup(node, verifiedBackup);
-      endRestore(dataDir);
+      removeRestoreMarker(dataDir);
       printResult(restored, verifiedBackup, nodeId);
     });
   });

@@ -33,20 +33,20 @@ export class NodeMetrics {
 
   #measureLog(): void {
     const { metrics } = this;
-    const { observed } = this.node;
+    const { observation } = this.node;
     const sync = metrics.histogram(
       'log_sync_duration_seconds',
       'Time from appending entries to the log until they are durable.',
       syncBuckets,
     );
-    observed.onSync = (seconds) => sync.observe(seconds);
+    observation.onSync = (seconds) => sync.observe(seconds);
     const batch = metrics.histogram(
       'persister_batch_duration_seconds',
       "Duration of the persister's PostgreSQL transactions.",
       waitBuckets,
     );
     const entries = metrics.eventCounter('persister_entries_total', 'Log entries written to PostgreSQL.');
-    observed.onBatch = (seconds, count) => {
+    observation.onBatch = (seconds, count) => {
       batch.observe(seconds);
       entries.inc(count);
     };
@@ -54,25 +54,25 @@ export class NodeMetrics {
       'raft_leader_changes_total',
       'Leader changes seen by this node, including the loss of a leader.',
     );
-    observed.onLeaderChange = () => changes.inc();
+    observation.onLeaderChange = () => changes.inc();
   }
 
   #measureReads(): void {
     const { metrics } = this;
-    const { observed } = this.node;
+    const { observation } = this.node;
     const barrier = metrics.quickHistogram(
       'read_barrier_duration_seconds',
       'Time that reads waited at the read barrier. Fast-path reads that share a round count once, and local ones do not wait.',
       waitBuckets,
       ['level', 'outcome'],
     );
-    observed.onBarrier = (level, outcome, seconds) => barrier.observe({ level, outcome }, seconds);
+    observation.onBarrier = (level, outcome, seconds) => barrier.observe({ level, outcome }, seconds);
     const round = metrics.quickHistogram(
       'read_round_duration_seconds',
       'Duration of leader confirmation rounds, each shared by all reads that waited for it.',
       waitBuckets,
     );
-    observed.onRound = (seconds) => round.observe({}, seconds);
+    observation.onRound = (seconds) => round.observe({}, seconds);
   }
 
   #measureSnapshots(): void {
@@ -85,7 +85,7 @@ export class NodeMetrics {
       seconds.zero({ way });
       bytes.inc({ way }, 0);
     }
-    this.node.observed.onSnapshot = (way, durationSeconds, size) => {
+    this.node.observation.onSnapshot = (way, durationSeconds, size) => {
       seconds.observe({ way }, durationSeconds);
       bytes.inc({ way }, size);
     };

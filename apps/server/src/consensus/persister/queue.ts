@@ -10,7 +10,7 @@ export interface PendingRow {
   readonly deleted: boolean;
 }
 
-/** The changes of entries that were applied together. They are written atomically. */
+/** The row changes of one batch of applied log entries. One PostgreSQL transaction writes one or more whole groups. */
 export interface PendingGroup {
   readonly position: StatePosition;
   readonly membership: string;
@@ -20,8 +20,8 @@ export interface PendingGroup {
 }
 
 /**
- * An ordered queue of applied changes that no synchronous commit covers yet. A cursor separates the changes that were
- * committed asynchronously, and could be lost in a PostgreSQL crash, from those that have not been sent.
+ * The row changes that are not yet durable in PostgreSQL, in log order. The first groups are "sent": PostgreSQL has
+ * committed them asynchronously, so a crash could lose them. They stay here until a synchronous commit follows.
  */
 export class PersisterQueue {
   /** The queue holds only changes after this index. Earlier changes are durable in the database. */
@@ -95,7 +95,7 @@ export class PersisterQueue {
     for (const group of dropped) this.#adjustTotals(group, -1);
   }
 
-  /** Resumes sending after `index`. Returns false if none of this node's transactions ended at that index. */
+  /** Resumes sending after `index`. Returns false if no group ends there, so that this queue cannot continue from it. */
   resumeAfter(index: number): boolean {
     const firstUnsent = this.#groups.findIndex((group) => group.position.index > index);
     const sentCount = firstUnsent === -1 ? this.#groups.length : firstUnsent;

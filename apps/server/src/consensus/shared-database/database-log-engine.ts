@@ -50,7 +50,7 @@ export class DatabaseLogEngine implements LogEngine {
 
   async open(dataSource: DataSource, dependencies: EngineDependencies): Promise<OpenedNode> {
     const { onFatal, windowLength } = this.options;
-    const { exposedIndex, onBehind, hashCheckpoints, observed } = dependencies;
+    const { exposedIndex, onBehind, hashCheckpoints, observation } = dependencies;
     this.#resetPool ??= createPoolReset(dataSource);
     const opened: { state?: SharedState } = {};
     const log = await openDatabaseLog<AppliedEntry>({
@@ -76,7 +76,7 @@ export class DatabaseLogEngine implements LogEngine {
       onBehind,
       log: this.logger,
       hashCheckpoints,
-      observed,
+      observation,
       holdsLease: () => log.status().role === 'leader',
       onDurable: (index) => log.release(index),
     });

@@ -35,7 +35,7 @@ class Replica {
         onDurable: () => undefined,
         log: { warn: recordWarning, error: recordWarning },
         hashCheckpoints: new HashCheckpoints(),
-        observed: new NodeObservation(),
+        observation: new NodeObservation(),
         holdsLease: () => this.holdsLease,
       },
     );

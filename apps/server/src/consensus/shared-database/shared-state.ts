@@ -25,7 +25,7 @@ export const sharedOwner = (clusterId: string): NodeIdentity => ({
 export interface SharedStateOptions extends Omit<LeasedPersisterOptions, 'windowLength' | 'onBatch'> {
   readonly windowLength?: number;
   readonly hashCheckpoints: HashCheckpoints;
-  readonly observed: NodeObservation;
+  readonly observation: NodeObservation;
 }
 
 /** A replica's in-memory state, together with the tables that it shares with the other replicas. */
@@ -41,7 +41,7 @@ export class SharedState implements LogConsumer<AppliedEntry> {
     this.persister = new LeasedPersister(dataSource, machine.registry.tables, {
       ...options,
       windowLength: machine.window.length,
-      onBatch: (batch) => options.observed.onWritten(batch),
+      onBatch: (batch) => options.observation.onWritten(batch),
     });
     this.persister.start(machine.position);
   }

@@ -17,7 +17,7 @@ export class NodeSnapshots implements StateSnapshots {
     private readonly windowLength: number,
     /** Runs the installation while nothing else writes to the database, then switches to the installed state. */
     private readonly replaceState: (install: () => Promise<InstalledSnapshot>) => Promise<void>,
-    private readonly observed: Pick<NodeObservation, 'onSnapshot'> = { onSnapshot: () => undefined },
+    private readonly observation: Pick<NodeObservation, 'onSnapshot'> = { onSnapshot: () => undefined },
   ) {}
 
   async take(directory: string): Promise<SnapshotPosition> {
@@ -45,6 +45,6 @@ export class NodeSnapshots implements StateSnapshots {
     const seconds = (performance.now() - startedAt) / 1000;
     const sizes = (await readdir(directory)).map(async (name) => (await stat(join(directory, name))).size);
     const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
-    this.observed.onSnapshot(operation, seconds, bytes);
+    this.observation.onSnapshot(operation, seconds, bytes);
   }
 }

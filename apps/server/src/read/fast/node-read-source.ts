@@ -45,7 +45,7 @@ export class NodeReadSource implements ReadSource {
   }
 
   confirm(): Promise<unknown> {
-    return observeRound(this.node.observed, this.node.barrier.confirm());
+    return observeRound(this.node.observation, this.node.barrier.confirm());
   }
 
   catchUp(): Promise<unknown> {

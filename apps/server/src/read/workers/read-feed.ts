@@ -91,7 +91,7 @@ export class ReadFeed implements OnModuleDestroy {
       channel.send({ type: 'confirmed', question: requestId, ...this.#freshness });
     };
     if (level === 'local') sendConfirmed();
-    else observeRound(this.node.observed, this.node.barrier.confirm()).then(sendConfirmed, sendUnconfirmed);
+    else observeRound(this.node.observation, this.node.barrier.confirm()).then(sendConfirmed, sendUnconfirmed);
   }
 
   get #freshness(): Freshness {
