@@ -57,7 +57,7 @@ export const ssoSettings = {
   }),
   oidcName: required({
     name: 'OIDC_NAME',
-    fallback: 'your company account',
+    fallback: 'SSO',
     ...shortText,
     description: 'The text after "Sign in with" on the console\'s SSO button.',
   }),
