@@ -91,7 +91,7 @@ it('lets a project administrator create schemas for the project', async () => {
   expect(await cg('schema', 'list', '-p', project.name)).toMatch(new RegExp(`^${name} .* ${project.name}$`, 'm'));
   const viewer = { CG_TOKEN: (await world.aMember(project, 'viewer')).accessToken };
   const viewerResult = await shell.with(viewer, '', 'schema', 'create', unique('menu'), 'true');
-  expect(viewerResult).toMatchObject({ code: 2, err: like(/needs the role admin in the project/) });
+  expect(viewerResult).toMatchObject({ code: 2, err: like(/need the admin role in this project/) });
 });
 
 it('rollback restores a deleted config', async () => {

@@ -52,7 +52,7 @@ export async function toChangesetItems(
   if (items.length > limits.items || bytes > limits.bytes)
     abortCommand(
       'failed',
-      `Cannot apply ${items.length} configs (${bytes} bytes) at once: the limit is ${limits.items} configs and ` +
+      `Cannot apply ${items.length} configs (${bytes} bytes) atomically: the limit is ${limits.items} configs and ` +
         `${limits.bytes} bytes. Nothing was sent. Apply them in batches: cg apply DIR KEY...`,
     );
   return items;

@@ -6,6 +6,11 @@ import { formatSentence } from './record-sentence';
 const project = { subjectType: 'project', subjectId: 'p1' };
 
 describe('formatSentence', () => {
+  it('rewords a stored summary, but not the same words in a name', () => {
+    const summary = 'remove deleted project for good for good';
+    expect(formatSentence({ ...project, summary }, null).beforeName).toBe('permanently delete project for good');
+  });
+
   it.each([
     [3_600, '1 hour'],
     [604_800, '7 days'],

@@ -5,6 +5,29 @@ import type { AuditSentenceDto } from './audit.dto';
 const hashSuffix = / \(sha256 [0-9a-f]{64}\)$/;
 const gracePeriodSummary = /^(replace the API key, the old one works )(\d+) s( more)$/;
 
+/**
+ * Current wording for stored summaries. Summaries whose sentence is in a release's recorded responses cannot be listed
+ * here, such as "sign in with the company account", "bring shop back" and "replace the API key at once".
+ */
+const currentWording: readonly (readonly [stored: RegExp, current: string])[] = [
+  [/^remove deleted (project|environment|schema) (.+) for good$/, 'permanently delete $1 $2'],
+  [/^remove a deleted (user|webhook) for good$/, 'permanently delete $1'],
+  [/^encrypt (\d+) secrets anew$/, 're-encrypt $1 secrets'],
+  [/^purge (\d+) expired logins$/, 'purge $1 expired sessions'],
+  [
+    /^end a login of user (\S+), because a refresh token of it was used twice$/,
+    'end a session of user $1, because its refresh token was reused',
+  ],
+  [
+    /^end the logins of a user whom the provider refuses$/,
+    'end the sessions of a user whom the identity provider rejects',
+  ],
+  [
+    /^revoke the tokens for programs of a user whom the provider has refused for a week$/,
+    'revoke the API tokens of a user whom the identity provider has rejected for a week',
+  ],
+];
+
 const units = [
   ['day', 86_400],
   ['hour', 3_600],
@@ -29,7 +52,8 @@ export function formatSentence(
   { summary, subjectType: type, subjectId: id }: RecordSummary,
   name: string | null,
 ): AuditSentenceDto {
-  const text = summary
+  const text = currentWording
+    .reduce((reworded, [stored, current]) => reworded.replace(stored, current), summary)
     .replace(hashSuffix, '')
     .replace(
       gracePeriodSummary,

@@ -15,6 +15,12 @@ describe('inCurrentWording', () => {
     );
   });
 
+  it('prefers the longer of two messages with the same beginning', () => {
+    expect(inCurrentWording('Its environments: dev. `include=environments` deletes them too.')).toBe(
+      'The project has environments: dev. Set `include=environments` to delete them too.',
+    );
+  });
+
   it('leaves a message that only quotes a released one unchanged', () => {
     const message = 'must not be "It is published."';
     expect(inCurrentWording(message)).toBe(message);

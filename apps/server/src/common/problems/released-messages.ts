@@ -45,6 +45,12 @@ const currentWording: Readonly<Record<string, string>> = {
   'Somebody else has to look at an emergency.': 'Another editor must acknowledge your emergency change.',
   'A request changes at least one config.': 'A change request must change at least one config.',
   'At most % requests wait in a project.': 'A project can have at most % pending change requests.',
+  'Its values do not end now.': 'The change request has no temporary change that is due to expire.',
+  'It was rejected meanwhile.': 'The change request has since been rejected.',
+  'This needs its author, or the role admin in all of its projects.':
+    'Only the author, or an admin of all its projects, can withdraw a change request.',
+  'This needs the role editor in each of its projects.':
+    'You need the editor role in every project of this change request.',
   'Only its author edits a request.': 'Only the author can edit a change request.',
   'A weaker protection needs a system administrator.': 'Only a system administrator can weaken the protection.',
   'Protected: %. Before it is deleted, a system administrator has to lift the protection.':
@@ -60,6 +66,10 @@ const currentWording: Readonly<Record<string, string>> = {
   'It could be brought back for a day.': 'It can no longer be restored: deletions are kept for 24 hours.',
   'It can still be brought back.': 'It can still be restored.',
   'A deleted one can still be brought back.': 'It has a deleted environment that can still be restored.',
+  'Its environments: %. `include=environments` deletes them too.':
+    'The project has environments: %. Set `include=environments` to delete them too.',
+  'Its environments: %.': 'The project has environments: %. Delete them first.',
+  'A schema that was deleted before still refers to it.': 'A previously deleted schema still refers to this schema.',
   'A deleted schema that can be brought back refers to it.': 'A deleted schema that can be restored refers to it.',
   'Configs of % use it. That can be brought back until %.':
     'Configs of % use it. That project can be restored until %.',
@@ -73,6 +83,19 @@ const currentWording: Readonly<Record<string, string>> = {
 
   'Only a system administrator appoints or dismisses one.':
     'Only a system administrator can grant or revoke the system administrator role.',
+  'This needs the role % in the project.': 'You need the % role in this project.',
+  'This needs a system administrator.': 'Only a system administrator can do this.',
+  'This needs a system administrator, or projectId and the role admin in that project.':
+    'Only a system administrator can read the whole audit log. Set projectId to a project in which you have the admin role.',
+  'This needs a system administrator, or the role admin in the project of the schema.':
+    "Only a system administrator, or an admin of the schema's project, can do this.",
+  'This needs a system administrator, or the role admin in the project of the environment.':
+    "Only a system administrator, or an admin of the environment's base project, can do this.",
+  'This needs a system administrator, or "projectId" with a project that you administer: %.':
+    'Only a system administrator can do this without a project. Set "projectId" to a project that you administer: %.',
+  'To include the environments, this needs the role admin in each of them.':
+    'To include the environments, you need the admin role in each of them.',
+  'The group has a role here already.': 'The group already has a role in this project.',
   'This needs the user concerned.': 'You can only do this for your own user.',
   'This needs the user concerned or a system administrator.':
     'Only a system administrator can do this for another user.',
