@@ -1,4 +1,4 @@
 extends: [['spectral:oas', all]]
 rules:
-  # Each organization runs its own service: there is nobody whom this document could name.
+  # The service is self-hosted, so the document has no contact to list.
   contact-properties: off

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# .github/deploy.sh ENVIRONMENT REPOSITORY DIGEST: upgrades the cluster of that environment to that image. The pods are
-# replaced one by one, each when the one before it is ready; a failed upgrade is rolled back. KUBECONFIG_TEXT says where.
+# Usage: .github/deploy.sh ENVIRONMENT REPOSITORY DIGEST. Performs a rolling upgrade of the environment's cluster to the
+# image, and rolls back on failure. KUBECONFIG_TEXT holds the kubeconfig.
 set -euo pipefail
-# An image has no capitals in its name; the owner of a repository may have.
+# Image names must be lowercase, but the repository owner may not be.
 environment=$1 repository=${2,,} digest=$3
 
 umask 077
 KUBECONFIG=$(mktemp)
 export KUBECONFIG
 trap 'rm -f "$KUBECONFIG"' EXIT
-printf '%s' "${KUBECONFIG_TEXT:?holds no cluster to deploy to}" >"$KUBECONFIG"
+printf '%s' "${KUBECONFIG_TEXT:?must hold the kubeconfig of the target cluster}" >"$KUBECONFIG"
 
 helm upgrade --install config-guardian helm/config-guardian \
   --namespace "config-guardian-$environment" --create-namespace \

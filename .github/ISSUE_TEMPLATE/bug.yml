@@ -1,33 +1,33 @@
-name: Something is wrong
-description: Config Guardian does not do what its documentation says
+name: Bug report
+description: Config Guardian does not behave as documented
 labels: [bug]
 body:
   - type: markdown
     attributes:
-      value: For a vulnerability see SECURITY.md. Leave out passwords, tokens and API keys.
+      value: To report a vulnerability, see SECURITY.md. Do not include passwords, tokens or API keys.
   - type: input
     id: version
     attributes:
       label: Version
-      description: '`version` of the members in `GET /v1/cluster`, or the tag of the image'
+      description: 'The `version` of each node in `GET /v1/cluster`, or the image tag'
     validations:
       required: true
   - type: dropdown
     id: how
     attributes:
-      label: How it runs
+      label: Installation method
       options: [npm start, npm run cluster, systemd, Docker or Compose, Kubernetes]
     validations:
       required: true
   - type: textarea
     id: what
     attributes:
-      label: What you did, what came of it, what you expected
-      description: Requests with their answers; the `X-Request-Id` of an answer finds its log lines.
+      label: Steps to reproduce, actual result and expected result
+      description: Include HTTP requests and responses. Use a response's `X-Request-Id` to find its log lines.
     validations:
       required: true
   - type: textarea
     id: logs
     attributes:
-      label: Log lines and `GET /ready` of the nodes concerned
+      label: Logs and `GET /ready` output of the affected nodes
       render: text

@@ -1,15 +1,15 @@
-name: Something is missing
-description: What you cannot do, or only with trouble
+name: Feature request
+description: A task that is impossible or difficult today
 labels: [enhancement]
 body:
   - type: textarea
     id: task
     attributes:
-      label: What you want to get done
-      description: The task, not the solution
+      label: Use case
+      description: Describe the task rather than a solution
     validations:
       required: true
   - type: textarea
     id: today
     attributes:
-      label: How you do it today
+      label: Current workaround

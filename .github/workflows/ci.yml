@@ -1,4 +1,4 @@
-# Of each pull request; of main by the release, which needs it.
+# Runs for each pull request. On main, the release workflow calls it.
 name: ci
 on:
   pull_request:
@@ -9,14 +9,14 @@ concurrency:
   group: ci-${{ github.event_name == 'pull_request' && github.ref || github.sha }}
   cancel-in-progress: true
 jobs:
-  # On the oldest Node that is supported; the gate itself runs everything on the newest.
+  # Starts on the oldest supported Node. .ci/run installs the newest one for the full test suite.
   gate:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
         with:
-          # npm installs from a git URL only what has its whole history.
+          # Installing from a git URL needs a full clone.
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
@@ -46,7 +46,7 @@ jobs:
           tags: config-guardian:ci
           cache-from: type=gha
           cache-to: type=gha,mode=max
-      - name: It becomes healthy without a writable root and without rights
+      - name: Check that the container becomes healthy, read-only and unprivileged
         run: |
           docker run --detach --name node --read-only --tmpfs /tmp --cap-drop ALL config-guardian:ci
           for _ in $(seq 60); do

@@ -23,7 +23,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # A rolling upgrade begins at builds of the releases.
+          # The rolling upgrade tests build earlier releases from the history.
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:

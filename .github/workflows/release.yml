@@ -1,6 +1,6 @@
-# release-please keeps a pull request with the next version and the changelog, made of the commits' subjects. Merging it
-# is the release: when all tests have passed the image with its SBOM and provenance, then staging, and production when
-# somebody approves. What has to be set up for it once: CONTRIBUTING.md.
+# release-please maintains a pull request with the next version and a changelog built from commit subjects. Merging it
+# runs all tests, publishes the image with its SBOM and provenance, deploys to staging, and deploys to production after
+# approval. See CONTRIBUTING.md for the one-time setup.
 name: release
 on:
   push:
@@ -25,11 +25,11 @@ jobs:
       - uses: googleapis/release-please-action@v4
         id: release
         with:
-          # With the workflow's own token the pull request would not be tested.
+          # A pull request opened with GITHUB_TOKEN would not trigger CI.
           token: ${{ secrets.RELEASE_TOKEN || github.token }}
           config-file: .github/release-please-config.json
           manifest-file: .github/release-please-manifest.json
-      # Programs write the version into more files, which the tests of the pull request compare.
+      # Generated files also contain the version, and the pull request's tests check that they are up to date.
       - if: steps.release.outputs.pr
         uses: actions/checkout@v4
         with:
@@ -79,7 +79,7 @@ jobs:
           tags: |
             type=semver,pattern={{version}},value=${{ needs.version.outputs.version }}
             type=semver,pattern={{major}}.{{minor}},value=${{ needs.version.outputs.version }}
-      # The digests of the images that this release is built on go into its SBOM.
+      # The SBOM records the digests of the base images.
       - id: base
         run: |
           for name in NODE_IMAGE MICROMAMBA_IMAGE; do
@@ -105,7 +105,7 @@ jobs:
         with:
           node-version: '24'
           cache: npm
-      - name: The packages for npm, the SBOM and the chart, beside the release
+      - name: Attach the npm packages, the SBOM and the chart to the release
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           TAG: ${{ needs.version.outputs.tag }}
@@ -113,7 +113,7 @@ jobs:
         run: |
           npm sbom --omit=dev --package-lock-only --sbom-format=cyclonedx > sbom.cdx.json
           npm ci --no-audit --no-fund
-          # The same name in every release, and another than that of the chart.
+          # Drop the version, so that the name is the same in every release and differs from the chart's.
           npm pack && mv "config-guardian-$VERSION.tgz" config-guardian.tgz
           npm pack ./dist/libs/client && mv "config-guardian-client-$VERSION.tgz" config-guardian-client.tgz
           npm pack ./dist/libs/nestjs && mv "config-guardian-nestjs-$VERSION.tgz" config-guardian-nestjs.tgz
@@ -121,7 +121,7 @@ jobs:
           npm pack ./dist/apps/cli && mv "config-guardian-cli-$VERSION.tgz" config-guardian-cli.tgz
           helm package helm/config-guardian --version "$VERSION" --app-version "$VERSION"
           gh release upload "$TAG" sbom.cdx.json config-guardian.tgz config-guardian-client.tgz config-guardian-nestjs.tgz config-guardian-openfeature.tgz config-guardian-cli.tgz "config-guardian-$VERSION.tgz"
-      - name: cg without Node, tried on both architectures, beside the release
+      - name: Test the standalone cg on both architectures and attach it to the release
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           TAG: ${{ needs.version.outputs.tag }}
@@ -156,14 +156,14 @@ jobs:
     needs: [version, image, staging]
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    # Its protection rules name who approves.
+    # The environment's protection rules list the required reviewers.
     environment: production
     concurrency: production
     permissions:
       contents: read
       actions: read
     steps:
-      - name: Nobody approved what nobody has to approve
+      - name: Check that the production environment requires approval
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
