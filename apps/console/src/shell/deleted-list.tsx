@@ -6,6 +6,7 @@ import type { pagedQuery } from '../api/queries';
 import { LoadMore } from '../ui/load-more';
 import { Person } from '../ui/people';
 import { ClockTime, RelativeTime } from '../ui/relative-time';
+import { Table } from '../ui/table';
 import { UserText } from '../ui/user-text';
 import type { Restorable } from './restore-deleted';
 import { restoreDeleted } from './restore-deleted';
@@ -27,45 +28,33 @@ export function DeletedList<Item extends Deletion>({ query, toRestorable, render
   return (
     <Stack gap="xs">
       <Title order={2}>Deleted</Title>
-      <table className="rows">
-        <thead>
-          <tr>
-            <th>Name</th>
-            <th>Deleted</th>
-            <th>Restorable until</th>
-            <th>
-              <span className="sr-only">Actions</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {list.data.map((item) => {
-            const { deletedAt, deletedBy = null, deletedByName = null, restorableUntil } = item;
-            const deleted = toRestorable(item);
-            return (
-              <tr key={deleted.id}>
-                <td>{renderName?.(item) || <UserText>{deleted.name}</UserText>}</td>
-                <td data-label="Deleted">
-                  {deletedAt && <RelativeTime time={deletedAt} />} by <Person id={deletedBy} name={deletedByName} />
-                </td>
-                <td className="col-narrow" data-label="Restorable until">
-                  {restorableUntil && <ClockTime time={restorableUntil} />}
-                </td>
-                <td className="col-narrow">
-                  <Button
-                    size="compact-sm"
-                    variant="default"
-                    aria-label={`Restore ${deleted.name}`}
-                    onClick={() => void restoreDeleted(deleted)}
-                  >
-                    Restore
-                  </Button>
-                </td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+      <Table columns={['Name', 'Deleted', 'Restorable until']} hasActions>
+        {list.data.map((item) => {
+          const { deletedAt, deletedBy = null, deletedByName = null, restorableUntil } = item;
+          const deleted = toRestorable(item);
+          return (
+            <tr key={deleted.id}>
+              <td>{renderName?.(item) || <UserText>{deleted.name}</UserText>}</td>
+              <td data-label="Deleted">
+                {deletedAt && <RelativeTime time={deletedAt} />} by <Person id={deletedBy} name={deletedByName} />
+              </td>
+              <td className="col-narrow" data-label="Restorable until">
+                {restorableUntil && <ClockTime time={restorableUntil} />}
+              </td>
+              <td className="col-narrow">
+                <Button
+                  size="compact-sm"
+                  variant="default"
+                  aria-label={`Restore ${deleted.name}`}
+                  onClick={() => void restoreDeleted(deleted)}
+                >
+                  Restore
+                </Button>
+              </td>
+            </tr>
+          );
+        })}
+      </Table>
       <LoadMore {...list} />
     </Stack>
   );
