@@ -7,7 +7,7 @@ const stamp = `
   updated_at timestamptz(3) NOT NULL,
   updated_by text`;
 
-/** In the order of creation: a table comes after those it refers to. */
+/** In creation order: each table comes after the tables that it references. */
 const tables: readonly (readonly [name: string, definition: string])[] = [
   [
     'raft_meta',

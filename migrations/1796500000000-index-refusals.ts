@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** Few commands are refused, so this costs next to nothing, and finds the refusals of one config among a million changes. */
+/** Finds one config's rejected commands among millions of changes. Rejections are rare, so the index is cheap. */
 export class IndexRefusals1796500000000 implements MigrationInterface {
   async up(queryRunner: QueryRunner): Promise<void> {
     await queryRunner.query(

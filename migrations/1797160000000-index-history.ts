@@ -1,10 +1,10 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** Both indexes hold few revisions, so that hardly a change has to write to them. */
+/** Both indexes cover few revisions, so most changes do not write to them. */
 const indexes: Readonly<Record<string, string>> = {
-  // Tells which configs are not the first of their key.
+  // Finds configs that reuse the key of an earlier config.
   config_revisions_deleted: "operation = 'delete'",
-  // Finds what somebody did to a config with very many changes.
+  // Finds one user's changes to a config with a long history.
   config_revisions_later: 'version > 1000',
 };
 
@@ -14,7 +14,7 @@ export class IndexHistory1797160000000 implements MigrationInterface {
       await queryRunner.query(
         `CREATE INDEX ${name} ON config_revisions (project_id, key, mod_index) WHERE ${condition}`,
       );
-    // PostgreSQL answers from an index alone only for pages that were vacuumed: by default after a fifth of the table is new.
+    // Index-only scans need vacuumed pages, and by default autovacuum waits until the table has grown by a fifth.
     await queryRunner.query('ALTER TABLE audit_records SET (autovacuum_vacuum_insert_scale_factor = 0.01)');
     await queryRunner.query('ALTER TABLE config_revisions SET (autovacuum_vacuum_insert_scale_factor = 0.01)');
   }

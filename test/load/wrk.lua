@@ -1,4 +1,4 @@
--- What wrk is told by its environment, and its figures as one line of JSON.
+-- Configures wrk from environment variables, and prints its results as one line of JSON.
 wrk.method = os.getenv("WRK_METHOD") or "GET"
 wrk.body = os.getenv("WRK_BODY")
 wrk.headers["Origin"] = os.getenv("WRK_ORIGIN")

@@ -20,7 +20,10 @@ Module._extensions['.ts'] = (module, filename) => {
   if (isMutated || !compiledSources.has(filename)) {
     const source = readFileSync(filename, 'utf8');
     const { code } = transformSync(isMutated ? applyMutant(source) : source, {
-      ...{ ...options, filename, swcrc: false, sourceMaps: 'inline' },
+      ...options,
+      filename,
+      swcrc: false,
+      sourceMaps: 'inline',
     });
     if (isMutated) return module._compile(code, filename);
     compiledSources.set(filename, code);

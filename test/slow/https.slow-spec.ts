@@ -51,7 +51,7 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
   let apiKey = '';
   let projectId = '';
   let token = '';
-  /** What the clients with a stalled handshake received. They wait while the other tests run. */
+  /** The data received by the clients with a stalled handshake. They wait while the other tests run. */
   let stalledHandshakes: Promise<readonly string[]>;
 
   const send = (

@@ -14,7 +14,7 @@ interface Target {
   readonly apiKey: string;
 }
 
-/** What a client remembers about the latest change that it read. */
+/** A client's record of the latest change that it read. */
 interface ClientState {
   readonly index: string;
   readonly etags: readonly string[];

@@ -42,7 +42,7 @@ const smuggled = 'GET /v1/smuggled HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\
 /** A node with slow clients connected to it. */
 interface NodeWithSlowClients {
   readonly node: NodeProcess;
-  /** What each slow client receives until the node closes its connection. */
+  /** The data that each slow client receives until the node closes its connection. */
   readonly slow: Promise<readonly string[]>;
 }
 

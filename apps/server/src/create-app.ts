@@ -57,7 +57,7 @@ export async function createApp(options: AppOptions): Promise<NestExpressApplica
   // through the address limit, the fast read path and the fast watch path before it reaches Express.
   const [express] = server.listeners('request') as [RequestListener];
   await setUpTracing(options, app.get(Circuits, { strict: false }), logger);
-  const requests = OpenRequests.of(server).delegateToHandlers();
+  const requests = OpenRequests.of(server).letHandlersReportEnd();
   const routes = requests.track(tracing()?.routes(express) ?? express);
   const watches = requests.track(app.get(FastWatches, { strict: false }).wrap(routes, slowReaderTimeoutMs));
   const reads = app.get(FastReads, { strict: false }).wrap(watches, slowReaderTimeoutMs, requests);

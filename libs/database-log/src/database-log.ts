@@ -171,7 +171,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     const last = this.#releasedIndexes.at(-1);
     const now = performance.now();
     if (last !== undefined && now - last.at < trimIntervalMs) return;
-    // Of the indexes that are old enough to trim, keep only the newest. A replica without the lease never trims, so
+    // Keep only the newest index that is old enough to trim. A replica without the lease never trims, so
     // its list would otherwise keep growing.
     while (this.#releasedIndexes[1] && now - this.#releasedIndexes[1].at >= this.config.timing.retentionMs)
       this.#releasedIndexes.shift();

@@ -1,4 +1,4 @@
-"""Loads its config at the start and after each SIGHUP. Meanwhile it looks at the file as often as it can."""
+"""Loads its config at startup and after each SIGHUP. In between, it polls the file continuously."""
 
 import json
 import signal

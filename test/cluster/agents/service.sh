@@ -1,4 +1,4 @@
-# Loads its config at the start and after each USR1. Meanwhile it looks at the file as often as it can.
+# Loads its config at startup and after each USR1. In between, it polls the file continuously.
 file=$1 log=$2 due=yes last=
 trap 'due=yes' USR1
 echo $$ > "${log%.log}.pid"

@@ -33,7 +33,7 @@ export const INSTALL_STEPS: readonly Step[] = STEPS.filter((step) => /^(mark|ins
 export const SIDES = ['before', 'after'] as const;
 export type Side = (typeof SIDES)[number];
 
-/** What crashes: only the process, the whole machine, or the database while the process keeps running. */
+/** A crash affects only the process, the whole machine, or only the database. */
 export const CRASH_KINDS = ['kill', 'power-loss', 'database-crash'] as const;
 export type CrashKind = (typeof CRASH_KINDS)[number];
 

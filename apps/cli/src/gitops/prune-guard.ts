@@ -4,7 +4,7 @@ import { fileFormats } from '../files/file-formats';
 import type { Comparison } from './compare-directory';
 import { guessKey, configFileRule } from './skipped-files';
 
-/** What a scan of the directory found besides the config files. */
+/** The result of a directory scan, apart from the config files. */
 interface DirectoryScan {
   readonly directory: string;
   readonly skippedFiles: readonly string[];

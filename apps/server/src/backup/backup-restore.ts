@@ -71,12 +71,12 @@ export class BackupRestore {
     }
   }
 
-  async #replace({ backup, begin, install }: VerifiedBackup, logFields: object): Promise<RestoreResult> {
+  async #replace({ backup, newLog, install }: VerifiedBackup, logFields: object): Promise<RestoreResult> {
     const restored = await this.node.restart('A backup is being restored.', async (engine, dataSource) => {
       // Check again now that writes have stopped: the state may have changed while the body was being read.
       this.#requireEmpty();
       const { appliedIndex } = this.consensus;
-      return engine.replace(dataSource, begin, appliedIndex, () => install(dataSource, this.registry));
+      return engine.replace(dataSource, newLog, appliedIndex, () => install(dataSource, this.registry));
     });
     const { clusterId, nodeId, index, takenAt } = backup;
     this.logger.warn({ ...logFields, restored, from: { clusterId, nodeId, index, takenAt } }, 'backup restored');

@@ -33,7 +33,7 @@ export interface VerifiedBackup {
   readonly backup: BackupHeader;
   readonly rows: number;
   /** The initial contents of the new log. */
-  readonly begin: LogContinuation;
+  readonly newLog: LogContinuation;
   /** Fills the database. Nothing else may write to the database while this runs. */
   install(dataSource: DataSource, registry: CommandRegistry): Promise<RestoreResult>;
 }
@@ -93,7 +93,7 @@ function toVerifiedBackup(
   return {
     backup,
     rows,
-    begin: { identity, configuration, after: { index, term }, entries: [firstEntry(snapshot, succession)] },
+    newLog: { identity, configuration, after: { index, term }, entries: [firstEntry(snapshot, succession)] },
     install: async (dataSource, registry) => {
       const membership = JSON.stringify(configuration);
       const target = { index, membership };

@@ -64,7 +64,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     this.#inventory = new KeyInventory(registry.encryptedColumns, keyring, new StringCipher(sharedSecrets(settings)));
   }
 
-  /** Undefined until the first inventory of the state. */
+  /** Undefined until the state has been scanned for keys in use. */
   get usage(): KeyUsage | undefined {
     return this.#usage;
   }
@@ -114,9 +114,9 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     const mismatch = describeMismatch(cluster, report);
     // Do not report a mismatch that only an excluded node causes.
     const servingReports = [...cluster.reports].filter(([, other]) => exclusionReason(cluster, other) === undefined);
-    const isOwnFault =
+    const isCausedByNode =
       exclusion !== undefined || describeMismatch({ ...cluster, reports: new Map(servingReports) }, report);
-    if (mismatch !== undefined && isOwnFault) return { ...common, status: 'mismatch', detail: mismatch };
+    if (mismatch !== undefined && isCausedByNode) return { ...common, status: 'mismatch', detail: mismatch };
     return { ...common, status: 'ok', detail: describeKeyUsage(cluster, report) };
   }
 
@@ -211,8 +211,8 @@ function describeKeyUsage(cluster: ClusterKeys, report: KeyReport): string {
   if (!preferred) return 'SECRETS_KEYS is not set, so secrets cannot be stored.';
   const names = report.inUse.map(({ kid }) => `"${kid}"`).sort();
   const usageText = names.length === 0 ? 'No stored value is encrypted.' : `Keys in use: ${names.join(', ')}.`;
-  const isWaiting = chooseKey(cluster, report).key !== preferred;
-  return isWaiting
+  const isPreferredKeyPending = chooseKey(cluster, report).key !== preferred;
+  return isPreferredKeyPending
     ? `${usageText} ${describeMismatch(cluster, report) ?? describeUnconfirmed(cluster, preferred)}`
     : usageText;
 }

@@ -12,7 +12,7 @@ import { InstancesService } from './instances.service';
  * admission checks as reads.
  */
 @Injectable()
-export class AppliedReports {
+export class AppliedReportsService {
   constructor(
     private readonly admission: ReadAdmission,
     private readonly apiKeys: ApiKeys,

@@ -5,7 +5,7 @@ import { Problems } from '../common/http/problem-docs';
 import type { ContextRequest } from '../common/http/request-context';
 import { AllowApiTokens, Public, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
-import { AppliedReports } from './applied-reports';
+import { AppliedReportsService } from './applied-reports';
 import { AppliedDto, InstancesDto } from './instances.dto';
 import { InstancesService } from './instances.service';
 
@@ -13,7 +13,7 @@ import { InstancesService } from './instances.service';
 export class InstancesController {
   constructor(
     private readonly instances: InstancesService,
-    private readonly reports: AppliedReports,
+    private readonly reports: AppliedReportsService,
   ) {}
 
   @Post('watch/applied')

@@ -1,14 +1,14 @@
 import { Module } from '@nestjs/common';
 import { ProjectsModule } from '../projects/projects.module';
 import { ReadModule } from '../read/read.module';
-import { AppliedReports } from './applied-reports';
+import { AppliedReportsService } from './applied-reports';
 import { InstancesController } from './instances.controller';
 import { InstancesService } from './instances.service';
 
 @Module({
   imports: [ProjectsModule, ReadModule],
   controllers: [InstancesController],
-  providers: [AppliedReports, InstancesService],
+  providers: [AppliedReportsService, InstancesService],
   exports: [InstancesService],
 })
 export class InstancesModule {}

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { setImmediate as turn } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { reject } from '../common/problems/rejected';
 import { Readiness } from '../common/readiness';
 import { configs } from '../configs/configs.table';
@@ -22,7 +22,7 @@ const maxPending = 10_000;
 
 /**
  * Mirrors configs to Redis. Only the leader writes, once per change, and a new leader continues from the mirror's
- * position. If two nodes both believe they are the leader, log index fences in Redis reject stale writes. Recovery is
+ * position. If two nodes both believe they are the leader, Redis rejects stale writes by their log index. Recovery is
  * the same after any failure: read the index up to which the mirror is complete, and write everything that changed
  * since.
  */
@@ -120,7 +120,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     this.#scheduleRound();
   }
 
-  /** Returns true if nothing has failed since this round started. */
+  /** Returns true unless a failure or a catch-up request has reset this round. */
   readonly #isUninterrupted = (): boolean => this.#stage !== 'behind';
 
   #reset(): void {
@@ -178,7 +178,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     const since = isRebuild ? -1 : position.index;
     for (const batch of changesSince(() => this.node.machine.state, since)) {
       this.#writtenChanges += await store.write(this.#generation, batch, isRebuild);
-      await turn();
+      await yieldToEventLoop();
     }
     await this.#dropDeleted(store, index, isRebuild);
     await store.advance(this.#generation, index, this.#isUninterrupted);
@@ -215,7 +215,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     [this.#index, this.#inFlight] = [index, 0];
   }
 
-  /** Nothing is pending, so the mirror is complete up to the applied index, unless Redis has lost it. */
+  /** Nothing is pending, so the mirror is complete up to the applied index, unless Redis has lost data. */
   async #confirmCompleteness(store: MirrorStore): Promise<void> {
     const now = performance.now();
     const index = this.node.applied.value;

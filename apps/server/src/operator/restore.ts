@@ -55,8 +55,8 @@ async function prepareNewNode({ dataDir, nodeId }: Settings, file: string): Prom
   beginRestore(dataDir, file);
 }
 
-function installBackup(node: StoppedNode, { begin, install }: VerifiedBackup): Promise<RestoreResult> {
-  return node.replace(begin, () => install(node.dataSource, node.registry));
+function installBackup(node: StoppedNode, { newLog, install }: VerifiedBackup): Promise<RestoreResult> {
+  return node.replace(newLog, () => install(node.dataSource, node.registry));
 }
 
 function printBackup({ backup, rows }: VerifiedBackup): void {

@@ -27,7 +27,7 @@ export class ImportPlan {
     private readonly projectId: string,
     private readonly file: SpooledConfigs,
     /** The names of the schemas that will be created before any config. */
-    private readonly missingSchemas: ReadonlySet<string>,
+    private readonly schemasToCreate: ReadonlySet<string>,
     private readonly state: () => StateView,
   ) {}
 
@@ -95,6 +95,6 @@ export class ImportPlan {
   /** A schema that is not stored yet is identified by its name. */
   #schemaIdOf({ schema }: SpooledConfig): string | undefined {
     const stored = this.state().of(schemas).find('name', schema);
-    return stored?.id ?? (this.missingSchemas.has(schema) ? schema : undefined);
+    return stored?.id ?? (this.schemasToCreate.has(schema) ? schema : undefined);
   }
 }

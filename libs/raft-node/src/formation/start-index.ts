@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-const maxClusters = 4096;
+const indexRangeShares = 4096;
 
 /**
  * Returns the index before a new cluster's first log entry. It is far above `inheritedIndex`, the index of the state
@@ -10,6 +10,6 @@ const maxClusters = 4096;
  */
 export function startIndexOf(clusterId: string, inheritedIndex = 0): number {
   const fraction = createHash('sha256').update(clusterId).digest().readUIntBE(0, 6) / 2 ** 48;
-  const share = (Number.MAX_SAFE_INTEGER - inheritedIndex) / maxClusters;
+  const share = (Number.MAX_SAFE_INTEGER - inheritedIndex) / indexRangeShares;
   return inheritedIndex + Math.floor(share * (1 + fraction));
 }

@@ -63,7 +63,7 @@ export class LogPositions {
     if (index <= this.lastIndex) this.truncateFrom(index);
     if (index < this.firstIndex) {
       // This happens only during recovery, when an old overwrite starts among entries that have since been compacted.
-      // Of the compacted entries, only the last one's term is still needed.
+      // Only the term of the last compacted entry is still needed.
       if (index === this.firstIndex - 1) this.previousTerm = term;
       return;
     }

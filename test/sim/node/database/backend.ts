@@ -21,7 +21,7 @@ export interface Listener {
   lost(error: Error): void;
 }
 
-/** What happens to the pending work of a lost connection. */
+/** The outcome of the pending work of a lost connection. */
 export type DisconnectOutcome = 'rolled back' | 'lingers' | 'finished';
 
 const noRows = { rows: [], rowCount: 0 };

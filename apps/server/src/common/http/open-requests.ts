@@ -50,13 +50,13 @@ export class OpenRequests {
     OpenRequests.#byServer.set(server, requests);
     // Registered ahead of Express, so requests that middleware delays are counted too.
     server.prependListener('request', (_request, response: ServerResponse) =>
-      requests.#handlersReportEnd ? void requests.#add(response) : requests.awaitEnd(response),
+      requests.#handlersReportEnd ? void requests.#add(response) : requests.endOnClose(response),
     );
     return requests;
   }
 
-  /** Makes the server's handlers responsible for calling `end` or `awaitEnd` for each response. */
-  delegateToHandlers(): this {
+  /** Makes the server's handlers responsible for calling `end` or `endOnClose` for each response. */
+  letHandlersReportEnd(): this {
     this.#handlersReportEnd = true;
     return this;
   }
@@ -83,7 +83,7 @@ export class OpenRequests {
    * Listens for the end of the response. Also works for requests that did not arrive through the server's `request`
    * event.
    */
-  awaitEnd(response: TrackedResponse): void {
+  endOnClose(response: TrackedResponse): void {
     const open = (response[slotKey] ?? this.#add(response)).item;
     if (open.hasCloseListener) return;
     open.hasCloseListener = true;
@@ -96,7 +96,7 @@ export class OpenRequests {
   /** Wraps a handler so that the end of each response is detected automatically. */
   track(handler: Handler): Handler {
     return (request, response) => {
-      this.awaitEnd(response);
+      this.endOnClose(response);
       handler(request, response);
     };
   }

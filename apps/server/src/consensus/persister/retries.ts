@@ -30,8 +30,8 @@ export class PersisterRetries {
 
   /** Half of the pause is random jitter, so that nodes that lost a database together do not all reconnect at once. */
   async pause(): Promise<void> {
-    const { initialBackoffMs: firstPauseMs, maxBackoffMs: longestPauseMs } = this.options;
-    this.#backoffMs = Math.min(longestPauseMs, Math.max(firstPauseMs, this.#backoffMs * 2));
+    const { initialBackoffMs, maxBackoffMs } = this.options;
+    this.#backoffMs = Math.min(maxBackoffMs, Math.max(initialBackoffMs, this.#backoffMs * 2));
     await this.#alarm.sleep(this.#backoffMs * (0.5 + this.options.random() / 2));
   }
 

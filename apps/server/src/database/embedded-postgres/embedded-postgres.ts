@@ -9,7 +9,7 @@ import { connectionUrl, ensureDatabase } from './postgres-database';
 import type { ConnectionOptions } from './postgres-database';
 import { findRunnableServer } from './server-account';
 import { ServerLog } from './server-log';
-import type { EmbeddedPostgresLog } from './server-log';
+import type { EmbeddedPostgresLogger } from './server-log';
 import { serverSettings } from './server-settings';
 import { socketDirectory, socketPort } from './socket-directory';
 import { SupervisedServer } from './supervised-server';
@@ -22,7 +22,7 @@ export interface EmbeddedPostgresOptions {
    * socket. Created if missing.
    */
   readonly dataDirectory: string;
-  readonly log: EmbeddedPostgresLog;
+  readonly log: EmbeddedPostgresLogger;
   /** Overrides for server settings, as in `postgres -c name=value`. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Binaries to use instead of the installed package. */
@@ -91,20 +91,26 @@ async function startLocked(
   const cluster = join(directory, 'cluster');
   await restoreOldCluster(directory, cluster);
   const server = await findRunnableServer(directory, cluster, installedDirectory);
-  const socket = await socketDirectory(directory, server.account);
+  const socketDir = await socketDirectory(directory, server.account);
   const clusterOptions = { sync: settings?.fsync !== 'off', signal };
-  if (copyDatabase) await upgradeCluster(directory, cluster, server, { ...clusterOptions, copyDatabase, log, socket });
+  if (copyDatabase)
+    await upgradeCluster(directory, cluster, server, {
+      ...clusterOptions,
+      copyDatabase,
+      log,
+      socketDirectory: socketDir,
+    });
   await ensureCluster(directory, cluster, server, clusterOptions);
   signal?.throwIfAborted();
   const serverLog = new ServerLog(join(directory, 'postgres.log'), (message) => log('warn', message));
-  const supervised = new SupervisedServer(server, cluster, serverSettings(socket, settings), serverLog, log);
+  const supervised = new SupervisedServer(server, cluster, serverSettings(socketDir, settings), serverLog, log);
   const release = async (): Promise<void> => {
     await supervised.stop();
     serverLog.close();
-    await rm(socket, { recursive: true, force: true });
+    await rm(socketDir, { recursive: true, force: true });
     unlock();
   };
-  const connectionOptions = { host: socket, port: socketPort, user: superuser, database: databaseName };
+  const connectionOptions = { host: socketDir, port: socketPort, user: superuser, database: databaseName };
   const onAbort = (): void => void supervised.stop();
   signal?.addEventListener('abort', onAbort);
   try {

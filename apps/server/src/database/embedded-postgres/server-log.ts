@@ -2,7 +2,7 @@ import { copyFileSync, openSync, renameSync, statSync, truncateSync } from 'node
 import { readFile } from 'node:fs/promises';
 import { errorCode } from './embedded-postgres.error';
 
-export type EmbeddedPostgresLog = (level: 'info' | 'warn' | 'error', message: string) => void;
+export type EmbeddedPostgresLogger = (level: 'info' | 'warn' | 'error', message: string) => void;
 
 const maxBytes = 8 * 1024 * 1024;
 const checkIntervalMs = 30_000;

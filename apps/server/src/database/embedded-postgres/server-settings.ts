@@ -11,7 +11,7 @@ export function serverSettings(
     shared_buffers: '128MB',
     timezone: 'UTC',
     log_timezone: 'UTC',
-    // Error details quote rows, which contain config values.
+    // The details of an error can include a row, and rows contain config values.
     log_error_verbosity: 'terse',
     log_min_error_statement: 'panic',
     log_checkpoints: 'off',

@@ -4,7 +4,7 @@ import { Postmaster } from './postmaster';
 import type { PostmasterExit } from './postmaster';
 import { stopOrphanedServer } from './postmaster-file';
 import type { RunnableServer } from './server-account';
-import type { EmbeddedPostgresLog, ServerLog } from './server-log';
+import type { EmbeddedPostgresLogger, ServerLog } from './server-log';
 
 /** Generous, because WAL replay after a crash can take a long time. */
 const readyTimeoutMs = 300_000;
@@ -33,7 +33,7 @@ export class SupervisedServer {
     private readonly cluster: string,
     private readonly settings: Readonly<Record<string, string>>,
     private readonly serverLog: ServerLog,
-    private readonly log: EmbeddedPostgresLog,
+    private readonly log: EmbeddedPostgresLogger,
   ) {}
 
   get processId(): number | undefined {

@@ -2,7 +2,7 @@ import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { EmbeddedPostgresError, errorCode, externalDatabaseHint } from './embedded-postgres.error';
 import { ServerLog } from './server-log';
-import type { EmbeddedPostgresLog } from './server-log';
+import type { EmbeddedPostgresLogger } from './server-log';
 import type { ServerAccount } from './server-account';
 import { findRunnableServer, claimDirectory } from './server-account';
 import { binariesOfMajor } from './postgres-binaries';
@@ -21,9 +21,8 @@ export type CopyDatabase = (from: ConnectionOptions, to: ConnectionOptions) => P
 
 export interface UpgradeOptions extends ClusterOptions {
   readonly copyDatabase: CopyDatabase;
-  readonly log: EmbeddedPostgresLog;
-  /** The socket directory. */
-  readonly socket: string;
+  readonly log: EmbeddedPostgresLogger;
+  readonly socketDirectory: string;
 }
 
 const stagingPrefix = 'upgrading-';
@@ -77,7 +76,7 @@ export async function removeOldCluster(directory: string): Promise<void> {
   }
 }
 
-/** Restores the old cluster if a start was killed between the two renames. */
+/** Restores the old cluster if the node was killed while an upgrade was swapping the directories. */
 export async function restoreOldCluster(directory: string, cluster: string): Promise<void> {
   const oldCluster = (await readdir(directory)).find((name) => name.startsWith(replacedPrefix));
   if (oldCluster !== undefined && (await readMajorVersion(cluster)) === undefined)
@@ -87,7 +86,7 @@ export async function restoreOldCluster(directory: string, cluster: string): Pro
 /** A server from an interrupted upgrade may still be running on its incomplete copy. */
 async function removeStagingDirectories(
   directory: string,
-  log: EmbeddedPostgresLog,
+  log: EmbeddedPostgresLogger,
   signal?: AbortSignal,
 ): Promise<void> {
   for (const name of await readdir(directory)) {
@@ -123,10 +122,10 @@ async function copyCluster(
   source: ServerAndCluster,
   target: ServerAndCluster,
   serverLog: ServerLog,
-  { copyDatabase, socket, log, signal }: UpgradeOptions,
+  { copyDatabase, socketDirectory, log, signal }: UpgradeOptions,
 ): Promise<void> {
   const supervise = ({ server, cluster }: ServerAndCluster, port: number): SupervisedServer =>
-    new SupervisedServer(server, cluster, { ...serverSettings(socket), port: String(port) }, serverLog, log);
+    new SupervisedServer(server, cluster, { ...serverSettings(socketDirectory), port: String(port) }, serverLog, log);
   const [from, to] = [supervise(source, socketPort + 1), supervise(target, socketPort)];
   const stop = async (): Promise<void> => void (await Promise.all([from.stop(), to.stop()]));
   const onAbort = (): void => void stop();
@@ -134,7 +133,7 @@ async function copyCluster(
   try {
     await from.start();
     await to.start();
-    const database = { host: socket, user: superuser, database: superuser };
+    const database = { host: socketDirectory, user: superuser, database: superuser };
     await ensureDatabase({ ...database, port: socketPort });
     await copyDatabase({ ...database, port: socketPort + 1 }, { ...database, port: socketPort });
   } finally {

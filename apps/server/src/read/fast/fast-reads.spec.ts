@@ -65,7 +65,7 @@ describe('a client that does not read its response', () => {
 describe('completion of a fast read', () => {
   it('is reported as soon as the kernel has accepted the whole response', async () => {
     const server = createServer();
-    const requests = OpenRequests.of(server).delegateToHandlers();
+    const requests = OpenRequests.of(server).letHandlersReportEnd();
     const ends: boolean[] = [];
     requests.onEnded((_response, { isComplete }) => ends.push(isComplete));
     server.on(
@@ -90,7 +90,7 @@ describe('completion of a fast read', () => {
 
   it('needs no listener if the response is written synchronously', async () => {
     const server = createServer();
-    const requests = OpenRequests.of(server).delegateToHandlers();
+    const requests = OpenRequests.of(server).letHandlersReportEnd();
     const listenedTo: (string | symbol)[] = [];
     // Prepended, so that listeners added by OpenRequests are recorded too.
     server.prependListener('request', (_request, response) =>

@@ -42,7 +42,7 @@ export interface ReadLimiter {
 }
 
 /** Notified when a response has been handed to the kernel, or when it will finish later. */
-type CompletionTracker = Pick<OpenRequests, 'end' | 'awaitEnd'>;
+type CompletionTracker = Pick<OpenRequests, 'end' | 'endOnClose'>;
 
 interface FastRead {
   readonly request: IncomingMessage;
@@ -79,7 +79,7 @@ export class FastReads {
   readonly #writers = new Map<ReturnType<PlainRequests['headersFor']>, ResponseWriter>();
   #fallback: Handler = () => undefined;
   #slowReaderTimeoutMs = 0;
-  #completions: CompletionTracker = { end: () => undefined, awaitEnd: () => undefined };
+  #completions: CompletionTracker = { end: () => undefined, endOnClose: () => undefined };
 
   constructor(
     private readonly source: ReadSource,
@@ -123,7 +123,7 @@ export class FastReads {
   #respond(read: FastRead): void {
     const { request, response, parsed } = read;
     const { target, keyHash } = parsed;
-    if (response.destroyed || response.headersSent) return this.#completions.awaitEnd(response);
+    if (response.destroyed || response.headersSent) return this.#completions.endOnClose(response);
     const projectId = this.source.isServing ? this.source.projectOfHash(keyHash) : undefined;
     const cached = projectId === undefined ? undefined : this.#findResponse(projectId, target, request);
     const representation = cached && readyRepresentation(cached, acceptedCodings(request.headers['accept-encoding']));
@@ -153,7 +153,7 @@ export class FastReads {
     this.recorder.onResponse(request, response, { requestId, projectId, startedAt: read.startedAt });
     // The kernel has accepted most responses in full by now.
     if (response.writableLength === 0) return this.#completions.end(response);
-    this.#completions.awaitEnd(response);
+    this.#completions.endOnClose(response);
     closeOnSlowReader(response, this.#slowReaderTimeoutMs);
   }
 

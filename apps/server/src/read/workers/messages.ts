@@ -32,7 +32,7 @@ export interface WorkerSettings extends FastReadSettings {
   /** Whether tracing is enabled. If so, the node serves sampled requests, because only it creates spans. */
   readonly tracesReads: boolean;
   /** The socket on which the node serves the requests that a worker forwards. */
-  readonly nodePath: string;
+  readonly nodeSocketPath: string;
   readonly bounds: ConnectionLimits;
   /** How long a connection may be idle. */
   readonly keepAliveMs: number;

@@ -11,7 +11,7 @@ import { PlainRequests } from '../fast/plain-requests';
 import { callerHeader, isCallerHeader } from './caller-address';
 
 /**
- * Hop-by-hop headers, which are not forwarded (RFC 9110, section 7.6.1). `Transfer-Encoding` is excluded, because
+ * Hop-by-hop headers, which are not forwarded (RFC 9110, section 7.6.1). `Transfer-Encoding` is not listed, because
  * request bodies are forwarded as received.
  */
 const hopByHopHeaders = ['connection', 'keep-alive', 'proxy-connection', 'te', 'upgrade'];
@@ -25,7 +25,7 @@ export class NodeProxy {
   readonly #plainRequests: PlainRequests;
 
   constructor(
-    private readonly nodePath: string,
+    private readonly nodeSocketPath: string,
     private readonly slowReaderTimeoutMs: number,
     private readonly settings: FastReadSettings,
   ) {
@@ -36,7 +36,7 @@ export class NodeProxy {
     if (response.destroyed) return;
     const upstream = httpRequest({
       agent: this.#agent,
-      socketPath: this.nodePath,
+      socketPath: this.nodeSocketPath,
       method: request.method,
       path: request.url,
       headers: headersToNode(request),

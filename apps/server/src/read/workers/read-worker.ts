@@ -63,7 +63,7 @@ const isSampled = ({ headers }: IncomingMessage): boolean =>
 
 function serve({
   ownPath,
-  nodePath,
+  nodeSocketPath,
   limitsReads,
   tracesReads,
   bounds,
@@ -72,10 +72,10 @@ function serve({
   ...settings
 }: WorkerSettings): void {
   server = keyPair === null ? createServer() : createHttpsServer(httpsOptions(keyPair));
-  const openRequests = (requests = OpenRequests.of(server).delegateToHandlers());
+  const openRequests = (requests = OpenRequests.of(server).letHandlersReportEnd());
   enforceConnectionLimits(server, bounds);
   if (keyPair !== null) closeOnTlsError(server);
-  const proxy = new NodeProxy(nodePath, slowReaderTimeoutMs, settings);
+  const proxy = new NodeProxy(nodeSocketPath, slowReaderTimeoutMs, settings);
   const reads = new FastReads(replica, new ResponseCache(), new WorkerReadRecorder(), noLimit, settings);
   // A TLS connection cannot be handed back to the node, because its session state lives in this process.
   const forward = openRequests.track((request, response) =>
@@ -114,7 +114,7 @@ function forwardToNode(
   request: IncomingMessage,
   response: ServerResponse,
 ): void {
-  openRequests.awaitEnd(response);
+  openRequests.endOnClose(response);
   proxy.forward(request, response);
 }
 

@@ -79,12 +79,12 @@ export class ReadWorkers implements OnModuleDestroy {
    */
   async listen(server: Server): Promise<number> {
     this.#directory = mkdtempSync(join(tmpdir(), 'config-guardian-'));
-    const nodePath = join(this.#directory, 'node');
+    const nodeSocketPath = join(this.#directory, 'node');
     readForwardedAddresses(server, this.certificates.api !== undefined);
     // Disable the idle timeout, because these connections come from workers. Closing a connection just as a request
     // arrives would lose that request.
     server.keepAliveTimeout = 0;
-    await once(server.listen(nodePath), 'listening');
+    await once(server.listen(nodeSocketPath), 'listening');
     // Start the workers one at a time, because the machine is already busy starting the node.
     for (let n = 0; n < this.settings.readWorkers; n++) await this.#startWorker(server, this.#directory, n);
     try {
@@ -126,7 +126,7 @@ export class ReadWorkers implements OnModuleDestroy {
         type: 'settings',
         settings: {
           ...fastReadSettings(this.settings),
-          nodePath: join(directory, 'node'),
+          nodeSocketPath: join(directory, 'node'),
           // Unique per process, because the previous one may have left its socket file behind.
           ownPath: join(directory, `worker-${slot}-${++startCount}`),
           limitsReads: rateLimitRead !== null || rateLimitAddress !== null,

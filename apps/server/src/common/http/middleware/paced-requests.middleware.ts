@@ -9,7 +9,7 @@ const maxStartsPerIteration = 12;
 /**
  * Starts requests in order, a few per event loop iteration. Each round trip to the database or the log waits for one
  * iteration. If a whole burst started at once, every iteration would last as long as the burst, and a request with five
- * round trips would wait for five of them.
+ * round trips would wait for five such iterations.
  */
 export function pacedRequests(limit = maxStartsPerIteration) {
   const waiting: NextFunction[] = [];
