@@ -22,6 +22,7 @@ const layers = [
   'secrets/core',
   'configs',
   'secrets',
+  'undo/core',
   'changesets',
   'environments',
   'undo',

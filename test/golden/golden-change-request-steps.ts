@@ -1,5 +1,15 @@
+import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
+import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
+import { editChangeRequest } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
+import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import { rejectChangeRequest } from '../../apps/server/src/change-requests/commands/reject-change-request.command';
+import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
+import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
+import { stopChangeRequest } from '../../apps/server/src/change-requests/commands/stop-change-request.command';
+import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
+import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
 import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangeset, expireChanges } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import { applyChangesetV2, expireChangesV3 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
@@ -7,20 +17,10 @@ import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { deleteProject } from '../../apps/server/src/projects/commands/delete-project.command';
-import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
-import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
-import { editChangeRequest } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
-import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
-import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
-import { rejectChangeRequest } from '../../apps/server/src/change-requests/commands/reject-change-request.command';
-import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
-import { stopChangeRequest } from '../../apps/server/src/change-requests/commands/stop-change-request.command';
-import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
-import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
 import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
-import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
+import type { GoldenStep } from './golden-step';
 
 const people = (['cat', 'ann', 'ben'] as const).flatMap((userId): readonly GoldenStep[] => {
   const user = { userId, email: `${userId}@example.com`, name: null, passwordHash: '-', isAdmin: false };
@@ -101,13 +101,18 @@ const approvalSteps: readonly GoldenStep[] = [
   step('request-edit-by-other', editChangeRequest, edited, 'ben'),
   step('approve-what-was-before', approveChangeRequest, review(first), 'ben'),
   step('approve-own', approveChangeRequest, review(edited), 'ann'),
-  step('publish-without-approval', applyChangeset, publication(edited), 'ann'),
+  step('publish-without-approval', applyChangesetV2, publication(edited), 'ann'),
   step('request-from-same-source', openChangeRequest, other, 'ann'),
   step('approve', approveChangeRequest, review(other), 'ben'),
-  step('publish-another-content', applyChangeset, publication({ ...edited, requestId: 'raise-more' }), 'ann'),
-  step('publish', applyChangeset, publication(other), 'ann'),
-  step('undo', applyChangeset, revert, 'ann'),
-  step('undo-undone', applyChangeset, changeset('again', [{ operation: 'update', ...update('rate', '4', 3) }]), 'ann'),
+  step('publish-another-content', applyChangesetV2, publication({ ...edited, requestId: 'raise-more' }), 'ann'),
+  step('publish', applyChangesetV2, publication(other), 'ann'),
+  step('undo', applyChangesetV2, revert, 'ann'),
+  step(
+    'undo-undone',
+    applyChangesetV2,
+    changeset('again', [{ operation: 'update', ...update('rate', '4', 3) }]),
+    'ann',
+  ),
 ];
 
 const toReject = changeRequest('refused', update('rate', '5', 3));
@@ -158,7 +163,7 @@ const emergencySteps: readonly GoldenStep[] = [
   ),
   step(
     'emergency-changeset',
-    applyChangeset,
+    applyChangesetV2,
     changeset('urgent-changeset', [{ operation: 'update', ...update('rate', '7', 5) }], { emergency: 'Still down.' }),
     'cat',
   ),
@@ -178,13 +183,13 @@ const expiry = (changesetId: string) => ({
 const scheduleSteps: readonly GoldenStep[] = [
   step('request-until', openChangeRequest, sale, 'ann'),
   step('approve-until', approveChangeRequest, review(sale), 'ben'),
-  step('publish-until', applyChangeset, publication(sale), 'ann'),
-  step('end-early', expireChanges, expiry('too-early')),
-  step('end', expireChanges, expiry('sale-end'), { at: Date.parse(until) }),
+  step('publish-until', applyChangesetV2, publication(sale), 'ann'),
+  step('end-early', expireChangesV3, expiry('too-early')),
+  step('end', expireChangesV3, expiry('sale-end'), { at: Date.parse(until) }),
   step('request-at', openChangeRequest, monday, 'ann'),
   step('approve-at', approveChangeRequest, review(monday), 'ben'),
-  step('publish-early', applyChangeset, publication(monday, 'due'), 'ann'),
-  step('publish-due', applyChangeset, publication(monday, 'due'), { actor: 'ann', at: Date.parse(publishAt) }),
+  step('publish-early', applyChangesetV2, publication(monday, 'due'), 'ann'),
+  step('publish-due', applyChangesetV2, publication(monday, 'due'), { actor: 'ann', at: Date.parse(publishAt) }),
   step('lift-by-project-admin', removeProtection, { projectId: 'bank' }, 'cat'),
   step('lift', removeProtection, { projectId: 'bank' }, 'root'),
   step('unprotected-update', updateConfig, update('fee', '2', 4), 'ann'),

@@ -1,5 +1,5 @@
 import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangeset } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import { applyChangesetV2 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
 import { rollbackConfig } from '../../apps/server/src/configs/commands/rollback-config.command';
@@ -9,8 +9,8 @@ import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-
 import { updateProject } from '../../apps/server/src/projects/commands/update-project.command';
 import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
 import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
-import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
+import type { GoldenStep } from './golden-step';
 
 const environment = (environmentId: string, name = environmentId, projectId = 'shop') => ({
   projectId,
@@ -55,21 +55,21 @@ export const environmentSteps: readonly GoldenStep[] = [
   step('environment-in-environment', createEnvironment, environment('other', 'other', 'staging'), 'root'),
   step('environment-rename', updateProject, { projectId: 'staging', name: 'Test Ω', ifMatch: null }, 'root'),
   step('environment-name-taken', updateProject, { projectId: 'staging', name: 'production', ifMatch: null }, 'root'),
-  step('promotion', applyChangeset, promotion('first', promotedCreate), 'root'),
+  step('promotion', applyChangesetV2, promotion('first', promotedCreate), 'root'),
   step('environment-config', updateConfig, { ...validated('7'), ...precondition(1), namesSchema: false }, 'bob'),
-  step('promotion-again', applyChangeset, promotion('second', promotedUpdate), 'bob'),
+  step('promotion-again', applyChangesetV2, promotion('second', promotedUpdate), 'bob'),
   step(
     'environment-rollback',
     rollbackConfig,
     { ...validated('8'), ...precondition(3), targetVersion: 1, baseVersion: 7 },
     'root',
   ),
-  step('promotion-of-deletion', applyChangeset, promotion('third', promotedDelete), 'root'),
+  step('promotion-of-deletion', applyChangesetV2, promotion('third', promotedDelete), 'root'),
   step('environment-config-own', createConfig, { ...validated('6'), baseVersion: null }, 'root'),
   step('environment-config-delete', deleteConfig, { ...target, ...precondition(6) }, 'root'),
   step('parent-delete', hardDeleteProject, { projectId: 'shop', ifMatch: null }, 'root'),
   step('revoke-everywhere', revokeRole, { projectId: 'shop', userId: 'bob', ifMatch: null }, 'root'),
-  step('promotion-unseen', applyChangeset, promotion('fourth', promotedDelete), 'bob'),
+  step('promotion-unseen', applyChangesetV2, promotion('fourth', promotedDelete), 'bob'),
   step('environment-delete-unseen', hardDeleteProject, { projectId: 'staging', ifMatch: null }, 'bob'),
   step('environment-delete', hardDeleteProject, { projectId: 'staging', ifMatch: null }, 'root'),
 ];

@@ -3,7 +3,7 @@ import { endSession } from '../../apps/server/src/auth/commands/end-session.comm
 import { purgeExpiredSessions } from '../../apps/server/src/auth/commands/purge-expired-sessions.command';
 import { renewSession } from '../../apps/server/src/auth/commands/renew-session.command';
 import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangeset, applyChangesetV1 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import { applyChangesetV2, applyChangesetV1 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
 import { hardDeleteSchema } from '../../apps/server/src/configs/commands/hard-delete-schema.command';
@@ -12,15 +12,15 @@ import { updateConfig } from '../../apps/server/src/configs/commands/update-conf
 import { updateSchema } from '../../apps/server/src/configs/commands/update-schema.command';
 import { withNote } from '../../apps/server/src/consensus/command-note';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
-import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-delete-project.command';
 import { expireApiKeys } from '../../apps/server/src/projects/commands/expire-api-keys.command';
+import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-delete-project.command';
 import { regenerateApiKey } from '../../apps/server/src/projects/commands/regenerate-api-key.command';
 import { updateProject } from '../../apps/server/src/projects/commands/update-project.command';
 import { changeRole } from '../../apps/server/src/roles/commands/change-role.command';
 import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
 import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
-import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
 import { createSchemaCycle } from '../../apps/server/src/schemas/commands/create-schema-cycle.command';
+import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
 import { holdSchema } from '../../apps/server/src/schemas/commands/hold-schema.command';
 import { createFirstAdmin } from '../../apps/server/src/users/commands/create-first-admin.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
@@ -28,19 +28,19 @@ import { hardDeleteUser } from '../../apps/server/src/users/commands/hard-delete
 import { resetPassword } from '../../apps/server/src/users/commands/reset-password.command';
 import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
 import { accountNameSteps, accountSteps } from './golden-account-steps';
+import { changeRequestSteps } from './golden-change-request-steps';
 import { chatEncryptionSteps, chatSteps } from './golden-chat-steps';
 import { clusterSteps } from './golden-cluster-steps';
 import { deletionSteps } from './golden-deletion-steps';
 import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
-import { changeRequestSteps } from './golden-change-request-steps';
 import { schemaRestoreSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
+import { secretSteps } from './golden-secret-steps';
+import { step } from './golden-step';
+import type { GoldenStep } from './golden-step';
 import { suspensionSteps } from './golden-suspension-steps';
 import { tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
-import { secretSteps } from './golden-secret-steps';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
 
 const user = (userId: string, email = `${userId}@example.com`, isAdmin = false) => ({
   userId,
@@ -280,8 +280,8 @@ const noOpChangeset = (expectedVersion: number) => {
   return changeset(`rest ${expectedVersion}`, [{ ...item, operation: 'update', namesSchema: false }]);
 };
 const noOpSteps: readonly GoldenStep[] = [
-  step('changeset-resting', applyChangeset, noOpChangeset(1), 'root'),
-  step('changeset-resting-stale', applyChangeset, noOpChangeset(2), 'root'),
+  step('changeset-resting', applyChangesetV2, noOpChangeset(1), 'root'),
+  step('changeset-resting-stale', applyChangesetV2, noOpChangeset(2), 'root'),
 ];
 
 const note = 'The "reason"; \u2028';

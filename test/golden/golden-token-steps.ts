@@ -1,13 +1,13 @@
 import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangeset } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import { applyChangesetV2 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
 import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
 import { revokeToken } from '../../apps/server/src/tokens/commands/revoke-token.command';
-import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
+import type { GoldenStep } from './golden-step';
 
 const token = (tokenId: string, ttlMs = 3_600_000, userId = 'root') => ({
   userId,
@@ -44,8 +44,8 @@ export const tokenSteps: readonly GoldenStep[] = [
   step('token-short', createToken, token('short', 1), 'root'),
   step('token-config', createConfig, { ...config, content: '1' }, 'root'),
   step('token-used', updateConfig, change('2', 1), withToken('ci')),
-  step('token-changeset', applyChangeset, changesetIn('shop'), withToken('ci')),
-  step('token-changeset-elsewhere', applyChangeset, changesetIn('shop', 'stock'), withToken('ci')),
+  step('token-changeset', applyChangesetV2, changesetIn('shop'), withToken('ci')),
+  step('token-changeset-elsewhere', applyChangesetV2, changesetIn('shop', 'stock'), withToken('ci')),
   step('token-role', createConfig, { ...config, key: 'more', content: '1' }, withToken('ci')),
   step('token-expired', updateConfig, change('4', 3), withToken('short')),
   step(

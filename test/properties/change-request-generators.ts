@@ -1,9 +1,19 @@
+import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
+import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
+import { editChangeRequest } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
+import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import { rejectChangeRequest } from '../../apps/server/src/change-requests/commands/reject-change-request.command';
+import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
+import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
+import { stopChangeRequest } from '../../apps/server/src/change-requests/commands/stop-change-request.command';
+import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
+import type { ChangeRequestEntity } from '../../apps/server/src/change-requests/core/change-request.entity';
 import {
   changeRequests,
   temporaryChanges,
   undoableChanges,
 } from '../../apps/server/src/change-requests/core/change-request.table';
-import type { ChangeRequestEntity } from '../../apps/server/src/change-requests/core/change-request.entity';
+import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
 import type { ChangesetItem } from '../../apps/server/src/changesets/changeset.rules';
 import { applyChangeset, expireChanges } from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
@@ -11,22 +21,12 @@ import { deleteConfig } from '../../apps/server/src/configs/commands/delete-conf
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { configs } from '../../apps/server/src/configs/configs.table';
 import { protections } from '../../apps/server/src/projects/projects.table';
-import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
-import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
-import { editChangeRequest } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
-import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
-import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
-import { rejectChangeRequest } from '../../apps/server/src/change-requests/commands/reject-change-request.command';
-import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
-import { stopChangeRequest } from '../../apps/server/src/change-requests/commands/stop-change-request.command';
-import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
-import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
 import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
 import { roles } from '../../apps/server/src/roles/roles.table';
 import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
+import { generatorFor } from './proposal-generator';
+import type { ProposalGenerator } from './proposal-generator';
 import { text } from './random-strings';
 
 interface ConfigRef {
@@ -212,6 +212,8 @@ const anExpiry = generatorFor(expireChanges, (context) => {
     items,
     ends: expiredRequestId,
     kept: [],
+    failure: null,
+    released: [],
   };
 });
 

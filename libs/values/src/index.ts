@@ -46,3 +46,7 @@ export { StructuralIds } from './diff/structural-ids';
 export { mergeDocuments, overridesIn } from './merge/merge-documents';
 export type { MaybeJson, Merged, Override } from './merge/merge-documents';
 export { mergeLists } from './merge/merge-lists';
+export { applyPatch, PatchMismatch } from './diff/apply-patch';
+export type { PatchStep } from './diff/apply-patch';
+export { applyInverse, applyInverses, followBase, inverseOf, leavesOf, rebaseInverse } from './merge/inverse';
+export type { Inverse } from './merge/inverse';

@@ -111,6 +111,9 @@ export class ActivityDto {
   })
   readonly isUndone: boolean;
 
+  @ApiProperty({ example: false, description: 'Whether only some of its configs or values were undone.' })
+  readonly isPartlyUndone: boolean;
+
   @ApiProperty({
     type: UndoDto,
     nullable: true,

@@ -1,18 +1,19 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { AppliedItem } from '../changesets/changeset-payload';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
-import type { VisibleProjects } from '../changesets/visible-projects';
 import { projectsVisibleTo } from '../changesets/visible-projects';
+import type { VisibleProjects } from '../changesets/visible-projects';
 import { inBatches } from '../common/batches';
-import type { Page } from '../common/http/page';
 import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
+import type { Page } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
+import { reject } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { TimeSlicer } from '../common/time-slicer';
 import { ConfigHistory } from '../configs/config-history';
-import type { VersionLookup } from '../configs/config-versions';
 import { ConfigVersions } from '../configs/config-versions';
+import type { VersionLookup } from '../configs/config-versions';
 import { previewDiff, maxPreviewDiffBytes, maxPreviewChanges } from '../configs/diff/diff-preview';
 import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
 import { ConsensusService } from '../consensus/consensus.service';
@@ -22,12 +23,11 @@ import { findProjectLabel, requireProject } from '../projects/project.rules';
 import { projects } from '../projects/projects.table';
 import { actorName } from '../roles/actor-name.rules';
 import { requireMember } from '../roles/roles.permissions';
-import { reject } from '../common/problems/rejected';
-import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
-import type { AppliedChange } from './applied-changes';
-import { loadAppliedChanges } from './applied-changes';
-import { findNewestChanges } from './newest-changes';
 import { describeUndo } from '../undo/undo.rules';
+import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
+import { loadAppliedChanges } from './applied-changes';
+import type { AppliedChange } from './applied-changes';
+import { findNewestChanges } from './newest-changes';
 
 /** Limits how many config contents are held in memory at a time. */
 const batchLimits = { items: 25, size: 25 } as const;
@@ -143,6 +143,7 @@ export class ActivityService {
       items: differences.items,
       revertedBy,
       isUndone,
+      isPartlyUndone: change.isPartlyUndone,
       hasMore: differences.hasMore || visibleItems.length > previewItems.length,
       undo: canUndo ? describeUndo(state, context, items, new Date(this.consensus.now).toISOString()) : null,
     };

@@ -15,6 +15,8 @@ export interface AppliedChange {
   readonly isSecretRotation: boolean;
   /** True if the change was reverted, or the next version of each config restored the previous content. */
   readonly isUndone: boolean;
+  /** True if only some of its values or configs were undone. */
+  readonly isPartlyUndone: boolean;
   /** Excludes no-op items. */
   readonly items: readonly AppliedItem[];
 }
@@ -40,16 +42,43 @@ const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, r
   JOIN config_revisions AS revision USING (project_id, mod_index) JOIN audit_records AS records ON records.index = revision.mod_index
   ${joinAdjacentRevisions}`;
 
-/**
- * Finds changesets in which every config was restored by its next version. The subquery stops at the first config that
- * was not restored.
- */
-const undoneChangesetsSql = `SELECT requested.index FROM unnest($1::bigint[]) AS requested(index) WHERE (
-    SELECT true FROM changeset_items AS items JOIN config_revisions AS revision USING (project_id, key, version)
-      ${joinAdjacentRevisions}
-      WHERE items.index = requested.index AND items.version IS DISTINCT FROM items.previous_version AND (${isRestoredSql}) IS NOT TRUE
-      LIMIT 1
-  ) IS NULL`;
+/** Counts for each changeset the configs that were restored by their next version. */
+const restoredCountsSql = `SELECT items.index, count(*)::integer AS count
+  FROM changeset_items AS items JOIN config_revisions AS revision USING (project_id, key, version)
+  ${joinAdjacentRevisions}
+  WHERE items.index = ANY ($1) AND items.version IS DISTINCT FROM items.previous_version AND ${isRestoredSql}
+  GROUP BY items.index`;
+
+const undosSql = `SELECT index, undoes_index AS "undoesIndex", completes_undo AS "isComplete" FROM changesets
+  WHERE undoes_index = ANY ($1)`;
+/** The number of undos of undos that are followed. */
+const maxUndoDepth = 20;
+
+type UndoState = 'undone' | 'partly' | 'redone';
+
+/** Returns the state of the changes that an undo names. An undo does not count once it has been undone itself. */
+async function loadUndoStates(
+  transaction: EntityManager,
+  indexes: readonly number[],
+  depth = 0,
+): Promise<ReadonlyMap<number, UndoState>> {
+  const states = new Map<number, UndoState>();
+  if (indexes.length === 0 || depth === maxUndoDepth) return states;
+  const undos = await transaction.query<{ index: string; undoesIndex: string; isComplete: boolean }[]>(undosSql, [
+    indexes,
+  ]);
+  const statesOfUndos = await loadUndoStates(
+    transaction,
+    undos.map(({ index }) => Number(index)),
+    depth + 1,
+  );
+  for (const { index, undoesIndex, isComplete } of undos) {
+    const [own, earlier] = [statesOfUndos.get(Number(index)), states.get(Number(undoesIndex))];
+    const state = own === 'undone' ? 'redone' : isComplete && own !== 'partly' ? 'undone' : 'partly';
+    if (earlier !== 'undone' && (state !== 'redone' || earlier === undefined)) states.set(Number(undoesIndex), state);
+  }
+  return states;
+}
 
 type Revision = Pick<AppliedItem, 'projectId' | 'key' | 'operation' | 'version'> &
   Pick<AppliedChange, 'createdBy' | 'note' | 'isUndone'> & {
@@ -74,6 +103,7 @@ async function loadSingleChanges(
       note,
       isSecretRotation,
       isUndone,
+      isPartlyUndone: false,
     };
     const change = byIndex.get(index) ?? { ...metadata, changeset: null, items: [] };
     change.items.push({ ...item, previousVersion: item.operation === 'create' ? null : item.version - 1 });
@@ -91,21 +121,31 @@ export async function loadAppliedChanges(
   const changesets = new Map(
     (await loadChangesets(transaction, indexes, null)).map((changeset) => [changeset.index, changeset]),
   );
-  const undoneRows =
+  const countRows =
     changesets.size === 0
       ? []
-      : await transaction.query<{ index: string }[]>(undoneChangesetsSql, [[...changesets.keys()]]);
-  const undoneIndexes = new Set(undoneRows.map(({ index }) => Number(index)));
+      : await transaction.query<{ index: string; count: number }[]>(restoredCountsSql, [[...changesets.keys()]]);
+  const restoredCounts = new Map(countRows.map(({ index, count }) => [Number(index), count]));
+  const undoStates = await loadUndoStates(transaction, indexes);
+  const withUndoState = (change: AppliedChange): AppliedChange => {
+    const state = undoStates.get(change.index);
+    if (state === undefined || (state === 'partly' && change.isUndone)) return change;
+    return { ...change, isUndone: state === 'undone', isPartlyUndone: state === 'partly' };
+  };
   const singleChanges = await loadSingleChanges(
     transaction,
     locations.filter(({ index }) => !changesets.has(index)),
   );
-  return locations.flatMap(({ index }) => {
-    const changeset = changesets.get(index);
-    if (!changeset) return singleChanges.get(index) ?? [];
-    const { createdAt, createdBy, note } = changeset;
-    const items = changeset.items.filter(({ version, previousVersion }) => version !== previousVersion);
-    const isUndone = changeset.revertedBy !== null || (items.length > 0 && undoneIndexes.has(index));
-    return { index, createdAt, createdBy, note, changeset, items, isSecretRotation: false, isUndone };
-  });
+  return locations
+    .flatMap(({ index }) => {
+      const changeset = changesets.get(index);
+      if (!changeset) return singleChanges.get(index) ?? [];
+      const { createdAt, createdBy, note } = changeset;
+      const items = changeset.items.filter(({ version, previousVersion }) => version !== previousVersion);
+      const restoredCount = restoredCounts.get(index) ?? 0;
+      const isUndone = changeset.revertedBy !== null || (items.length > 0 && restoredCount === items.length);
+      const isPartlyUndone = !isUndone && restoredCount > 0;
+      return { index, createdAt, createdBy, note, changeset, items, isSecretRotation: false, isUndone, isPartlyUndone };
+    })
+    .map(withUndoState);
 }

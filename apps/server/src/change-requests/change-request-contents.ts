@@ -1,13 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
-import type { ChangeRequestEntity } from './core/change-request.entity';
-import { RequestEventEntity } from './core/request-event.entity';
 import type { ChangeInput } from '../changesets/change-input';
 import type { Deadline } from '../common/deadline';
 import type { BaseVersionField } from '../configs/config-base.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
-import { RequestItemEntity } from './request-item.entity';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { RequestEventEntity } from './core/request-event.entity';
+import { RequestItemEntity } from './core/request-item.entity';
+import { OutdatedItems } from './outdated-items';
 
 export interface ChangeRequestContent {
   readonly note: string | null;
@@ -22,6 +23,7 @@ export class ChangeRequestContents {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
+    private readonly outdated: OutdatedItems,
   ) {}
 
   read(
@@ -32,6 +34,20 @@ export class ChangeRequestContents {
       const items = await transaction.find(RequestItemEntity, { where: { index }, order: { place: 'ASC' } });
       const event = await transaction.findOneBy(RequestEventEntity, { index, requestId });
       return { note: event?.note ?? null, items };
+    });
+  }
+
+  /** Returns for each item why it is outdated, or undefined. With `findVoidingWrite`, the guards are left to the writer. */
+  findOutdated(
+    changeRequest: ChangeRequestEntity,
+    items: readonly RequestItemEntity[],
+    deadline: Deadline,
+    check: 'findReason' | 'findVoidingWrite' = 'findReason',
+  ): Promise<readonly (string | undefined)[]> {
+    return this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
+      const reasons: (string | undefined)[] = [];
+      for (const item of items) reasons.push(await this.outdated[check](transaction, changeRequest, item));
+      return reasons;
     });
   }
 
@@ -48,8 +64,19 @@ export const baseVersionField = ({ baseVersion }: Pick<RequestItemEntity, 'baseV
   baseVersion === null ? {} : { baseVersion: baseVersion || null };
 
 /** Converts a stored item to a changeset item. */
-export function toChangeInput(item: RequestItemEntity): ChangeInput {
-  const { projectId, key, operation, expectedVersion } = item;
+export function toChangeInput(
+  item: RequestItemEntity,
+  { publishAt }: Pick<ChangeRequestEntity, 'publishAt'>,
+): ChangeInput {
+  const { projectId, key, operation, expectedVersion, patch, guards } = item;
+  if (patch && guards)
+    return {
+      projectId,
+      key,
+      operation: 'patch',
+      patch: new JsonText(patch),
+      guards: { isScheduled: publishAt !== null, expected: guards },
+    };
   const [content, schemaId] = [new JsonText(item.content ?? 'null'), item.schemaId ?? ''];
   const target = { projectId, key, ...baseVersionField(item) };
   switch (operation) {

@@ -11,13 +11,15 @@ import {
   Matches,
   MaxLength,
   ValidateBy,
+  IsBoolean,
 } from 'class-validator';
-import { ChangesetItemRequestDto } from '../changesets/changesets.dto';
+import { ChangesetItemRequestDto, RevertsProperty } from '../changesets/changesets.dto';
 import { IsName, nameSchema } from '../common/http/is-name';
 import { NoteProperty } from '../common/http/note';
 import { PageQuery } from '../common/http/page';
-import type { PublicChangeRequestState } from './change-request.dto';
 import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
+import type { PublicChangeRequestState } from './change-request.dto';
+import { EmergencyProperty } from './core/emergency.dto';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 
@@ -134,6 +136,18 @@ export class CreateRequestDto extends RequestTimesDto {
   @IsString()
   @Length(1, 200)
   readonly source?: string;
+
+  @RevertsProperty()
+  readonly reverts?: number | string;
+
+  @ApiPropertyOptional({
+    default: false,
+    description:
+      'Publishes the change request as soon as it has its approvals. Has no effect together with `publishAt`.',
+  })
+  @IsOptional()
+  @IsBoolean()
+  readonly publishOnApproval?: boolean;
 }
 
 export class EditRequestDto extends CreateRequestDto {}
@@ -156,6 +170,11 @@ export class DecideRequestDto {
 export class ConfirmRequestDto {
   @NoteProperty()
   readonly note?: string | null;
+}
+
+export class ExpireRequestDto extends ConfirmRequestDto {
+  @EmergencyProperty()
+  readonly emergency?: string;
 }
 
 export class WithdrawRequestDto extends ConfirmRequestDto {
@@ -189,4 +208,20 @@ export class ListRequestsQuery extends PageQuery {
   @IsOptional()
   @IsIn(['me'])
   readonly waitingFor?: 'me';
+
+  @ApiPropertyOptional({
+    enum: ['active'],
+    description:
+      'Only return change requests that are not over: those that are not published yet, running temporary ' +
+      'changes, failed expiries and unacknowledged emergency changes.',
+  })
+  @IsOptional()
+  @IsIn(['active'])
+  readonly only?: 'active';
+
+  @ApiPropertyOptional({ description: 'Only return active change requests that change this config of `projectId`.' })
+  @IsOptional()
+  @IsString()
+  @MaxLength(255)
+  readonly key?: string;
 }

@@ -1,5 +1,5 @@
 import { defineHistory } from '../consensus/state/table-definition';
-import { RequestItemEntity } from './request-item.entity';
+import { RequestItemEntity } from './core/request-item.entity';
 
 export const changeRequestItems = defineHistory<RequestItemEntity>({
   name: 'request_items',

@@ -1,11 +1,12 @@
 import type { EntityManager } from 'typeorm';
-import { aContext, consensusOf } from '../../../../test/support/config-machine';
 import { ChangeRequestMachine } from '../../../../test/support/change-request-machine';
+import { aContext, consensusOf } from '../../../../test/support/config-machine';
 import { parseSettings } from '../common/settings/settings';
 import type { ConsensusService } from '../consensus/consensus.service';
 import type { History } from '../consensus/history';
-import { ChangeRequestList } from './change-request-list';
 import { ListRequestsQuery } from './change-request-input.dto';
+import { ChangeRequestList } from './change-request-list';
+import type { OutdatedItems } from './outdated-items';
 
 /**
  * Opens 30 change requests and approves the oldest. Returns a function that fetches a page and counts the change
@@ -32,7 +33,7 @@ function createPageFetcher() {
   };
   const overrides = { requireSupported: { value: () => undefined }, now: { value: Date.now() } };
   const consensus = Object.create(consensusOf(world.machine), overrides) as ConsensusService;
-  const list = new ChangeRequestList(consensus, history as unknown as History, parseSettings({}));
+  const list = new ChangeRequestList(consensus, history as unknown as History, {} as OutdatedItems, parseSettings({}));
   const fetchPage = async (input: Partial<ListRequestsQuery>) => {
     queriedIndexes.splice(0);
     const query = Object.assign(new ListRequestsQuery(), input);

@@ -1,28 +1,31 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { In } from 'typeorm';
-import { changeRequests } from './core/change-request.table';
-import type { ChangeRequestEntity } from './core/change-request.entity';
-import { changeRequestsOf } from './core/change-request.rules';
-import { ClosedRequestEntity } from './core/closed-request.entity';
-import { RequestEventEntity } from './core/request-event.entity';
-import type { VisibleProjects } from '../changesets/visible-projects';
 import { projectsVisibleTo } from '../changesets/visible-projects';
-import type { Page } from '../common/http/page';
+import type { VisibleProjects } from '../changesets/visible-projects';
 import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
+import type { Page } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
+import { reject } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { TimeSlicer } from '../common/time-slicer';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { requireMember } from '../roles/roles.permissions';
-import { openChangeRequest } from './commands/open-change-request.command';
-import { withVisibleProblem } from './event-notes';
-import type { PublicChangeRequestState } from './change-request.dto';
-import type { ViewContext, ChangeRequestView } from './change-request-view';
-import { toClosedView, toActiveView, needsActionFrom } from './change-request-view';
 import type { ListRequestsQuery } from './change-request-input.dto';
+import { toClosedView, toActiveView, needsActionFrom } from './change-request-view';
+import type { ViewContext, ChangeRequestView } from './change-request-view';
+import type { PublicChangeRequestState } from './change-request.dto';
+import { openChangeRequest } from './commands/open-change-request.command';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { changeRequestsOf } from './core/change-request.rules';
+import { changeRequests } from './core/change-request.table';
+import { ClosedRequestEntity } from './core/closed-request.entity';
+import { RequestEventEntity } from './core/request-event.entity';
+import type { RequestItemEntity } from './core/request-item.entity';
+import { withVisibleProblem } from './event-notes';
+import { isLate, OutdatedItems } from './outdated-items';
 
 /** Finds the newest closed change requests of the given projects, with one index scan per project. */
 const closedByProjectSql = `SELECT DISTINCT newest.opened_index FROM unnest($1::text[]) AS project(id), LATERAL (
@@ -35,14 +38,20 @@ const closedOverallSql = `SELECT opened_index FROM closed_requests
   WHERE opened_index < $1 AND ($3::text IS NULL OR state = $3) ORDER BY opened_index DESC LIMIT $2`;
 
 /**
- * Finds the outdated change requests: those with a config that has changed since the item was written, ignoring secret
- * rotations.
+ * Selects the items that may be outdated, without their contents: those whose config has changed since they were written,
+ * ignoring secret rotations, and the patches of change requests that are late.
  */
-const outdatedSql = `SELECT DISTINCT i.index FROM request_items i
+const changedItemsSql = `SELECT i.index, i.project_id AS "projectId", i.key, i.schema_id AS "schemaId", i.patch, i.guards,
+    i.expected_version AS "expectedVersion"
+  FROM request_items i
   LEFT JOIN configs c ON c.project_id = i.project_id AND c.key = i.key
   LEFT JOIN config_tombstones t ON t.project_id = i.project_id AND t.key = i.key
-  WHERE i.index = ANY ($1) AND COALESCE(c.version, t.last_version, 0) <> i.expected_version
-    AND COALESCE(i.expected_version NOT BETWEEN c.same_since AND c.version, true)`;
+  WHERE i.index = ANY ($1) AND (i.index = ANY ($2) AND i.patch IS NOT NULL
+    OR COALESCE(c.version, t.last_version, 0) <> i.expected_version
+      AND COALESCE(i.expected_version NOT BETWEEN c.same_since AND c.version, true))
+  ORDER BY i.index, i.place`;
+
+const itemsOfConfigSql = 'SELECT index FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3';
 
 interface ListEntry {
   readonly openedIndex: number;
@@ -55,6 +64,8 @@ const maxBatchSize = 1_000;
 const newestFirst = (one: Pick<ListEntry, 'openedIndex'>, other: Pick<ListEntry, 'openedIndex'>): number =>
   other.openedIndex - one.openedIndex;
 
+const indexesOf = (list: readonly ChangeRequestEntity[]): readonly number[] =>
+  list.map(({ contentIndex }) => contentIndex);
 const closedStates: ReadonlySet<string> = new Set(['published', 'ended', 'withdrawn']);
 
 /**
@@ -65,6 +76,7 @@ export class ChangeRequestList {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
+    private readonly outdated: OutdatedItems,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -72,12 +84,18 @@ export class ChangeRequestList {
     this.consensus.requireSupported(openChangeRequest);
     const { projectId, cursor, limit, waitingFor, state: requestedState } = query;
     const { state, appliedIndex } = this.consensus;
+    if (query.key !== undefined && projectId === undefined)
+      reject('validation-failed', { errors: [{ parameter: 'key', message: 'requires projectId' }] });
     if (projectId !== undefined) requireMember(state, context, projectId);
     const visibleProjects = projectsVisibleTo(state, context);
     const projectFilter = projectId === undefined ? visibleProjects : new Set([projectId]);
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
     const active = await this.#findActive(projectFilter, before, requestedState);
-    const includesClosed = !waitingFor && (requestedState === undefined || closedStates.has(requestedState));
+    const includesClosed =
+      !waitingFor &&
+      !query.only &&
+      query.key === undefined &&
+      (requestedState === undefined || closedStates.has(requestedState));
     const matches = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
       const open = await this.#toActiveEntries(transaction, active, { query, visible: visibleProjects }, context);
       return {
@@ -113,6 +131,7 @@ export class ChangeRequestList {
     const add = (changeRequest: ChangeRequestEntity): void => {
       const couldMatch =
         requestedState === undefined ||
+        (changeRequest.state === 'published' && changeRequest.until !== null) ||
         changeRequest.state === (requestedState === 'approved' ? 'open' : requestedState);
       if (couldMatch && changeRequest.openedIndex < before) candidates.set(changeRequest.id, changeRequest);
     };
@@ -134,7 +153,7 @@ export class ChangeRequestList {
     transaction: EntityManager,
     active: readonly ChangeRequestEntity[],
     {
-      query: { limit, state: requestedState, waitingFor },
+      query: { limit, state: requestedState, waitingFor, only, projectId, key },
       visible,
     }: Pick<ViewContext, 'visible'> & { query: ListRequestsQuery },
     context: RequestContext,
@@ -143,15 +162,33 @@ export class ChangeRequestList {
     const entries: ListEntry[] = [];
     const slicer = new TimeSlicer();
     for (let [from, size] = [0, limit + 1]; from < active.length && entries.length <= limit;) {
-      const batch = active.slice(from, from + size);
-      const rows = await transaction.query<{ index: string }[]>(outdatedSql, [
-        batch.map((changeRequest) => changeRequest.contentIndex),
-      ]);
-      const outdated = new Set(rows.map(({ index }) => Number(index)));
+      let batch = active.slice(from, from + size);
+      if (key !== undefined) {
+        const rows = await transaction.query<{ index: string }[]>(itemsOfConfigSql, [indexesOf(batch), projectId, key]);
+        batch = batch.filter(({ contentIndex }) => rows.some(({ index }) => Number(index) === contentIndex));
+      }
+      const pending = batch.filter(({ state }) => state !== 'published');
+      const late = pending.filter((changeRequest) => isLate(changeRequest, this.consensus.now));
+      const changedItems = new Map<number, RequestItemEntity[]>();
+      for (const row of await transaction.query<RequestItemEntity[]>(changedItemsSql, [
+        indexesOf(pending),
+        indexesOf(late),
+      ])) {
+        const index = Number(row.index);
+        if (!changedItems.get(index)?.push({ ...row, index })) changedItems.set(index, [{ ...row, index }]);
+      }
       for (const changeRequest of batch) {
-        const isBehind = changeRequest.state !== 'published' && outdated.has(changeRequest.contentIndex);
-        const view = toActiveView(this.consensus.state, context, changeRequest, { now, isBehind, visible });
+        let outdatedReason: string | undefined;
+        for (const item of changedItems.get(changeRequest.contentIndex) ?? []) {
+          const reason = await this.outdated.findReason(transaction, changeRequest, item);
+          outdatedReason =
+            reason &&
+            ((visible?.has(item.projectId) ?? true) ? reason : 'An item in a project that you cannot see is outdated.');
+          if (outdatedReason !== undefined) break;
+        }
+        const view = toActiveView(this.consensus.state, context, changeRequest, { now, outdatedReason, visible });
         const matches =
+          (view.state !== 'ended' || (!only && key === undefined)) &&
           (requestedState === undefined || view.state === requestedState) &&
           (!waitingFor || needsActionFrom(context, view));
         if (matches) entries.push({ openedIndex: changeRequest.openedIndex, view });

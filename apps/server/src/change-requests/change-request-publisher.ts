@@ -1,16 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import type { ChangeRequestEntity } from './core/change-request.entity';
-import { requireChangeRequest } from './core/change-request.rules';
 import { ChangesetWriter } from '../changesets/changeset-writer';
+import { tryEach } from '../changesets/item-errors';
+import { UndoPlans } from '../changesets/undo-plans';
 import { Deadline } from '../common/deadline';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
-import { openChangeRequest } from './commands/open-change-request.command';
 import { ChangeRequestContents, toChangeInput } from './change-request-contents';
-import type { ChangeRequestResponse } from './change-request-reader';
 import { ChangeRequestReader } from './change-request-reader';
+import type { ChangeRequestResponse } from './change-request-reader';
+import { openChangeRequest } from './commands/open-change-request.command';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { requireChangeRequest } from './core/change-request.rules';
 
 const scheduledPublishTimeoutMs = 30_000;
 
@@ -21,6 +23,7 @@ export class ChangeRequestPublisher {
     private readonly consensus: ConsensusService,
     private readonly contents: ChangeRequestContents,
     private readonly writer: ChangesetWriter,
+    private readonly undoPlans: UndoPlans,
     private readonly reader: ChangeRequestReader,
   ) {}
 
@@ -53,9 +56,15 @@ export class ChangeRequestPublisher {
   }
 
   async #write(changeRequest: ChangeRequestEntity, isDue: boolean, context: RequestContext): Promise<void> {
-    const { id, title } = changeRequest;
+    const { id, title, reverts } = changeRequest;
     const { note, items } = await this.contents.read(changeRequest, context.deadline);
-    const changeset = { title, note, reverts: null, items: items.map(toChangeInput), request: { id, isDue } };
-    await this.writer.write(changeset, context);
+    const inputs = items.map((item) => toChangeInput(item, changeRequest));
+    const changes = reverts ? await this.undoPlans.verify(reverts, inputs, context) : { items: inputs };
+    const verify = async (): Promise<void> => {
+      if (!items.some(({ patch }) => patch)) return;
+      const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findVoidingWrite');
+      tryEach(reasons, (reason) => reason === undefined || reject('version-conflict', reason));
+    };
+    await this.writer.write({ title, note, ...changes, request: { id, isDue, verify } }, context);
   }
 }

@@ -3,35 +3,40 @@ import { JsonText } from '@config-guardian/values';
 import { In } from 'typeorm';
 import type { EntityManager } from 'typeorm';
 import { setImmediate } from 'node:timers/promises';
-import { changeRequests } from './core/change-request.table';
-import type { ChangeRequestEntity } from './core/change-request.entity';
-import { requireChangeRequest } from './core/change-request.rules';
-import { ClosedRequestEntity } from './core/closed-request.entity';
-import { RequestEventEntity } from './core/request-event.entity';
-import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
+import { ChangesetItemEntity } from '../changesets/changeset-item.entity';
 import { ChangesetWriter } from '../changesets/changeset-writer';
+import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
+import { ContentWorker } from '../changesets/content-worker';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
 import type { RequestContext } from '../common/http/request-context';
-import type { InputError } from '../common/problems/rejected';
+import { ResponseBudget } from '../common/http/response-budget';
 import { reject } from '../common/problems/rejected';
+import type { InputError } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { ConfigHistory } from '../configs/config-history';
 import { ConfigRevisionEntity } from '../configs/config-revision.entity';
+import type { ConfigEntity } from '../configs/config.entity';
+import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
+import type { SkippedConfigDto } from '../environments/promotions.dto';
 import { actorName } from '../roles/actor-name.rules';
-import type { NamedSchemaDto } from '../schemas/named-schema';
 import { namedSchema } from '../schemas/named-schema';
+import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
-import { ResponseBudget } from '../common/http/response-budget';
-import { openChangeRequest } from './commands/open-change-request.command';
-import { rewordEventNote, filterEventNote, withVisibleProblem } from './event-notes';
-import { toChangeInput } from './change-request-contents';
-import { RequestItemEntity } from './request-item.entity';
-import type { ChangeRequestView } from './change-request-view';
+import { toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
+import type { ChangeRequestView } from './change-request-view';
+import { openChangeRequest } from './commands/open-change-request.command';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { requireChangeRequest } from './core/change-request.rules';
+import { changeRequests } from './core/change-request.table';
+import { ClosedRequestEntity } from './core/closed-request.entity';
+import { RequestEventEntity } from './core/request-event.entity';
+import { RequestItemEntity } from './core/request-item.entity';
+import { rewordEventNote, filterEventNote, withVisibleProblem } from './event-notes';
 
 interface ItemView {
   readonly projectId: string;
@@ -42,6 +47,7 @@ interface ItemView {
   readonly previousSchema: NamedSchemaDto | null;
   readonly schema: NamedSchemaDto | null;
   readonly content: JsonText;
+  readonly patch?: JsonText;
   readonly changes: JsonText;
   readonly errors: readonly InputError[];
 }
@@ -52,6 +58,7 @@ export interface ChangeRequestResponse extends ChangeRequestView {
   readonly events: readonly object[];
   /** The IDs of further change requests, if the changes did not fit in one. */
   readonly others?: readonly string[];
+  readonly skipped?: readonly SkippedConfigDto[];
 }
 
 /** The stored history of a change request. */
@@ -70,8 +77,10 @@ export class ChangeRequestReader {
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly configHistory: ConfigHistory,
+    private readonly contents: ChangeRequestContents,
+    private readonly worker: ContentWorker,
     private readonly writer: ChangesetWriter,
-    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'maxDepth'>,
   ) {}
 
   async get(id: string, context: RequestContext): Promise<ChangeRequestResponse> {
@@ -91,15 +100,16 @@ export class ChangeRequestReader {
     const sinceLastEdit = stored.events.filter(({ index }) => index >= contentIndex);
     const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
     if (projectIds.length === 0) return reject('request-not-found');
-    const isPending = active !== undefined && active.state !== 'published';
-    const items = await this.#toItemViews(stored, stored.items.filter(isVisible), isPending, context);
+    const pending = active?.state === 'published' ? undefined : active;
+    const visibleItems = stored.items.filter(isVisible);
+    const reasons = pending ? await this.contents.findOutdated(pending, visibleItems, context.deadline) : [];
+    const items = await this.#toItemViews(stored, visibleItems, pending, reasons, context);
     const now = new Date(this.consensus.now).toISOString();
-    const isBehind = items.some(({ expectedVersion, currentVersion }) => expectedVersion !== currentVersion);
     const view = stored.closed
       ? toClosedView(state, context, stored.closed, projectIds)
       : toActiveView(state, context, active ?? reject('request-not-found'), {
           now,
-          isBehind: isPending && isBehind,
+          outdatedReason: reasons.find(Boolean),
           visible: visibleProjects,
         });
     const note = stored.events.find(({ index }) => index === contentIndex)?.note ?? null;
@@ -109,17 +119,30 @@ export class ChangeRequestReader {
   async #toItemViews(
     { replacedRevisions }: StoredHistory,
     items: readonly RequestItemEntity[],
-    isPending: boolean,
+    pending: ChangeRequestEntity | undefined,
+    outdatedReasons: readonly (string | undefined)[],
     context: RequestContext,
   ): Promise<readonly ItemView[]> {
     const views: ItemView[] = [];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    for (const item of items) {
-      const { projectId, key, operation, expectedVersion, content, schemaId } = item;
+    for (const [position, item] of items.entries()) {
+      const { projectId, key, operation, schemaId, patch } = item;
       const { state } = this.consensus;
-      const before = replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
+      // Missing approvals do not count as item errors.
+      const input = pending && toChangeInput(item, pending);
+      const dryRun = input && (await this.writer.dryRunOne(input, `/items/${position}`, budget, context));
+      // A patch that still holds is shown against the current version.
+      const current = state.of(configs).get(projectId, key);
+      const preview =
+        pending && patch && outdatedReasons[position] === undefined && current
+          ? await this.#preview(item, current)
+          : undefined;
+      const { expectedVersion, content } = preview ?? item;
+      const before = preview
+        ? current
+        : replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
       const changes = await this.configHistory.diffContents(before?.content ?? null, content, budget.remaining);
-      budget.spend([changes, new JsonText(content ?? 'null')]);
+      budget.spend([changes, new JsonText(content ?? 'null'), new JsonText(patch ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
       // A secret rotation does not make the item outdated.
       const currentVersion = isUnchangedSince(state, item, expectedVersion)
@@ -134,23 +157,23 @@ export class ChangeRequestReader {
         previousSchema: before && before.content !== null ? namedSchema(state, before) : null,
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
         content: new JsonText(content ?? 'null'),
+        ...(patch && { patch: new JsonText(patch) }),
         changes,
-        errors: isPending ? await this.#validateItem(item, views.length, budget, context) : [],
+        errors: dryRun?.item.errors.filter(({ keyword }) => keyword !== 'approval-required') ?? [],
       });
       await setImmediate();
     }
     return views;
   }
 
-  /** Validates the item against the current configs and schemas. Missing approvals do not count as item errors. */
-  async #validateItem(
-    item: RequestItemEntity,
-    position: number,
-    budget: ResponseBudget,
-    context: RequestContext,
-  ): Promise<readonly InputError[]> {
-    const { item: result } = await this.writer.dryRunOne(toChangeInput(item), `/items/${position}`, budget, context);
-    return result.errors.filter(({ keyword }) => keyword !== 'approval-required');
+  /** Returns undefined if the patch does not fit the current content. */
+  async #preview({ patch }: RequestItemEntity, { content, version }: ConfigEntity) {
+    const result = await this.worker.run('patchContent', {
+      content,
+      patch: patch ?? '',
+      maxDepth: this.settings.maxDepth,
+    });
+    return 'error' in result ? undefined : { expectedVersion: version, content: result.content };
   }
 
   #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {
@@ -174,13 +197,37 @@ async function loadHistory(
   const changeRequest = closed ?? active;
   if (!changeRequest) return { items: [], events: [], closed, replacedRevisions: [] };
   const where = { index: changeRequest.contentIndex };
-  const items = await transaction.find(RequestItemEntity, { where, order: { place: 'ASC' } });
+  const publishedAt = events.find(({ type }) => type === 'published')?.index;
+  const items = await withPublishedContents(
+    transaction,
+    await transaction.find(RequestItemEntity, { where, order: { place: 'ASC' } }),
+    publishedAt,
+  );
   if (changeRequest.emergency !== null)
     return { events, closed, ...(await loadEmergencyItems(transaction, changeRequest.openedIndex, events)) };
   const revisionKeys = items.map(({ projectId, key, expectedVersion: version }) => ({ projectId, key, version }));
   const replacedRevisions =
     revisionKeys.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, revisionKeys);
   return { items, events, closed, replacedRevisions };
+}
+
+/** Replaces the preview that was stored with each patch by what publishing it wrote. */
+async function withPublishedContents(
+  transaction: EntityManager,
+  items: readonly RequestItemEntity[],
+  index: number | undefined,
+): Promise<readonly RequestItemEntity[]> {
+  if (index === undefined || !items.some(({ patch }) => patch)) return items;
+  const applied = await transaction.find(ChangesetItemEntity, { where: { index }, order: { place: 'ASC' } });
+  const revisions = await transaction.findBy(
+    ConfigRevisionEntity,
+    applied.map(({ projectId, key, version }) => ({ projectId, key, version })),
+  );
+  return items.map((item, position) => {
+    const revision = revisions.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
+    const expectedVersion = applied[position]?.previousVersion;
+    return item.patch && revision && expectedVersion ? { ...item, expectedVersion, content: revision.content } : item;
+  });
 }
 
 async function withVisibleNotes(

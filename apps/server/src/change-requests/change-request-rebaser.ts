@@ -1,17 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import { JsonText, shorten } from '@config-guardian/values';
-import { isUnchangedSince } from '../changesets/changeset.rules';
 import type { ChangeInput } from '../changesets/change-input';
+import { isUnchangedSince } from '../changesets/changeset.rules';
 import type { RequestContext } from '../common/http/request-context';
-import type { InputError } from '../common/problems/rejected';
+import { ErrorList } from '../common/problems/input-errors';
 import { reject } from '../common/problems/rejected';
+import type { InputError } from '../common/problems/rejected';
 import { ConfigHistory } from '../configs/config-history';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { TextMerge } from '../environments/merge/text-merge';
-import { ErrorList } from '../common/problems/input-errors';
 import { baseVersionField, toChangeInput } from './change-request-contents';
-import type { RequestItemEntity } from './request-item.entity';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import type { RequestItemEntity } from './core/request-item.entity';
 
 /** Rebases the items of a change request onto the current versions of their configs. */
 @Injectable()
@@ -23,12 +24,17 @@ export class ChangeRequestRebaser {
   ) {}
 
   /** If another user has changed the same values, rejects with a list of them, because conflicts need a manual edit. */
-  async rebase(items: readonly RequestItemEntity[], context: RequestContext): Promise<readonly ChangeInput[]> {
+  async rebase(
+    changeRequest: ChangeRequestEntity,
+    items: readonly RequestItemEntity[],
+    context: RequestContext,
+  ): Promise<readonly ChangeInput[]> {
     const errors = new ErrorList();
     const rebasedItems: ChangeInput[] = [];
     for (const [position, item] of items.entries()) {
-      const isBehind = !isUnchangedSince(this.consensus.state, item, item.expectedVersion);
-      const change = isBehind ? await this.#rebaseItem(item, context) : toChangeInput(item);
+      // A patch applies to any version. Opening it again records new guards.
+      const isBehind = !item.patch && !isUnchangedSince(this.consensus.state, item, item.expectedVersion);
+      const change = isBehind ? await this.#rebaseItem(item, context) : toChangeInput(item, changeRequest);
       if (Array.isArray(change)) errors.addAll(change.map((error) => ({ ...error, pointer: `/items/${position}` })));
       else if (change) rebasedItems.push(change as ChangeInput);
     }
@@ -48,9 +54,10 @@ export class ChangeRequestRebaser {
     if (!current && content === null) return undefined;
     const conflict = current ? 'has changed since, and this change request would delete it' : 'has been deleted since';
     if (!current || content === null) return [{ message: `${key} ${conflict}; edit the change request` }];
-    const base = expectedVersion === 0 ? null : await this.#loadBaseContent(item, context);
+    const base =
+      expectedVersion === 0 ? undefined : await this.history.revision(projectId, key, expectedVersion, context);
     const { content: mergedContent, kept } = await this.textMerge.merge({
-      base,
+      base: base?.content ?? null,
       parent: current.content,
       current: content,
     });
@@ -58,16 +65,11 @@ export class ChangeRequestRebaser {
       return kept.map(({ pointer }) => ({
         message: `${shorten(key + pointer, 180)} was also changed by someone else; edit the change request`,
       }));
-    if (mergedContent === null || mergedContent === current.content) return undefined;
-    const target = { projectId, key, ...baseVersionField(item) };
+    const schemaId = item.schemaId !== base?.schemaId && item.schemaId !== current.schemaId ? item.schemaId : null;
+    if (schemaId !== null && base && current.schemaId !== base.schemaId)
+      return [{ message: `the schema of ${key} was also changed by someone else; edit the change request` }];
+    if (mergedContent === null || (mergedContent === current.content && schemaId === null)) return undefined;
+    const target = { projectId, key, ...baseVersionField(item), ...(schemaId !== null && { schemaId }) };
     return { ...target, operation: 'update', content: new JsonText(mergedContent), expectedVersion: current.version };
-  }
-
-  async #loadBaseContent(
-    { projectId, key, expectedVersion }: RequestItemEntity,
-    context: RequestContext,
-  ): Promise<string | null> {
-    const revision = await this.history.revision(projectId, key, expectedVersion, context);
-    return revision.content;
   }
 }

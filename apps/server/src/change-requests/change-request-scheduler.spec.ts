@@ -1,46 +1,72 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { changeRequests, changeRequestTimers } from './core/change-request.table';
+import { setImmediate } from 'node:timers/promises';
 import type { ConsensusService } from '../consensus/consensus.service';
 import type { LeaderTasks } from '../consensus/leader-tasks';
-import type { TemporaryChangeExpiry } from './temporary-change-expiry';
+import type { ChangeRequestContents } from './change-request-contents';
 import type { ChangeRequestPublisher } from './change-request-publisher';
 import { ChangeRequestScheduler } from './change-request-scheduler';
+import { changeRequests, changeRequestTimers } from './core/change-request.table';
+import type { TemporaryChangeExpiry } from './temporary-change-expiry';
 
-it('processes later change requests when an earlier one fails, and retries the failed one', async () => {
-  const rows = ['first', 'second'].map((id) => ({
-    id,
-    requestId: id,
-    at: '2026-01-01',
-    state: 'published',
+interface DueStep {
+  readonly id: string;
+  readonly minute: number;
+  readonly state: 'open' | 'published';
+  readonly openedIndex: number;
+  readonly keys: readonly string[];
+}
+
+/** Runs one pass of the scheduler, and returns the IDs in the order in which it tried them. */
+async function runSteps(steps: readonly DueStep[], failingId?: string): Promise<readonly string[]> {
+  const rows = steps.map((step) => ({
+    ...step,
+    requestId: step.id,
     tokenId: null,
+    at: `2026-01-01T09:0${step.minute}:00.000Z`,
   }));
   const tables = new Map<unknown, object>([
     [changeRequestTimers, { all: () => rows }],
     [changeRequests, { all: () => rows, get: (id: string) => rows.find((row) => row.id === id) }],
   ]);
-  const state = { of: (table: unknown) => tables.get(table) };
-  const consensus = { now: Date.UTC(2026, 1), state } as unknown as ConsensusService;
-  const expiredIds: string[] = [];
-  let finish = (): void => undefined;
-  const expire = async ({ id }: { readonly id: string }): Promise<void> => {
-    expiredIds.push(id);
-    if (id === 'second') finish();
-    else throw new Error('concurrent modification');
+  const consensus = { now: Date.UTC(2026, 1), state: { of: (table: unknown) => tables.get(table) } };
+  const tried: string[] = [];
+  const run = async ({ id }: DueStep): Promise<boolean> => {
+    tried.push(id);
+    if (id === failingId) throw new Error('the cluster is busy');
+    return true;
   };
-  const warn = jest.fn();
-  const scheduler = new ChangeRequestScheduler(
-    consensus,
+  const read = async ({ keys }: DueStep) => ({ items: keys.map((key) => ({ projectId: 'p1', key })) });
+  await new ChangeRequestScheduler(
+    consensus as unknown as ConsensusService,
     {} as LeaderTasks,
-    {} as ChangeRequestPublisher,
-    { expire } as unknown as TemporaryChangeExpiry,
-    { warn } as unknown as PinoLogger,
-  );
-  for (const round of [1, 2]) {
-    const finished = new Promise<void>((resolve) => (finish = resolve));
-    await scheduler.perform();
-    await finished;
-    await new Promise(setImmediate);
-    expect(expiredIds).toHaveLength(2 * round);
-    expect(warn).toHaveBeenCalledTimes(round);
-  }
+    { publishDue: run } as unknown as ChangeRequestPublisher,
+    { read } as unknown as ChangeRequestContents,
+    { expire: run, isWaitingForRestore: () => false } as unknown as TemporaryChangeExpiry,
+    { warn: jest.fn() } as unknown as PinoLogger,
+  ).perform();
+  await setImmediate();
+  return tried;
+}
+
+it('runs due steps by time, expiries first, then in opening order', async () => {
+  const order = await runSteps([
+    { id: 'earlier', minute: 0, state: 'open', openedIndex: 9, keys: ['a'] },
+    { id: 'opened second', minute: 1, state: 'open', openedIndex: 2, keys: ['a'] },
+    { id: 'opened first', minute: 1, state: 'open', openedIndex: 1, keys: ['a'] },
+    { id: 'expiry', minute: 1, state: 'published', openedIndex: 3, keys: ['a'] },
+  ]);
+  expect(order).toEqual(['earlier', 'expiry', 'opened first', 'opened second']);
 });
+
+it.each(['open', 'published'] as const)(
+  'holds back only the steps that depend on a %s one that must be retried',
+  async (state) => {
+    const steps: readonly DueStep[] = [
+      { id: 'failing', minute: 0, state, openedIndex: 1, keys: ['a'] },
+      { id: 'same config', minute: 1, state: 'open', openedIndex: 2, keys: ['a', 'b'] },
+      { id: 'config of a held step', minute: 2, state: 'open', openedIndex: 3, keys: ['b'] },
+      { id: 'unrelated', minute: 3, state: 'open', openedIndex: 4, keys: ['c'] },
+    ];
+    expect(await runSteps(steps, 'failing')).toEqual(['failing', 'unrelated']);
+  },
+);

@@ -1,20 +1,25 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { changeRequests, changeRequestTimers } from './core/change-request.table';
-import type { ChangeRequestEntity } from './core/change-request.entity';
+import { Deadline } from '../common/deadline';
 import { problems } from '../common/problems/problems';
 import { describeErrors, Rejected } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
-import type { LeaderTask } from '../consensus/leader-tasks';
 import { LeaderTasks } from '../consensus/leader-tasks';
+import type { LeaderTask } from '../consensus/leader-tasks';
 import { tokens } from '../tokens/tokens.table';
-import type { StopChangeRequest } from './commands/stop-change-request.command';
-import { stopChangeRequest } from './commands/stop-change-request.command';
-import { TemporaryChangeExpiry } from './temporary-change-expiry';
+import { ChangeRequestContents } from './change-request-contents';
 import { ChangeRequestPublisher } from './change-request-publisher';
+import { stopChangeRequest } from './commands/stop-change-request.command';
+import type { StopChangeRequest } from './commands/stop-change-request.command';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { changeRequests, changeRequestTimers } from './core/change-request.table';
+import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 const tokenCheckIntervalMs = 60_000;
+/** How often an expiry that failed is tried again, in case its schema or secret has been repaired. */
+const expiryRetryMs = 10_000;
+const itemsTimeoutMs = 30_000;
 
 /**
  * Publishes scheduled changes and reverts expired temporary changes. Timers are part of the replicated state, so a new
@@ -25,11 +30,14 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   readonly name = 'publish and expire change requests';
   #isRunning = false;
   #nextTokenCheckAt = 0;
+  /** When to retry each failed expiry. A change to the request's row makes it a new key, and so retries it at once. */
+  readonly #retryTimes = new WeakMap<ChangeRequestEntity, number>();
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly tasks: LeaderTasks,
     private readonly publisher: ChangeRequestPublisher,
+    private readonly contents: ChangeRequestContents,
     private readonly expiry: TemporaryChangeExpiry,
     private readonly logger: PinoLogger,
   ) {}
@@ -43,37 +51,65 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     if (this.#isRunning) return;
     this.#isRunning = true;
     void this.#processDue()
-      .catch((error: unknown) =>
-        this.logger.warn({ err: error }, 'failed to withdraw change requests of revoked API tokens; will retry'),
-      )
+      .catch((error: unknown) => this.logger.warn({ err: error }, 'failed to process change requests; will retry'))
       .finally(() => (this.#isRunning = false));
   }
 
   async #processDue(): Promise<void> {
-    const now = new Date(this.consensus.now).toISOString();
-    const due: ChangeRequestEntity[] = [];
-    for (const { at, requestId } of this.consensus.state.of(changeRequestTimers).all()) {
-      if (at > now) break;
-      const changeRequest = this.consensus.state.of(changeRequests).get(requestId);
-      if (changeRequest) due.push(changeRequest);
+    // A step that must be retried holds back the later steps of its configs, and only those.
+    const heldBack = new Set<string>();
+    for (const changeRequest of this.#findDue()) {
+      const { items } = await this.contents.read(changeRequest, Deadline.after(itemsTimeoutMs));
+      const configNames = items.map(({ projectId, key }) => `${projectId} ${key}`);
+      const isDone = !configNames.some((name) => heldBack.has(name)) && (await this.#process(changeRequest));
+      if (!isDone) for (const name of configNames) heldBack.add(name);
     }
-    // One failure must not block the others.
-    for (const changeRequest of due)
-      await this.#process(changeRequest).catch((error: unknown) =>
-        this.logger.warn(
-          { err: error, request: changeRequest.id },
-          'failed to process a due change request; will retry',
-        ),
-      );
     await this.#withdrawRevoked();
   }
 
-  async #process(changeRequest: ChangeRequestEntity): Promise<void> {
-    const isExpiry = changeRequest.state === 'published';
+  /** Returns the due steps by time, expiries first, then in opening order. */
+  #findDue(): readonly ChangeRequestEntity[] {
+    const { state, now } = this.consensus;
+    const due: { readonly atMs: number; readonly changeRequest: ChangeRequestEntity }[] = [];
+    for (const { at, requestId } of state.of(changeRequestTimers).all()) {
+      if (Date.parse(at) > now) break;
+      const changeRequest = state.of(changeRequests).get(requestId);
+      if (
+        !changeRequest ||
+        (this.#retryTimes.get(changeRequest) ?? 0) > now ||
+        this.expiry.isWaitingForRestore(changeRequest)
+      )
+        continue;
+      due.push({ atMs: Date.parse(at), changeRequest });
+    }
+    const rank = ({ changeRequest }: (typeof due)[number]): number => (changeRequest.state === 'published' ? 0 : 1);
+    return due
+      .sort((a, b) => a.atMs - b.atMs || rank(a) - rank(b) || a.changeRequest.openedIndex - b.changeRequest.openedIndex)
+      .map(({ changeRequest }) => changeRequest);
+  }
+
+  /** Returns false if the step has to be retried. */
+  async #process(changeRequest: ChangeRequestEntity): Promise<boolean> {
+    // An earlier step may have taken a while. The next pass picks up whatever has changed.
+    if (this.consensus.state.of(changeRequests).get(changeRequest.id) !== changeRequest) return false;
     try {
-      await (isExpiry ? this.expiry.expire(changeRequest) : this.publisher.publishDue(changeRequest));
+      if (changeRequest.state !== 'published') await this.#publish(changeRequest);
+      else if (!(await this.expiry.expire(changeRequest)))
+        this.#retryTimes.set(changeRequest, this.consensus.now + expiryRetryMs);
+      return true;
     } catch (error) {
-      const problem = isExpiry ? undefined : describePermanentFailure(error);
+      this.logger.warn({ err: error, request: changeRequest.id }, 'failed to process a due change request; will retry');
+      return false;
+    }
+  }
+
+  async #publish(changeRequest: ChangeRequestEntity): Promise<void> {
+    try {
+      await this.publisher.publishDue(changeRequest);
+    } catch (error) {
+      // The node that received the last approval may have published it first.
+      if ((this.consensus.state.of(changeRequests).get(changeRequest.id)?.state ?? 'published') === 'published') return;
+      const problem = describePermanentFailure(error);
       if (problem === undefined) throw error;
       await this.#stop(changeRequest, 'failed', problem);
     }

@@ -1,3 +1,13 @@
+import { findAuthorProblem } from '../changesets/publication.rules';
+import type { VisibleProjects } from '../changesets/visible-projects';
+import type { Caller } from '../common/caller';
+import { inCurrentWording } from '../common/problems/released-messages';
+import type { StateView } from '../consensus/state/state';
+import { actorName } from '../roles/actor-name.rules';
+import { roleIn } from '../roles/role.rules';
+import { requireActor } from '../users/users.permissions';
+import { mayEdit, mayWithdraw } from './author-access.rules';
+import type { PublicChangeRequestState } from './change-request.dto';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
   approversOf,
@@ -9,16 +19,7 @@ import {
   validApproversOf,
 } from './core/change-request.rules';
 import type { ClosedRequestEntity } from './core/closed-request.entity';
-import type { Caller } from '../common/caller';
-import type { StateView } from '../consensus/state/state';
-import { actorName } from '../roles/actor-name.rules';
-import { findAuthorProblem } from '../changesets/publication.rules';
-import type { VisibleProjects } from '../changesets/visible-projects';
-import { inCurrentWording } from '../common/problems/released-messages';
-import { roleIn } from '../roles/role.rules';
-import { requireActor } from '../users/users.permissions';
-import { mayEdit, mayWithdraw } from './author-access.rules';
-import type { PublicChangeRequestState } from './change-request.dto';
+import { configsOwnedBy } from './core/temporary-values.rules';
 import { rewordProblem } from './event-notes';
 
 interface Person {
@@ -27,13 +28,15 @@ interface Person {
 }
 
 /** `update` rebases the change request, and `seen` acknowledges an emergency change. */
-export type ChangeRequestAction = 'approve' | 'reject' | 'edit' | 'withdraw' | 'update' | 'publish' | 'seen';
+export type ChangeRequestAction = 'approve' | 'reject' | 'edit' | 'withdraw' | 'update' | 'publish' | 'seen' | 'expire';
 
 /** A change request as returned in API lists. */
 export interface ChangeRequestView {
   readonly id: string;
   readonly title: string;
   readonly state: PublicChangeRequestState;
+  /** Whether it is a temporary change that still owns values. */
+  readonly isLive: boolean;
   readonly hash: string;
   readonly projectIds: readonly string[];
   readonly authors: readonly Person[];
@@ -43,6 +46,8 @@ export interface ChangeRequestView {
   /** When a temporary change expires. */
   readonly until: string | null;
   readonly timeZone: string | null;
+  readonly publishOnApproval: boolean;
+  readonly reverts: number | null;
   readonly emergency: string | null;
   /** Why the change request cannot be published now, or why it was closed. */
   readonly problem: string | null;
@@ -77,7 +82,11 @@ function commonFields(
     approvals: approversOf(changeRequest).map(toPerson),
   };
   const creation = { createdAt, createdBy, createdByName: actorName(state, caller, createdBy, projectIds) };
-  return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, emergency, ...creation };
+  const options = {
+    publishOnApproval: changeRequest.publishOnApproval ?? false,
+    reverts: changeRequest.reverts ?? null,
+  };
+  return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, ...options, emergency, ...creation };
 }
 
 export function toClosedView(
@@ -88,14 +97,22 @@ export function toClosedView(
 ): ChangeRequestView {
   const closedState = changeRequest.state;
   const problem = rewordProblem(changeRequest);
-  const closedFields = { state: closedState, approvalsNeeded: 0, problem, isBehind: false, isSeen: true, actions: [] };
+  const closedFields = {
+    state: closedState,
+    isLive: false,
+    approvalsNeeded: 0,
+    problem,
+    isBehind: false,
+    isSeen: true,
+    actions: [],
+  };
   return { ...commonFields(state, caller, changeRequest, projectIds), ...closedFields };
 }
 
 export interface ViewContext {
   readonly now: string;
-  /** Whether any of the configs has changed since the change request was written. */
-  readonly isBehind: boolean;
+  /** Why an item is outdated, if any is. */
+  readonly outdatedReason: string | undefined;
   /** The projects that the caller can see. */
   readonly visible: VisibleProjects;
 }
@@ -104,7 +121,7 @@ export function toActiveView(
   state: StateView,
   caller: Caller,
   changeRequest: ChangeRequestEntity,
-  { now, isBehind, visible: visibleProjects }: ViewContext,
+  { now, outdatedReason, visible: visibleProjects }: ViewContext,
 ): ChangeRequestView {
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const projectIds = requiredRoles.flatMap(({ projectId }) =>
@@ -114,19 +131,43 @@ export function toActiveView(
   // Approvers who have lost their role do not count.
   const approvers = validApproversOf(state, changeRequest);
   const isApproved = changeRequest.state === 'open' && approvers.length >= requiredApprovals;
-  const blocker = findBlocker(state, changeRequest, { now, isBehind }, requiredApprovals - approvers.length);
+  const isBehind = outdatedReason !== undefined;
+  const blocker = findBlocker(state, changeRequest, { now, outdatedReason }, requiredApprovals - approvers.length);
   const status = {
     state: isApproved ? ('approved' as const) : changeRequest.state,
+    isLive: false,
+    problem: blocker && inCurrentWording(blocker),
     approvalsNeeded: requiredApprovals,
+    ...temporaryStatus(state, changeRequest, projectIds.length === requiredRoles.length),
   };
-  const actions = availableActions(state, caller, changeRequest, { isBehind, isReady: blocker === null });
+  const actions = availableActions(state, caller, changeRequest, {
+    isBehind,
+    isReady: blocker === null,
+    isLive: status.isLive,
+  });
   return {
     ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
     ...status,
-    problem: blocker && inCurrentWording(blocker),
     isBehind,
     isSeen: changeRequest.emergency === null,
     actions,
+  };
+}
+
+/** A published temporary change stays stored until its time, even without values: undoing a takeover gives them back. */
+function temporaryStatus(
+  state: StateView,
+  { id, state: storedState, until, problem }: ChangeRequestEntity,
+  seesAllProjects: boolean,
+): Partial<Pick<ChangeRequestView, 'state' | 'isLive' | 'problem'>> {
+  if (storedState !== 'published' || until === null) return {};
+  if (configsOwnedBy(state, id).length === 0)
+    return { state: 'ended', problem: 'None of its values is left to expire.' };
+  if (problem === null) return { isLive: true };
+  return {
+    state: 'failed',
+    isLive: true,
+    problem: seesAllProjects ? problem : 'Some of its values could not be restored.',
   };
 }
 
@@ -134,7 +175,7 @@ export function toActiveView(
 function findBlocker(
   stateView: StateView,
   changeRequest: ChangeRequestEntity,
-  { now, isBehind }: Pick<ViewContext, 'now' | 'isBehind'>,
+  { now, outdatedReason }: Pick<ViewContext, 'now' | 'outdatedReason'>,
   missingApprovals: number,
 ): string | null {
   const { state, problem, publishAt, until } = changeRequest;
@@ -142,7 +183,7 @@ function findBlocker(
   if (state === 'rejected') return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
   const authorProblem = findAuthorProblem(stateView, changeRequest);
   if (authorProblem !== undefined) return authorProblem;
-  if (isBehind) return 'A config has changed since this change request was written. Update it before publishing.';
+  if (outdatedReason !== undefined) return outdatedReason;
   if (missingApprovals > 0)
     return missingApprovals === 1 ? 'One more approval is needed.' : `${missingApprovals} more approvals are needed.`;
   if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';
@@ -153,13 +194,14 @@ function availableActions(
   state: StateView,
   caller: Caller,
   changeRequest: ChangeRequestEntity,
-  { isBehind, isReady }: { readonly isBehind: boolean; readonly isReady: boolean },
+  { isBehind, isReady, isLive }: Readonly<Record<'isBehind' | 'isReady' | 'isLive', boolean>>,
 ): readonly ChangeRequestAction[] {
   const { actorId, token } = caller;
   if (actorId === null) return [];
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const hasRoles = hasRequiredRoles(state, caller, requiredRoles);
   const isAuthor = authorsOf(changeRequest).has(actorId);
+  if (isLive) return hasRoles ? ['expire'] : [];
   if (changeRequest.state === 'published')
     return changeRequest.emergency !== null && hasRoles && !isAuthor && !token ? ['seen'] : [];
   const isEditable = mayEdit(state, caller, changeRequest);

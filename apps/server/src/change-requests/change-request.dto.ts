@@ -1,15 +1,18 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import type { JsonValue } from '@config-guardian/values';
-import { requestEventTypes } from './core/request-event.entity';
-import type { RequestEventType } from './core/request-event.entity';
+import { patchProperty } from '../changesets/changesets.dto';
 import { nameSchema } from '../common/http/is-name';
 import { InputErrorDto } from '../common/http/problem-docs';
 import { nameProperty } from '../common/http/stamped.dto';
-import { ChangeDto } from '../configs/config-revisions.dto';
 import type { RevisionOperation } from '../configs/config-revision.entity';
+import { ChangeDto } from '../configs/config-revisions.dto';
 import { configContentProperty, keyProperty, versionProperty } from '../configs/configs.dto';
+import { skippedProperty } from '../environments/promotions.dto';
+import type { SkippedConfigDto } from '../environments/promotions.dto';
 import { AnyJson } from '../schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
+import { requestEventTypes } from './core/request-event.entity';
+import type { RequestEventType } from './core/request-event.entity';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const userIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
@@ -42,8 +45,17 @@ export class RequestDto {
   @ApiProperty({ ...nameSchema, example: 'Raise the limit' })
   readonly title: string;
 
-  @ApiProperty({ enum: changeRequestStates, example: 'open' })
+  @ApiProperty({
+    enum: changeRequestStates,
+    example: 'open',
+    description:
+      'A temporary change is `published` while it owns a value, `ended` afterwards, and `failed` while its expiry ' +
+      'cannot restore a value. In that last case `isLive` is true.',
+  })
   readonly state: PublicChangeRequestState;
+
+  @ApiProperty({ example: false, description: 'Whether it is a temporary change that services still read values of.' })
+  readonly isLive: boolean;
 
   @ApiProperty({ ...hashProperty, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })
   readonly hash: string;
@@ -75,6 +87,17 @@ export class RequestDto {
 
   @ApiProperty({ type: String, nullable: true, example: 'Europe/Berlin' })
   readonly timeZone: string | null;
+
+  @ApiProperty({ example: false, description: 'Whether the last required approval also publishes the change request.' })
+  readonly publishOnApproval: boolean;
+
+  @ApiProperty({
+    type: 'integer',
+    nullable: true,
+    example: null,
+    description: 'The log index of the change that it undoes.',
+  })
+  readonly reverts: number | null;
 
   @ApiProperty({
     type: String,
@@ -112,7 +135,7 @@ export class RequestDto {
 
   @ApiProperty({
     type: [String],
-    enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen'],
+    enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen', 'expire'],
     description: 'The actions currently available to you.',
   })
   readonly actions: readonly string[];
@@ -150,6 +173,13 @@ export class RequestItemDto {
 
   @AnyJson({ ...configContentProperty, description: 'The proposed content, or null for a deletion.' })
   readonly content: JsonValue;
+
+  @ApiPropertyOptional({
+    ...patchProperty,
+    description:
+      'Present if the item is a patch. Until it is published, `content` and `changes` show its effect on the current version.',
+  })
+  readonly patch?: JsonValue;
 
   @ApiProperty({ type: [ChangeDto], description: 'The diff against `expectedVersion`.' })
   readonly changes: readonly ChangeDto[];
@@ -197,4 +227,7 @@ export class RequestWithChangesDto extends RequestDto {
       'If the changes did not fit in one change request, the IDs of the change requests that contain the rest.',
   })
   readonly others?: readonly string[];
+
+  @ApiPropertyOptional(skippedProperty)
+  readonly skipped?: readonly SkippedConfigDto[];
 }

@@ -31,6 +31,7 @@ import {
   EditRequestDto,
   ListRequestsQuery,
   WithdrawRequestDto,
+  ExpireRequestDto,
 } from './change-request-input.dto';
 import { ChangeRequestList } from './change-request-list';
 import { ChangeRequestPublisher } from './change-request-publisher';
@@ -40,9 +41,10 @@ import { ChangeRequestsService } from './change-requests.service';
 import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
 import { approveChangeRequest } from './commands/approve-change-request.command';
 import { editChangeRequest } from './commands/edit-change-request.command';
-import { openChangeRequest } from './commands/open-change-request.command';
+import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
 import { rejectChangeRequest } from './commands/reject-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 /**
  * Turns `request-not-found` into `request-closed` when a write targets a closed change request. Commands cannot tell
@@ -92,6 +94,7 @@ export class ChangeRequestsController {
   constructor(
     private readonly changeRequests: ChangeRequestsService,
     private readonly publisher: ChangeRequestPublisher,
+    private readonly expiry: TemporaryChangeExpiry,
     private readonly reader: ChangeRequestReader,
     private readonly changeRequestList: ChangeRequestList,
   ) {}
@@ -172,7 +175,7 @@ export class ChangeRequestsController {
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
   approve(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
-    return this.changeRequests.review(approveChangeRequest, id, dto, context);
+    return this.changeRequests.approve(id, dto, context);
   }
 
   @Post(':requestId/reject')
@@ -244,6 +247,32 @@ export class ChangeRequestsController {
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...changeRequestProblems, ...writeProblems] })
   publish(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
     return this.publisher.publish(id, dto.hash, context);
+  }
+
+  @Post(':requestId/expire')
+  @HttpCode(200)
+  @AllowApiTokens()
+  @Executes(openChangeRequestV2)
+  @ApiOptionalBody(ExpireRequestDto)
+  @ApiOperation({
+    operationId: 'expireRequest',
+    summary: 'Expire a temporary change now',
+    description:
+      'Restores the original of each value that the temporary change still owns. The rules of undo apply: in a ' +
+      'protected project this needs no approval only within the undo window, and while it is the last change of ' +
+      'its configs. Requires the same roles as making the changes directly.',
+  })
+  @Writes(RequestWithChangesDto, {
+    takesIfMatch: false,
+    problems: [...changeRequestProblems, ...writeProblems, 'too-many-emergencies'],
+  })
+  async expire(
+    @Param('requestId') id: string,
+    @OptionalBody(ExpireRequestDto) dto: object,
+    @Ctx() context: RequestContext,
+  ) {
+    await this.expiry.expireNow(id, dto, context);
+    return this.reader.get(id, context);
   }
 
   @Post(':requestId/seen')

@@ -1,21 +1,23 @@
 import type { Feature } from '../consensus/command.registry';
-import { changeRequests } from './core/change-request.table';
-import { approveChangeRequest } from './commands/approve-change-request.command';
+import { changeRequestItems } from './change-request-items.table';
 import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
-import { editChangeRequest } from './commands/edit-change-request.command';
-import { removeProtection } from './commands/remove-protection.command';
-import { openChangeRequest } from './commands/open-change-request.command';
+import { approveChangeRequest } from './commands/approve-change-request.command';
+import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
+import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
 import { rejectChangeRequest } from './commands/reject-change-request.command';
+import { removeProtection } from './commands/remove-protection.command';
 import { setProtection } from './commands/set-protection.command';
 import { stopChangeRequest } from './commands/stop-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
-import { changeRequestItems } from './change-request-items.table';
+import { changeRequests } from './core/change-request.table';
 
 export const changeRequestsFeature: Feature = {
   tables: [changeRequestItems],
   commands: [
     openChangeRequest,
+    openChangeRequestV2,
     editChangeRequest,
+    editChangeRequestV2,
     approveChangeRequest,
     rejectChangeRequest,
     withdrawChangeRequest,

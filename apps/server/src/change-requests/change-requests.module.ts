@@ -2,16 +2,17 @@ import { Module } from '@nestjs/common';
 import { ChangesetsModule } from '../changesets/changesets.module';
 import { ConfigsModule } from '../configs/configs.module';
 import { EnvironmentsModule } from '../environments/environments.module';
-import { ProtectionsController } from './protections.controller';
 import { ChangeRequestContents } from './change-request-contents';
-import { TemporaryChangeExpiry } from './temporary-change-expiry';
 import { ChangeRequestList } from './change-request-list';
 import { ChangeRequestPublisher } from './change-request-publisher';
 import { ChangeRequestReader } from './change-request-reader';
-import { ChangeRequestScheduler } from './change-request-scheduler';
 import { ChangeRequestRebaser } from './change-request-rebaser';
+import { ChangeRequestScheduler } from './change-request-scheduler';
 import { ChangeRequestsController } from './change-requests.controller';
 import { ChangeRequestsService } from './change-requests.service';
+import { OutdatedItems } from './outdated-items';
+import { ProtectionsController } from './protections.controller';
+import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 @Module({
   imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
@@ -25,6 +26,7 @@ import { ChangeRequestsService } from './change-requests.service';
     ChangeRequestScheduler,
     ChangeRequestRebaser,
     ChangeRequestsService,
+    OutdatedItems,
   ],
   exports: [ChangeRequestsService],
 })

@@ -1,32 +1,35 @@
 import { Injectable } from '@nestjs/common';
 import { hash, randomUUID } from 'node:crypto';
-import { changeRequests } from './core/change-request.table';
-import { approvalsNeeded, requiredRolesOf, requireChangeRequest } from './core/change-request.rules';
-import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
+import { parseChangeInputs } from '../changesets/change-input';
+import type { ChangeInput } from '../changesets/change-input';
 import { ChangesetSeries } from '../changesets/changeset-series';
 import { ChangesetWriter } from '../changesets/changeset-writer';
-import type { ChangeInput } from '../changesets/change-input';
-import { parseChangeInputs } from '../changesets/change-input';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import { UndoPlans } from '../changesets/undo-plans';
 import type { RequestContext } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
+import type { ConfigName } from '../configs/change-validator';
 import type { CommandDefinition } from '../consensus/command';
 import { ConsensusService } from '../consensus/consensus.service';
 import { PromotionsService } from '../environments/promotions.service';
 import { validateAndPropose } from '../schemas/validate-and-propose';
 import { requireMayEdit, requireTokenMayReplace, requireTokenMayWithdraw } from './author-access.rules';
-import { editChangeRequest } from './commands/edit-change-request.command';
-import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
-import { openChangeRequest } from './commands/open-change-request.command';
-import { precheckAccess } from './precheck-access';
 import { baseVersionField, ChangeRequestContents } from './change-request-contents';
-import { ChangeRequestPublisher } from './change-request-publisher';
-import type { ChangeRequestResponse } from './change-request-reader';
-import { ChangeRequestReader } from './change-request-reader';
-import { ChangeRequestRebaser } from './change-request-rebaser';
-import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
 import type { CreateRequestDto, DecideRequestDto } from './change-request-input.dto';
-import type { ChangeRequestMetadata } from './parse-change-request';
+import { ChangeRequestPublisher } from './change-request-publisher';
+import { ChangeRequestReader } from './change-request-reader';
+import type { ChangeRequestResponse } from './change-request-reader';
+import { ChangeRequestRebaser } from './change-request-rebaser';
+import { approveChangeRequest } from './commands/approve-change-request.command';
+import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
+import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
+import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { approvalsNeeded, requiredRolesOf, requireChangeRequest, isDueOnApproval } from './core/change-request.rules';
+import { changeRequests } from './core/change-request.table';
 import { parseMetadata, parsePromotion } from './parse-change-request';
+import type { ChangeRequestMetadata } from './parse-change-request';
+import { precheckAccess } from './precheck-access';
+import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
 
 const maxEdits = 100;
 
@@ -39,6 +42,7 @@ export class ChangeRequestsService {
     private readonly series: ChangesetSeries,
     private readonly promotions: PromotionsService,
     private readonly contents: ChangeRequestContents,
+    private readonly undoPlans: UndoPlans,
     private readonly rebaser: ChangeRequestRebaser,
     private readonly publisher: ChangeRequestPublisher,
     private readonly reader: ChangeRequestReader,
@@ -49,12 +53,32 @@ export class ChangeRequestsService {
     const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
     if (repeated) return this.reader.get(repeated.result.id, context);
     const metadata = parseMetadata(this.consensus.state, dto);
-    if (dto.items)
-      return this.#toResponse(await this.openAll(metadata, [await parseChangeInputs(dto.items)], context), context);
+    if (dto.items) {
+      const items = await parseChangeInputs(dto.items);
+      const undo = await this.#verifyUndo(dto.reverts, items, context);
+      return this.#toResponse(await this.openAll({ ...metadata, ...undo }, [items], context), context);
+    }
     const promotion = await parsePromotion(dto);
-    const items = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
+    const { items, skipped } = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
     const batches = this.series.toBatches({ title: metadata.title, note: metadata.note, items }, context);
-    return this.#toResponse(await this.openAll(metadata, batches, context), context);
+    const ids = await this.openAll(metadata, batches, context);
+    if (ids.length === 0 && skipped[0])
+      reject(
+        'request-not-ready',
+        `There is nothing to promote. ${skipped[0].key} is skipped while it holds a temporary value.`,
+      );
+    return { ...(await this.#toResponse(ids, context)), ...(skipped.length > 0 && { skipped }) };
+  }
+
+  /** The items are verified again when they are published, and only then get the planner's fields. */
+  async #verifyUndo(
+    reference: number | string | undefined,
+    items: readonly ChangeInput[],
+    context: RequestContext,
+  ): Promise<Pick<ChangeRequestMetadata, 'reverts'>> {
+    return reference === undefined
+      ? {}
+      : { reverts: (await this.undoPlans.verify(reference, items, context)).undo.index };
   }
 
   /** Opens one change request per batch, because each is limited to the size of a changeset. Returns their IDs. */
@@ -93,9 +117,10 @@ export class ChangeRequestsService {
       const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
       const items = (await parseChangeInputs(dto.items)).map((item) => {
         const previous = previousItems.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
-        return previous ? { ...baseVersionField(previous), ...item } : item;
+        return previous && item.operation !== 'patch' ? { ...baseVersionField(previous), ...item } : item;
       });
-      await this.#propose(editChangeRequest, { requestId: id, ...metadata }, items, context);
+      const undo = await this.#verifyUndo(dto.reverts, items, context);
+      await this.#propose(editChangeRequest, { requestId: id, ...metadata, ...undo }, items, context);
     }
     return this.reader.get(id, context);
   }
@@ -106,22 +131,50 @@ export class ChangeRequestsService {
       const changeRequest = requireChangeRequest(this.consensus.state, context, id);
       requireMayEdit(this.consensus.state, context, changeRequest);
       if (changeRequest.hash !== dto.hash) reject('request-changed');
-      const { title, until, timeZone, source, authors } = changeRequest;
+      const { title, until, timeZone, source, authors, reverts, publishOnApproval } = changeRequest;
       // If the scheduled time has passed, drop it: the change must then be published manually.
       const isLate =
         changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
       const publishAt = isLate ? null : changeRequest.publishAt;
       const { note, items } = await this.contents.read(changeRequest, context.deadline);
-      const isBehind = items.some(
-        ({ expectedVersion, ...item }) => !isUnchangedSince(this.consensus.state, item, expectedVersion),
-      );
+      const isBehind = (await this.contents.findOutdated(changeRequest, items, context.deadline)).some(Boolean);
       // Nothing to rebase, so keep the approvals.
       if (!isBehind) return this.reader.get(id, context);
       await this.#enforceEditLimit(id, context);
       const origin = { source, authors: authors === '' ? [] : authors.split(',') };
       const metadata = { requestId: id, title, note, publishAt, until, timeZone, ...origin };
-      await this.#propose(editChangeRequest, metadata, await this.rebaser.rebase(items, context), context);
+      const options = { ...(reverts && { reverts }), ...(publishOnApproval && !isLate && { publishOnApproval }) };
+      const rebased = reverts
+        ? await this.#replan(reverts, items, context)
+        : await this.rebaser.rebase(changeRequest, items, context);
+      await this.#propose(editChangeRequest, { ...metadata, ...options }, rebased, context);
     }
+    return this.reader.get(id, context);
+  }
+
+  /** Plans an undo again, for the same configs. */
+  async #replan(
+    reverts: number,
+    items: readonly ConfigName[],
+    context: RequestContext,
+  ): Promise<readonly ChangeInput[]> {
+    const plan = await this.undoPlans.plan(await this.undoPlans.load(reverts, context), context);
+    const planned = plan.items.filter((item) =>
+      items.some(({ projectId, key }) => projectId === item.projectId && key === item.key),
+    );
+    if (planned.length === 0) reject('request-not-ready', 'Nothing is left to undo. Withdraw the change request.');
+    return planned.map(({ planned: _planned, ...item }) => item);
+  }
+
+  /** Approves a change request, and publishes it if it asks for that and has all of its approvals. */
+  async approve(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    const response = await this.review(approveChangeRequest, id, dto, context);
+    const changeRequest = this.consensus.state.of(changeRequests).get(id);
+    if (changeRequest?.state !== 'open' || !isDueOnApproval(this.consensus.state, changeRequest)) return response;
+    // The approval stands either way. The scheduler retries, or records why publishing failed.
+    await this.publisher.publishDue(changeRequest).catch((error: unknown) => {
+      if (!(error instanceof Rejected)) throw error;
+    });
     return this.reader.get(id, context);
   }
 
@@ -164,8 +217,9 @@ export class ChangeRequestsService {
     items: readonly ChangeInput[],
     context: RequestContext,
   ) {
+    const guards = { isScheduled: metadata.publishAt !== null };
     const validateItems = await this.writer.prepare(
-      items.map((item) => this.#pinVersion(item)),
+      items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
       context,
     );
     const prepare = async () => {
@@ -176,7 +230,10 @@ export class ChangeRequestsService {
       else requireMayEdit(state, context, requireChangeRequest(state, context, metadata.requestId));
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
-    return validateAndPropose(this.consensus, command, prepare, context);
+    const needsV2 =
+      metadata.reverts || metadata.publishOnApproval || items.some(({ operation }) => operation === 'patch');
+    const v2 = command === openChangeRequest ? openChangeRequestV2 : editChangeRequestV2;
+    return validateAndPropose(this.consensus, needsV2 ? v2 : command, prepare, context);
   }
 
   /**

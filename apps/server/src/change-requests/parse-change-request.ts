@@ -4,8 +4,8 @@ import { Rejected, reject } from '../common/problems/rejected';
 import type { StateView } from '../consensus/state/state';
 import { PromoteDto } from '../environments/promotions.dto';
 import { users } from '../users/users.table';
-import type { ChangeRequestInput } from './write-change-request.rules';
 import type { CreateRequestDto } from './change-request-input.dto';
+import type { ChangeRequestInput } from './write-change-request.rules';
 
 /** The fields of a change request other than its ID and items. */
 export type ChangeRequestMetadata = Omit<ChangeRequestInput, 'items' | 'requestId'>;
@@ -17,12 +17,23 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
   const { title, note, source = null, authors = [], timeZone = null } = dto;
   if ((dto.items === undefined) === (dto.promotion === undefined))
     rejectField('items', 'exactly one of items and promotion is required');
+  if (dto.reverts !== undefined && (dto.promotion !== undefined || dto.until))
+    rejectField('reverts', 'cannot be combined with promotion or until');
   if (timeZone !== null && !isTimeZone(timeZone))
     rejectField('timeZone', 'must be an IANA time zone such as Europe/Berlin');
   const [publishAt, until] = [parseTimestamp(dto, 'publishAt'), parseTimestamp(dto, 'until')];
   // Ignore addresses without an account, which cannot approve anyway.
   const authorIds = authors.flatMap((email) => state.of(users).find('email', email.toLowerCase())?.id ?? []);
-  return { title, note: note || null, publishAt, until, timeZone, source, authors: authorIds };
+  return {
+    title,
+    note: note || null,
+    publishAt,
+    until,
+    timeZone,
+    source,
+    authors: authorIds,
+    ...(dto.publishOnApproval && { publishOnApproval: true }),
+  };
 }
 
 function parseTimestamp(dto: CreateRequestDto, name: 'publishAt' | 'until'): string | null {

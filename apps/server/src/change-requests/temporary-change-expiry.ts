@@ -1,86 +1,181 @@
 import { Injectable } from '@nestjs/common';
-import { JsonText, shorten } from '@config-guardian/values';
 import { randomUUID } from 'node:crypto';
-import type { ChangeRequestEntity } from './core/change-request.entity';
-import type { ItemWithRevisions } from '../changesets/changeset-history';
+import { shorten } from '@config-guardian/values';
+import type { ChangeInput } from '../changesets/change-input';
 import { ChangesetHistory } from '../changesets/changeset-history';
+import type { UndoneChange } from '../changesets/changeset-payload';
 import type { ChangesetItem } from '../changesets/changeset.rules';
-import { asItemRejection } from '../changesets/map-items';
+import { ChangesetsService } from '../changesets/changesets.service';
 import { expireChanges } from '../changesets/commands/apply-changeset.command';
+import { ItemValidator } from '../changesets/item-validator';
+import { asItemRejection } from '../changesets/map-items';
+import { UndoPlans } from '../changesets/undo-plans';
 import { Deadline } from '../common/deadline';
-import { ChangeValidator } from '../configs/change-validator';
+import type { RequestContext } from '../common/http/request-context';
+import { problems } from '../common/problems/problems';
+import { describeErrors, reject, Rejected } from '../common/problems/rejected';
+import { inCurrentWording } from '../common/problems/released-messages';
+import type { ConfigName } from '../configs/change-validator';
+import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
-import { TextMerge } from '../environments/merge/text-merge';
-import { planUndo } from '../undo/undo-planner';
+import { History } from '../consensus/history';
+import type { ExpireRequestDto } from './change-request-input.dto';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import { requireChangeRequest } from './core/change-request.rules';
+import { temporaryChanges, temporaryValues } from './core/change-request.table';
+import type { TemporaryValuesEntity } from './core/temporary-values.entity';
+import { configsOwnedBy, valueChanges } from './core/temporary-values.rules';
 
 const timeoutMs = 30_000;
 const maxTitleLength = 200;
-/** The revert has no author, so this note explains it in the config's history. */
+/** The expiry has no author, so this note explains it in the config's history. */
 const expiryNote = 'The previous change was temporary and has expired.';
+/** If a config cannot be restored as a whole, this many of its values are tried one by one. */
+const maxSingleValues = 50;
 
-interface RevertedItem {
-  readonly item?: ChangesetItem;
-  /** True if at least one value could not be reverted, for example because it was modified after publishing. */
-  readonly isPartlyUnreverted: boolean;
+/** Selects the configs in which a write took values over from the change, and was not undone. */
+const takenOverSql = `SELECT DISTINCT key FROM takeovers WHERE request_id = $1
+  AND NOT EXISTS (SELECT FROM changesets WHERE undoes_index = takeovers.index AND completes_undo) ORDER BY key`;
+
+interface ExpiryPlan {
+  readonly undo: UndoneChange;
+  /** `owned` is missing if the change holds the config as a whole, as below cluster version 4. */
+  readonly steps: readonly { readonly change: ChangeInput; readonly owned?: TemporaryValuesEntity }[];
+  /** The configs held as a whole that need no write. */
+  readonly released: readonly ConfigName[];
+  /** The keys of the configs in which later writes replaced a value. */
+  readonly kept: readonly string[];
 }
 
-/** Reverts the values of an expired temporary change, except those that were modified since. */
+/** Restores the values that a temporary change still owns. */
 @Injectable()
 export class TemporaryChangeExpiry {
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly history: ChangesetHistory,
-    private readonly validator: ChangeValidator,
-    private readonly textMerge: TextMerge,
+    private readonly history: History,
+    private readonly changesetHistory: ChangesetHistory,
+    private readonly changesets: ChangesetsService,
+    private readonly plans: UndoPlans,
+    private readonly validator: ItemValidator,
   ) {}
 
-  async expire({ id, title }: ChangeRequestEntity): Promise<void> {
-    const changeset = await this.history.findUnfiltered(id, Deadline.after(timeoutMs));
+  /** Expires a change that is due, as the system. Returns false if some values could not be restored. */
+  async expire(changeRequest: ChangeRequestEntity): Promise<boolean> {
+    const { id, title } = changeRequest;
+    const { undo, steps, released, kept } = await this.#plan(changeRequest, Deadline.after(timeoutMs));
     const items: ChangesetItem[] = [];
-    const unrevertedKeys: string[] = [];
-    for (const item of changeset.items) {
-      const reverted = await this.#revertItem(item);
-      if (reverted.item) items.push(reverted.item);
-      if (reverted.isPartlyUnreverted) unrevertedKeys.push(item.key);
+    const failures: { readonly key: string; readonly reason: string }[] = [];
+    for (const { change, owned } of steps) {
+      const result = await this.#validate(change);
+      if (result instanceof Rejected) failures.push({ key: change.key, reason: describeRejection(result) });
+      const item = result instanceof Rejected ? owned && (await this.#restoreValidValues(owned)) : result;
+      if (item) items.push(item);
     }
-    const metadata = { title: shorten(`Expired: ${title}`, maxTitleLength), note: expiryNote, reverts: id };
+    const [first, ...others] = failures;
+    const more = others.length === 0 ? '' : ` ${others.length} more configs also keep their temporary values.`;
+    const failure = first ? `Could not restore ${first.key}. ${first.reason}${more}` : null;
+    // A retry that changes nothing must not add to the log, or notify again.
+    if (failure !== null && failure === changeRequest.problem && items.length === 0) return false;
+    const isComplete = undo.isComplete && failure === null;
     await this.consensus.executeAsSystem(expireChanges, {
       changesetId: randomUUID(),
-      ...metadata,
+      title: shorten(`Expired: ${title}`, maxTitleLength),
+      note: expiryNote,
+      reverts: isComplete ? id : null,
+      ...(items.length > 0 && { undo: { ...undo, isComplete } }),
       items,
       ends: id,
-      kept: unrevertedKeys,
+      kept: [...new Set([...kept, ...failures.map(({ key }) => key)])],
+      failure,
+      released,
     });
+    return failure === null;
   }
 
-  async #revertItem(changed: ItemWithRevisions): Promise<RevertedItem> {
-    const { current, content, schemaId, baseVersionField, hasConflicts } = await planUndo(
-      this.consensus.state,
-      this.textMerge,
-      changed,
+  /** Expires a change early, as the caller and under the rules of undo. */
+  async expireNow(id: string, { note, emergency }: ExpireRequestDto, context: RequestContext): Promise<void> {
+    this.consensus.requireSupported(valueChanges);
+    if (this.consensus.findRepeated(context)) return;
+    const changeRequest = requireChangeRequest(this.consensus.state, context, id);
+    if (changeRequest.until === null)
+      reject('request-not-ready', 'This is not a temporary change. Undo or withdraw it instead.');
+    if (changeRequest.state !== 'published')
+      reject('request-not-ready', 'This temporary change is not published yet. Withdraw it instead.');
+    // This rejects callers who cannot see all of its projects.
+    await this.plans.load(id, context);
+    const { undo, steps } = await this.#plan(changeRequest, context.deadline);
+    if (steps.length === 0)
+      reject('request-closed', 'Later changes have replaced all of its values, so nothing is left to expire.');
+    const title = shorten(`Expired: ${changeRequest.title}`, maxTitleLength);
+    const items = steps.map(({ change }) => change);
+    await this.changesets.applyOrDryRun({ title, note: note || null, emergency, undo, items }, {}, context);
+  }
+
+  /** Returns whether all that the change still owns is in deleted projects, which may be restored. */
+  isWaitingForRestore({ id }: ChangeRequestEntity): boolean {
+    const { state } = this.consensus;
+    return configsOwnedBy(state, id).length === 0 && configsOwnedBy(state, id, { withDeleted: true }).length > 0;
+  }
+
+  async #plan({ id }: ChangeRequestEntity, deadline: Deadline): Promise<ExpiryPlan> {
+    const { state } = this.consensus;
+    const { index, items } = await this.changesetHistory.findUnfiltered(id, deadline);
+    const wholeConfigs = items.filter(
+      ({ projectId, key }) => state.of(temporaryChanges).get(projectId, key)?.requestId === id,
     );
-    if (content === (current?.content ?? null)) return { isPartlyUnreverted: hasConflicts };
-    const { projectId, key } = changed;
-    const target = { projectId, key, ifMatch: null, expectedVersion: current?.version ?? null };
-    if (content === null)
-      return { isPartlyUnreverted: hasConflicts, item: { operation: 'delete', ...target, ...baseVersionField } };
+    const plan = await this.plans.plan({ index, changesetId: id, items: wholeConfigs }, { deadline });
+    const steps: ExpiryPlan['steps'][number][] = plan.items.map((change) => ({ change }));
+    const released = wholeConfigs
+      .map(({ projectId, key }) => ({ projectId, key }))
+      .filter(({ projectId, key }) => !plan.items.some((item) => item.projectId === projectId && item.key === key));
+    for (const { projectId, key } of items) {
+      // Read each row just before planning, because a write in the meantime rebases it.
+      const owned = state.of(temporaryValues).get(projectId, key, id);
+      if (owned) steps.push({ owned, change: (await this.plans.planExpiry(owned)).change });
+    }
+    const takenOver = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<{ key: string }[]>(takenOverSql, [id]),
+    );
+    const kept = [...plan.leftAlone, ...takenOver].map(({ key }) => key);
+    return { undo: { index, changesetId: id, isComplete: kept.length === 0 }, steps, released, kept };
+  }
+
+  /** Returns the item that restores as many of the values as are still valid, or undefined if none is. */
+  async #restoreValidValues(owned: TemporaryValuesEntity): Promise<ChangesetItem | undefined> {
+    const restorable: number[] = [];
+    let item: ChangesetItem | undefined;
+    for (
+      let [position, count] = [0, owned.inverse === null ? 0 : 1];
+      position < Math.min(count, maxSingleValues);
+      position++
+    ) {
+      if (this.consensus.state.of(temporaryValues).get(owned.projectId, owned.key, owned.requestId) !== owned)
+        reject('schema-changed');
+      const { change, valueCount } = await this.plans.planExpiry(owned, [...restorable, position]);
+      count = valueCount;
+      const result = await this.#validate(change);
+      const current = this.consensus.state.of(configs).get(owned.projectId, owned.key);
+      if (result instanceof Rejected || ('content' in result && result.content === current?.content)) continue;
+      restorable.push(position);
+      item = result;
+    }
+    return item;
+  }
+
+  /** Returns a rejection that a retry would not cure, and throws any other. */
+  async #validate(change: ChangeInput): Promise<ChangesetItem | Rejected> {
     try {
-      const text = { value: new JsonText(content), text: content };
-      const validated = await this.validator.prepareCreate({ projectId, key }, schemaId, text);
-      if (!current)
-        return {
-          isPartlyUnreverted: hasConflicts,
-          item: { operation: 'create', ...validated, ...baseVersionField, expectedVersion: null },
-        };
-      return {
-        isPartlyUnreverted: hasConflicts,
-        item: { operation: 'update', ...validated, ...target, ...baseVersionField, namesSchema: true },
-      };
+      return await this.validator.validateAsSystem(change);
     } catch (error) {
-      // Retry after a concurrent schema change. Any other rejection means that the old value no longer matches the
-      // schema or that the schema was deleted, so the config stays as it is.
-      if (asItemRejection(error).code === 'schema-changed') throw error;
-      return { isPartlyUnreverted: true };
+      const rejection = asItemRejection(error);
+      if (rejection.code === 'schema-changed' || rejection.code === 'config-not-found') throw rejection;
+      return rejection;
     }
   }
+}
+
+/** Describes a rejection in one or two sentences. */
+function describeRejection({ code, detail: { detail, errors } }: Rejected): string {
+  const text = describeErrors(errors) ?? detail ?? (code === 'schema-changed' ? code : problems[code].title);
+  return inCurrentWording(text).replace(/\.?$/, '.');
 }

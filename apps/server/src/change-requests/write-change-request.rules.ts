@@ -1,18 +1,7 @@
-import { changeRequests, changeRequestProjects } from './core/change-request.table';
-import type { ChangeRequestEntity } from './core/change-request.entity';
-import type { RequiredRole } from './core/change-request.rules';
-import {
-  authorsOf,
-  maxChangeRequests,
-  requiredRolesOf,
-  changeRequestsOf,
-  joinIds,
-  setTimer,
-} from './core/change-request.rules';
-import type { RequestedChange } from '../changesets/publication.rules';
-import { hashChangeRequest } from '../changesets/publication.rules';
 import { commandByOperation, requireExpectedVersion } from '../changesets/changeset.rules';
 import { tryEach } from '../changesets/item-errors';
+import { hashChangeRequest } from '../changesets/publication.rules';
+import type { RequestedChange } from '../changesets/publication.rules';
 import type { Caller } from '../common/caller';
 import { reject } from '../common/problems/rejected';
 import { configs } from '../configs/configs.table';
@@ -23,6 +12,17 @@ import { checkProjectRole } from '../projects/projects.permissions';
 import type { RoleName } from '../roles/role.entity';
 import { includesRole } from '../roles/role.rules';
 import { changeRequestItems } from './change-request-items.table';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import {
+  authorsOf,
+  maxChangeRequests,
+  requiredRolesOf,
+  changeRequestsOf,
+  joinIds,
+  setTimer,
+} from './core/change-request.rules';
+import type { RequiredRole } from './core/change-request.rules';
+import { changeRequests, changeRequestProjects } from './core/change-request.table';
 
 export interface ChangeRequestInput extends RequestedChange {
   readonly requestId: string;
@@ -71,7 +71,7 @@ export function writeChangeRequest(
   current: ChangeRequestEntity | undefined,
   context: ApplyContext,
 ): ChangeRequestEntity {
-  const { title, publishAt, until, timeZone, items } = input;
+  const { title, publishAt, until, timeZone, items, reverts, publishOnApproval } = input;
   const { index, at } = context;
   tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
   tryEach(items, (item) => requireExpectedVersion(state, item));
@@ -94,7 +94,9 @@ export function writeChangeRequest(
   coAuthors.delete(createdBy ?? '');
   const people = { approvals: '', authors: joinIds(coAuthors), tokenId, source, emergency: null, problem: null };
   const stamp = { openedIndex, contentIndex: index, createdAt, createdBy, modIndex: index };
-  const changeRequest = state.of(changeRequests).put({ ...identity, ...people, publishAt, until, timeZone, ...stamp });
+  const changeRequest = state
+    .of(changeRequests)
+    .put({ ...identity, ...people, publishAt, until, timeZone, reverts, publishOnApproval, ...stamp });
   for (const row of state.of(changeRequestProjects).list('byRequest', [id]))
     state.of(changeRequestProjects).delete(row.projectId, id);
   for (const entry of others) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });
@@ -114,6 +116,7 @@ function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ..
     content: 'content' in item ? item.content : null,
     schemaId: 'schemaId' in item ? item.schemaId : null,
     targetVersion: ('targetVersion' in item && item.targetVersion) || null,
+    ...('patch' in item && { patch: item.patch, guards: item.guards }),
   };
 }
 

@@ -1,21 +1,28 @@
-import { StrictValidationPipe } from '../common/http/strict-validation.pipe';
 import type { JsonText, JsonValue } from '@config-guardian/values';
-import { Rejected } from '../common/problems/rejected';
+import { StrictValidationPipe } from '../common/http/strict-validation.pipe';
+import { Rejected, reject } from '../common/problems/rejected';
 import type { InputError } from '../common/problems/rejected';
-import { reject } from '../common/problems/rejected';
 import { TimeSlicer } from '../common/time-slicer';
 import type { ConfigName } from '../configs/change-validator';
 import type { BaseVersionField } from '../configs/config-base.rules';
 import type { RevisionOperation } from '../configs/config-revision.entity';
+import type { WriteOptions } from '../configs/config.rules';
 import { enforceChangesetLimits } from './changeset-size';
 import { ChangesetItemRequestDto } from './changesets.dto';
+import type { PatchInput } from './patch-content';
 
 /** Content from the database or a file stays canonical JSON text and is parsed only during validation. */
 export type ContentInput = JsonValue | JsonText;
 
+/** Only the undo planner sets these fields. Requests that contain them are rejected. */
+export interface PlannedFields {
+  readonly planned?: Pick<WriteOptions, 'isExactUndo' | 'releases' | 'restores'>;
+}
+
 /** A requested change to one config, before validation. */
 export type ChangeInput = ConfigName &
   BaseVersionField &
+  PlannedFields &
   (
     | {
         readonly operation: 'create';
@@ -30,22 +37,43 @@ export type ChangeInput = ConfigName &
         readonly content: ContentInput;
         readonly expectedVersion: number;
       }
+    | {
+        readonly operation: 'patch';
+        readonly patch: ContentInput;
+        readonly expectedVersion?: number;
+        /** Set by the server for the items of a change request. */
+        readonly guards?: PatchInput['guards'];
+      }
     | { readonly operation: 'rollback'; readonly targetVersion: number; readonly expectedVersion: number }
     | { readonly operation: 'delete'; readonly expectedVersion?: number }
   );
 
-type ItemField = 'content' | 'schemaId' | 'targetVersion' | 'expectedVersion' | 'baseVersion';
+export type ItemOperation = ChangeInput['operation'];
+
+/** A patch is stored and reported as an update. */
+export const storedOperationOf = ({ operation }: Pick<ChangeInput, 'operation'>): RevisionOperation =>
+  operation === 'patch' ? 'update' : operation;
+
+type ItemField = 'content' | 'patch' | 'schemaId' | 'targetVersion' | 'expectedVersion' | 'baseVersion';
 
 const fieldsByOperation: Readonly<
-  Record<RevisionOperation, { readonly required: readonly ItemField[]; readonly optional: readonly ItemField[] }>
+  Record<ItemOperation, { readonly required: readonly ItemField[]; readonly optional: readonly ItemField[] }>
 > = {
   create: { required: ['schemaId', 'content'], optional: ['expectedVersion', 'baseVersion'] },
   update: { required: ['content', 'expectedVersion'], optional: ['schemaId', 'baseVersion'] },
+  patch: { required: ['patch'], optional: ['expectedVersion'] },
   rollback: { required: ['targetVersion', 'expectedVersion'], optional: [] },
   delete: { required: [], optional: ['expectedVersion', 'baseVersion'] },
 };
 
-const allFields: readonly ItemField[] = ['content', 'schemaId', 'targetVersion', 'expectedVersion', 'baseVersion'];
+const allFields: readonly ItemField[] = [
+  'content',
+  'patch',
+  'schemaId',
+  'targetVersion',
+  'expectedVersion',
+  'baseVersion',
+];
 
 const pipe = new StrictValidationPipe();
 

@@ -2,15 +2,16 @@ import { Inject, Injectable } from '@nestjs/common';
 import { setImmediate } from 'node:timers/promises';
 import type { EntityManager } from 'typeorm';
 import { In } from 'typeorm';
+import type { JsonText } from '@config-guardian/values';
+import type { Caller } from '../common/caller';
 import type { Deadline } from '../common/deadline';
+import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
+import type { Page } from '../common/http/page';
+import type { RequestContext } from '../common/http/request-context';
+import { ResponseBudget } from '../common/http/response-budget';
+import { reject } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
-import type { Page } from '../common/http/page';
-import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
-import type { Caller } from '../common/caller';
-import type { RequestContext } from '../common/http/request-context';
-import type { JsonText } from '@config-guardian/values';
-import { reject } from '../common/problems/rejected';
 import { ConfigHistory } from '../configs/config-history';
 import { ConfigRevisionEntity } from '../configs/config-revision.entity';
 import { ConsensusService } from '../consensus/consensus.service';
@@ -18,18 +19,17 @@ import { History } from '../consensus/history';
 import type { StateView } from '../consensus/state/state';
 import { actorName } from '../roles/actor-name.rules';
 import { requireMember } from '../roles/roles.permissions';
-import type { NamedSchemaDto } from '../schemas/named-schema';
 import { namedSchema } from '../schemas/named-schema';
-import { ResponseBudget } from '../common/http/response-budget';
+import type { NamedSchemaDto } from '../schemas/named-schema';
 import { ChangesetItemEntity } from './changeset-item.entity';
+import type { AppliedChangeset, AppliedItem } from './changeset-payload';
 import { ChangesetEntity } from './changeset.entity';
 import { projectsOf } from './changeset.rules';
 import type { ListChangesetsQuery } from './changesets.dto';
-import type { AppliedChangeset, AppliedItem } from './changeset-payload';
-import type { VisibleProjects } from './visible-projects';
 import { projectsVisibleTo } from './visible-projects';
+import type { VisibleProjects } from './visible-projects';
 
-type StoredChangeset<Item = AppliedItem> = Omit<ChangesetEntity, 'reverts'> & {
+type StoredChangeset<Item = AppliedItem> = Omit<ChangesetEntity, 'reverts' | 'undoesIndex' | 'completesUndo'> & {
   readonly items: readonly Item[];
   readonly revertedBy: string | null;
 };
@@ -216,7 +216,7 @@ export async function loadChangesets(
   const revertedBy = new Map(revertingChangesets.map(({ reverts, id }) => [reverts, id]));
   return rows
     .sort((a, b) => b.index - a.index)
-    .map(({ reverts: _reverts, ...changeset }) => ({
+    .map(({ reverts: _reverts, undoesIndex: _index, completesUndo: _isComplete, ...changeset }) => ({
       ...changeset,
       items: itemsByIndex.get(changeset.index) ?? [],
       revertedBy: revertedBy.get(changeset.id) ?? null,

@@ -18,6 +18,17 @@ export interface ApplyChangeset {
   readonly request?: 'now' | 'due';
   /** The reason for bypassing approval in protected projects. */
   readonly emergency?: string;
+  /** Set if the items come from the undo planner. */
+  readonly undo?: UndoneChange;
+}
+
+export interface UndoneChange {
+  /** The log index of the change. */
+  readonly index: number;
+  /** Null for a single-config change. */
+  readonly changesetId: string | null;
+  /** Whether nothing of the change remains afterwards. */
+  readonly isComplete: boolean;
 }
 
 export type AppliedItem = Omit<ChangesetItemEntity, 'index' | 'place'>;

@@ -1,35 +1,31 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { Deadline } from '../common/deadline';
-import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import { enforceEmergencyLimit } from '../change-requests/core/change-request.rules';
+import { Deadline } from '../common/deadline';
+import type { RequestContext } from '../common/http/request-context';
+import { ResponseBudget } from '../common/http/response-budget';
 import { ErrorList } from '../common/problems/input-errors';
-import type { InputError } from '../common/problems/rejected';
 import { describeErrors, reject, Rejected } from '../common/problems/rejected';
+import type { InputError } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { mapInSlices } from '../common/time-slicer';
 import { ConsensusService } from '../consensus/consensus.service';
-import { ResponseBudget } from '../common/http/response-budget';
-import type { ChangesetResponse } from './changeset-history';
+import type { ChangeInput } from './change-input';
 import { toChangesetResponse, ChangesetHistory, withAuthor } from './changeset-history';
-import type { SimulatedItem, DryRunItem } from './dry-run-item';
+import type { ChangesetResponse } from './changeset-history';
 import { ChangesetWriter } from './changeset-writer';
+import type { ChangesetInput } from './changeset-writer';
 import type { DryRunResponse } from './changesets.service';
 import { applyChangeset } from './commands/apply-changeset.command';
-import { asItemRejection } from './map-items';
+import type { SimulatedItem, DryRunItem } from './dry-run-item';
 import { errorsAt } from './item-errors';
-import { SeriesCommands } from './series-commands';
-import type { ChangeInputs } from './series-batches';
+import { asItemRejection } from './map-items';
 import { inBatches, withEventLoopBreaks, batchLengths } from './series-batches';
-import type { ChangeInput } from './change-input';
+import type { ChangeInputs } from './series-batches';
+import { SeriesCommands } from './series-commands';
 
-export interface SeriesInput {
-  readonly title: string;
-  readonly note: string | null;
-  /** See `ChangesetInput.reads`. */
-  readonly reads?: readonly string[];
-  readonly emergency?: string | undefined;
+export interface SeriesInput extends Pick<ChangesetInput, 'title' | 'note' | 'emergency' | 'reads'> {
   /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */
   readonly items: ChangeInputs;
   /** Returns the JSON Pointer of an item in the request body. Defaults to `/items/N`. */
@@ -171,7 +167,7 @@ export class ChangesetSeries {
     context: RequestContext,
   ): Promise<ChangesetResponse> {
     const { result, repeated } = await this.writer.write(
-      { title, note, reverts: null, ...(reads && { reads }), emergency, items },
+      { title, note, ...(reads && { reads }), emergency, items },
       context,
     );
     const response = repeated ? undefined : toChangesetResponse(this.consensus.state, { title, note }, result, context);

@@ -4,8 +4,11 @@ import { aConsensus, aContext } from '../../../../test/support/consensus';
 import type { Settings } from '../common/settings/settings';
 import type { ChangeValidator, ConfigName, SerializedContent } from '../configs/change-validator';
 import type { ConfigHistory } from '../configs/config-history';
-import { ChangesetWriter } from './changeset-writer';
 import type { ChangeInput } from './change-input';
+import { ChangesetWriter } from './changeset-writer';
+import type { ContentWorker } from './content-worker';
+import { ItemValidator } from './item-validator';
+import type { PendingChanges } from './pending-changes';
 
 describe('ChangesetWriter', () => {
   afterEach(() => jest.restoreAllMocks());
@@ -30,7 +33,15 @@ describe('ChangesetWriter', () => {
         return advanceClockAndReturn({ projectId, key, content, schemaId: 's1', closure, namesSchema: false });
       },
     } as unknown as ChangeValidator;
-    const writer = new ChangesetWriter(aConsensus(machine).consensus, validator, {} as ConfigHistory, {} as Settings);
+    const { consensus } = aConsensus(machine);
+    const itemValidator = new ItemValidator(consensus, validator, {} as ContentWorker, {} as Settings);
+    const writer = new ChangesetWriter(
+      consensus,
+      itemValidator,
+      {} as PendingChanges,
+      {} as ConfigHistory,
+      {} as Settings,
+    );
 
     let [turns, isWritten] = [0, false];
     const ticker = (async () => {
@@ -39,10 +50,7 @@ describe('ChangesetWriter', () => {
     const items = keys.map((key): ChangeInput => {
       return { projectId: 'p1', key, operation: 'update', content: 2, expectedVersion: 1 };
     });
-    const written = await writer.write(
-      { title: 'All', note: null, reverts: null, items },
-      aContext({ actorId: 'root' }),
-    );
+    const written = await writer.write({ title: 'All', note: null, items }, aContext({ actorId: 'root' }));
     isWritten = true;
     await ticker;
     expect(written.result.items).toHaveLength(keys.length);

@@ -1,55 +1,53 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
-import { SETTINGS } from '../common/settings/settings';
-import type { Settings } from '../common/settings/settings';
-import { requireEmergencyAllowed } from '../change-requests/core/enforce-protection.rules';
-import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
-import { Rejected, reject } from '../common/problems/rejected';
-import { ChangeValidator } from '../configs/change-validator';
-import type { SerializedContent } from '../configs/change-validator';
-import type { BaseVersionField } from '../configs/config-base.rules';
-import { ConfigHistory } from '../configs/config-history';
-import { configs } from '../configs/configs.table';
-import type { Outcome } from '../consensus/outcome-window';
-import { ConsensusService } from '../consensus/consensus.service';
-import type { Executed } from '../consensus/consensus.service';
-import { validateAndPropose } from '../schemas/validate-and-propose';
-import { protectionOf } from '../projects/protection.rules';
-import { namedSchema } from '../schemas/named-schema';
+import { toEmergencyFields } from '../change-requests/core/emergency.dto';
+import type { RequestContext } from '../common/http/request-context';
 import { ResponseBudget } from '../common/http/response-budget';
 import { limitErrors } from '../common/problems/input-errors';
-import type { ChangesetItem } from './changeset.rules';
-import {
-  isNoOpItem,
-  commandByOperation,
-  requireExpectedVersion,
-  lastVersionOf,
-  requireValidBaseVersion,
-} from './changeset.rules';
-import { itemSizeBytes, enforceChangesetLimits } from './changeset-size';
-import type { AppliedChangeset } from './changeset-payload';
-import { applyChangeset } from './commands/apply-changeset.command';
-import { mapItems, asItemRejection } from './map-items';
-import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
-import { targetSchema } from './dry-run-item';
-import { errorsAt, tryEach } from './item-errors';
+import { Rejected, reject } from '../common/problems/rejected';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import type { SerializedContent } from '../configs/change-validator';
+import { ConfigHistory } from '../configs/config-history';
+import { configs } from '../configs/configs.table';
+import { ConsensusService } from '../consensus/consensus.service';
+import type { Executed } from '../consensus/consensus.service';
+import { protectionOf } from '../projects/protection.rules';
+import { namedSchema } from '../schemas/named-schema';
+import { validateAndPropose } from '../schemas/validate-and-propose';
+import { storedOperationOf } from './change-input';
 import type { ChangeInput } from './change-input';
+import type { AppliedChangeset, UndoneChange } from './changeset-payload';
+import { itemSizeBytes, enforceChangesetLimits } from './changeset-size';
+import { isNoOpItem, commandByOperation, lastVersionOf } from './changeset.rules';
+import type { ChangesetItem } from './changeset.rules';
+import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
+import { targetSchema } from './dry-run-item';
+import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
+import { errorsAt, tryEach } from './item-errors';
+import { baseVersionField, ItemValidator } from './item-validator';
+import { mapItems, asItemRejection } from './map-items';
+import { PendingChanges } from './pending-changes';
 
-export interface ChangesetInput {
-  readonly title: string;
+/** Why a change is made. It travels unchanged from the request to the command. */
+export interface ChangeIntent {
   readonly note: string | null;
-  /** The ID of the changeset that this one reverts. */
-  readonly reverts: string | null;
+  /** The reason for bypassing approval in protected projects. */
+  readonly emergency?: string | undefined;
+  /** The change that the items undo, as verified by `UndoPlans`. */
+  readonly undo?: UndoneChange | undefined;
+}
+
+export interface ChangesetInput extends ChangeIntent {
+  readonly title: string;
   /** Other projects that the items were derived from. The caller needs access to them too. */
   readonly reads?: readonly string[];
   /** At most one item per config. */
   readonly items: readonly ChangeInput[];
-  /** The reason for bypassing approval in protected projects. */
-  readonly emergency?: string | undefined;
-  /** The change request that this changeset publishes. */
-  readonly request?: { readonly id: string; readonly isDue: boolean };
+  /** The change request that this changeset publishes. `verify` runs after each validation of the items, and may reject. */
+  readonly request?: { readonly id: string; readonly isDue: boolean; readonly verify: () => Promise<void> };
 }
 
 /** A schema can change between validation and the dry run, in which case the item is retried. */
@@ -61,28 +59,55 @@ const maxAttempts = 20;
  */
 @Injectable()
 export class ChangesetWriter {
+  /** For each config, the last patch in progress on this node. */
+  readonly #lastPatches = new Map<string, Promise<unknown>>();
+
   constructor(
     private readonly consensus: ConsensusService,
-    private readonly validator: ChangeValidator,
+    private readonly validator: ItemValidator,
+    private readonly pending: PendingChanges,
     private readonly history: ConfigHistory,
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
   async write(input: ChangesetInput, context: RequestContext): Promise<Executed<AppliedChangeset>> {
-    const { items, emergency, request, ...metadata } = input;
+    const { items, emergency, request, undo, title, note, reads } = input;
     const validateItems = await this.prepare(items, context);
-    const changesetId = request?.id ?? randomUUID();
-    const emergencyField = emergency && this.#isProtected(items) ? { emergency } : {};
-    const requestField = request ? { request: request.isDue ? ('due' as const) : ('now' as const) } : {};
-    const prepare = async () => ({
-      changesetId,
-      ...metadata,
-      ...emergencyField,
-      ...requestField,
-      items: await validateItems(),
-    });
-    return validateAndPropose(this.consensus, applyChangeset, prepare, context);
+    const metadata = {
+      changesetId: request?.id ?? randomUUID(),
+      title,
+      note,
+      reverts: undo?.isComplete ? undo.changesetId : null,
+      ...(reads && { reads }),
+      ...(undo && { undo }),
+      ...(emergency && this.#isProtected(items) && { emergency }),
+      ...(request && { request: request.isDue ? ('due' as const) : ('now' as const) }),
+    };
+    const prepare = async () => {
+      const validated = await validateItems();
+      await request?.verify();
+      return { ...metadata, items: validated };
+    };
+    const patched = items.flatMap(({ projectId, key, operation }) =>
+      operation === 'patch' ? `${projectId} ${key}` : [],
+    );
+    if (patched.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
+    // A patch that loses the race against a write through another node is retried until the request times out.
+    return this.#inTurn(patched, () =>
+      validateAndPropose(this.consensus, applyChangeset, prepare, context, { maxAttempts: Infinity }),
+    );
+  }
+
+  /** Runs the patches of a config one after another. Concurrent ones would all start from the same version. */
+  async #inTurn<Result>(configNames: readonly string[], write: () => Promise<Result>): Promise<Result> {
+    const turn = Promise.allSettled(configNames.flatMap((name) => this.#lastPatches.get(name) ?? [])).then(write);
+    for (const name of configNames) this.#lastPatches.set(name, turn);
+    try {
+      return await turn;
+    } finally {
+      for (const name of configNames) if (this.#lastPatches.get(name) === turn) this.#lastPatches.delete(name);
+    }
   }
 
   /** Returns a function that validates the items against the current state. It is called again if a schema changes. */
@@ -93,10 +118,10 @@ export class ChangesetWriter {
     this.consensus.requireSupported(applyChangeset);
     enforceChangesetLimits(items.length, 0);
     // Serialize once, even if validation is repeated.
-    const contents = await mapItems(items, context, (item) => this.#serializeContent(item));
+    const contents = await mapItems(items, context, (item) => this.validator.serializeContent(item));
     return async () => {
       this.#requireRoles(items, context);
-      tryEach(items, (item) => requireExpectedVersion(this.consensus.state, toPrecondition(item)));
+      tryEach(items, (item) => this.validator.requireExpectedVersion(item));
       return this.#validateAll(items, contents, context);
     };
   }
@@ -129,14 +154,11 @@ export class ChangesetWriter {
   }
 
   #requireRoles(items: readonly ChangeInput[], context: RequestContext): void {
-    tryEach(items, ({ projectId, operation }) =>
-      this.consensus.checkPermission(commandByOperation[operation].requires, context, { projectId }),
+    tryEach(items, (item) =>
+      this.consensus.checkPermission(commandByOperation[storedOperationOf(item)].requires, context, {
+        projectId: item.projectId,
+      }),
     );
-  }
-
-  #serializeContent(item: ChangeInput): SerializedContent | undefined {
-    if (!('content' in item) || item.content === undefined) return undefined;
-    return this.validator.serialize(item.content);
   }
 
   async #validateAll(
@@ -146,7 +168,7 @@ export class ChangesetWriter {
   ): Promise<readonly ChangesetItem[]> {
     let bytes = 0;
     const validated = await mapItems(items, context, async (item, position) => {
-      const result = await this.#validate(item, contents[position], context);
+      const result = await this.validator.validate(item, contents[position], context);
       bytes += itemSizeBytes(this.consensus.state, result);
       return result;
     });
@@ -154,56 +176,28 @@ export class ChangesetWriter {
     return validated;
   }
 
-  async #validate(
-    item: ChangeInput,
-    content: SerializedContent | undefined,
-    context: RequestContext,
-  ): Promise<ChangesetItem> {
-    const { operation } = item;
-    requireValidBaseVersion(this.consensus.state, item);
-    const precondition = { expectedVersion: item.expectedVersion ?? null, ifMatch: null };
-    const baseVersionFields = baseVersionField(item);
-    switch (operation) {
-      case 'create': {
-        const creation = await this.validator.prepareCreate(item, item.schemaId, content ?? throwMissingContent());
-        return { operation, ...creation, expectedVersion: precondition.expectedVersion, ...baseVersionFields };
-      }
-      case 'update':
-        return {
-          operation,
-          ...(await this.validator.prepareUpdate(item, content ?? throwMissingContent(), item.schemaId, context)),
-          ...precondition,
-          ...baseVersionFields,
-        };
-      case 'rollback':
-        return {
-          operation,
-          ...(await this.validator.prepareRollback(item, item.targetVersion, context)),
-          ...precondition,
-        };
-      case 'delete':
-        return { operation, projectId: item.projectId, key: item.key, ...precondition, ...baseVersionFields };
-    }
-  }
-
   /**
    * Simulates the item against the current state. Rejects with its errors, or with `schema-changed` if its schema keeps
    * changing.
    */
   async simulate(item: ChangeInput, context: RequestContext, emergency?: string): Promise<SimulatedItem> {
-    const { projectId, key, operation } = item;
+    const { projectId, key } = item;
+    const operation = storedOperationOf(item);
     // Check the role first. Validation sees resolved secrets, so its errors would let a viewer guess their values.
     this.consensus.checkPermission(commandByOperation[operation].requires, context, { projectId });
     for (let attemptCount = 1; ; attemptCount++) {
       const { state } = this.consensus;
       const current = state.of(configs).get(projectId, key);
       try {
-        requireExpectedVersion(state, toPrecondition(item));
-        const validated = await this.#validate(item, this.#serializeContent(item), context);
-        const outcome = this.consensus.dryRun(commandByOperation[operation] as never, validated, context);
-        const rejection = this.#toRejection(outcome, item, context, emergency);
-        if (rejection && rejection.code !== 'approval-required') throw rejection;
-        const isNoOp = state.clusterVersion >= (applyChangeset.since ?? 1) && isNoOpItem(state, validated);
+        this.validator.requireExpectedVersion(item);
+        const validated = await this.validator.validate(item, this.validator.serializeContent(item), context);
+        if (current !== state.of(configs).get(projectId, key) && item.operation === 'patch') reject('schema-changed');
+        // The command runs the write policy, so the preview cannot disagree with the write.
+        const payload = Object.assign({}, validated, toEmergencyFields(state, projectId, { emergency }));
+        const outcome = this.consensus.dryRun(commandByOperation[operation] as never, payload, context);
+        const rejection = outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : undefined;
+        if (rejection && (rejection.code !== 'approval-required' || emergency)) throw rejection;
+        const isNoOp = state.clusterVersion >= (applyChangesetV2.since ?? 1) && isNoOpItem(state, validated);
         const version = isNoOp && current ? current.version : lastVersionOf(state, item) + 1;
         const content = 'content' in validated ? validated.content : null;
         const bytes = itemSizeBytes(this.consensus.state, validated);
@@ -222,25 +216,6 @@ export class ChangesetWriter {
   }
 
   /**
-   * Returns the rejection of a dry run, if any. An emergency change is not rejected for lack of approval, but the
-   * caller must be allowed to make one.
-   */
-  #toRejection(
-    outcome: Outcome,
-    { projectId }: ChangeInput,
-    context: RequestContext,
-    emergency: string | undefined,
-  ): Rejected | undefined {
-    if (outcome.status !== 'rejected') return undefined;
-    const { state } = this.consensus;
-    const protection = protectionOf(state, projectId);
-    if (outcome.code !== 'approval-required' || emergency === undefined || !protection)
-      return new Rejected(outcome.code, outcome.detail);
-    requireEmergencyAllowed(protection, state, context);
-    return undefined;
-  }
-
-  /**
    * Returns the item's diff or its errors, with error pointers prefixed by `pointer`. The size of the errors is
    * deducted from the response budget here; the caller must deduct the size of the diff.
    */
@@ -251,7 +226,8 @@ export class ChangesetWriter {
     context: RequestContext,
     simulation?: Promise<SimulatedItem>,
   ): Promise<SizedDryRunItem> {
-    const { projectId, key, operation } = item;
+    const { projectId, key } = item;
+    const operation = storedOperationOf(item);
     const { state } = this.consensus;
     const current = state.of(configs).get(projectId, key);
     const previousSchema = current ? namedSchema(state, current) : null;
@@ -262,14 +238,16 @@ export class ChangesetWriter {
       const {
         content,
         version,
-        currentContent: replaced,
+        currentContent,
         bytes,
         newSchema = schema,
         rejection,
       } = await (simulation ?? this.simulate(item, context));
-      const changes = await this.history.diffContents(replaced, content, budget.remaining);
+      const changes = await this.history.diffContents(currentContent, content, budget.remaining);
       const errors = rejection ? errorsAt(pointer, rejection) : [];
-      return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors } };
+      const warnings =
+        version === previousVersion ? {} : await this.pending.affectedBy(item, currentContent, content, context);
+      return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors, ...warnings } };
     } catch (error) {
       const rejection = asItemRejection(error);
       if (rejection.code === 'schema-changed') throw rejection;
@@ -278,18 +256,3 @@ export class ChangesetWriter {
     }
   }
 }
-
-/** If `baseVersion` is omitted, the config keeps its current one. */
-const baseVersionField = ({ baseVersion }: BaseVersionField): BaseVersionField =>
-  baseVersion === undefined ? {} : { baseVersion };
-
-const toPrecondition = ({ projectId, key, operation, expectedVersion }: ChangeInput) => ({
-  projectId,
-  key,
-  operation,
-  expectedVersion: expectedVersion ?? null,
-});
-
-const throwMissingContent = (): never => {
-  throw new Error('a create or update item has no content');
-};

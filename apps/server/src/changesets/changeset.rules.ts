@@ -1,16 +1,17 @@
 import { hash } from 'node:crypto';
+import { changesOwnership } from '../change-requests/core/temporary-values.rules';
 import { reject } from '../common/problems/rejected';
+import type { ConfigName } from '../configs/change-validator';
+import { createConfig } from '../configs/commands/create-config.command';
+import type { CreateConfig } from '../configs/commands/create-config.command';
+import { deleteConfig } from '../configs/commands/delete-config.command';
+import type { DeleteConfig } from '../configs/commands/delete-config.command';
+import { rollbackConfig } from '../configs/commands/rollback-config.command';
+import type { RollbackConfig } from '../configs/commands/rollback-config.command';
+import { updateConfig } from '../configs/commands/update-config.command';
+import type { UpdateConfig } from '../configs/commands/update-config.command';
 import { baseVersionOf } from '../configs/config-base.rules';
 import type { BaseVersionField } from '../configs/config-base.rules';
-import type { CreateConfig } from '../configs/commands/create-config.command';
-import { createConfig } from '../configs/commands/create-config.command';
-import type { DeleteConfig } from '../configs/commands/delete-config.command';
-import { deleteConfig } from '../configs/commands/delete-config.command';
-import type { RollbackConfig } from '../configs/commands/rollback-config.command';
-import { rollbackConfig } from '../configs/commands/rollback-config.command';
-import type { UpdateConfig } from '../configs/commands/update-config.command';
-import { updateConfig } from '../configs/commands/update-config.command';
-import type { ConfigName } from '../configs/change-validator';
 import { hasSameContentAs } from '../configs/config.rules';
 import { configs, configTombstones } from '../configs/configs.table';
 import type { StateView } from '../consensus/state/state';
@@ -24,9 +25,17 @@ import type { ChangesetEntity } from './changeset.entity';
  */
 export type ChangesetItem =
   | (CreateConfig & { readonly operation: 'create'; readonly expectedVersion: number | null })
-  | (UpdateConfig & { readonly operation: 'update' })
+  | (UpdateConfig & PatchFields & { readonly operation: 'update' })
   | (RollbackConfig & { readonly operation: 'rollback' })
   | (DeleteConfig & { readonly operation: 'delete' });
+
+/** Present on an update whose content is the result of a patch. */
+export interface PatchFields {
+  readonly isPatch?: true;
+  /** In a change request, the approval covers the patch and its guards instead of the content. Both are JSON text. */
+  readonly patch?: string;
+  readonly guards?: string;
+}
 
 /** Maps each operation to the command whose rules and permission apply to it. */
 export const commandByOperation = {
@@ -42,8 +51,8 @@ export const lastVersionOf = (state: StateView, { projectId, key }: ConfigName):
 
 /**
  * Returns whether the item is a no-op: the config already has this content and schema. An item with the same content
- * still needs a new version in two cases: it changes `baseVersion` in an environment, or it activates a secret
- * reference that was stored as plain JSON because the project had no secrets at the time.
+ * still needs a new version if it changes `baseVersion` in an environment, takes over a temporary value, or activates a
+ * secret reference that was stored as plain JSON because the project had no secrets at the time.
  */
 export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
   if (item.operation !== 'update' && item.operation !== 'rollback') return false;
@@ -54,7 +63,8 @@ export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
     current?.content === item.content &&
     current.schemaId === item.schemaId &&
     !changesBaseVersion &&
-    !activatesSecretRefs
+    !activatesSecretRefs &&
+    !changesOwnership(state, item)
   );
 }
 
@@ -81,10 +91,12 @@ export function requireValidBaseVersion(
 /** Rejects unless the key's latest version, counting deletions, is the expected one. */
 export function requireExpectedVersion(
   state: StateView,
-  item: ConfigName & { readonly operation: string; readonly expectedVersion: number | null },
+  item: ConfigName & { readonly operation: string; readonly expectedVersion: number | null } & PatchFields,
 ): void {
   const { expectedVersion, operation, key } = item;
   if (expectedVersion === null || isUnchangedSince(state, item, expectedVersion)) return;
+  // This code makes the proposer apply the patch to the new content and try again.
+  if (item.isPatch) reject('schema-changed');
   const currentVersion = lastVersionOf(state, item);
   if (currentVersion === 0 && operation !== 'create') return;
   const detail = `Expected version ${expectedVersion} of ${key}, but the current version is ${currentVersion}.`;

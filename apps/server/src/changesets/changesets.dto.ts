@@ -13,28 +13,49 @@ import {
   Max,
   Min,
   ValidateIf,
+  ValidateBy,
 } from 'class-validator';
+import type { JsonValue } from '@config-guardian/values';
+import { applyDecorators } from '@nestjs/common';
 import { EmergencyProperty } from '../change-requests/core/emergency.dto';
 import { IsName, nameSchema } from '../common/http/is-name';
+import { NoteProperty } from '../common/http/note';
 import { PageQuery } from '../common/http/page';
 import { InputErrorDto } from '../common/http/problem-docs';
 import { nameProperty } from '../common/http/stamped.dto';
-import type { JsonValue } from '@config-guardian/values';
-import { keyPattern } from '../configs/config.rules';
 import type { RevisionOperation } from '../configs/config-revision.entity';
 import { ChangeDto } from '../configs/config-revisions.dto';
+import { keyPattern } from '../configs/config.rules';
 import { configContentProperty, keyProperty, versionProperty } from '../configs/configs.dto';
-import { NoteProperty } from '../common/http/note';
 import { AnyJson } from '../schemas/any-json';
 import { maxVersion, ExpectedVersionProperty } from '../schemas/expected-version';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
 import { exampleSchemaId } from '../schemas/schemas.dto';
+import { maxPatchOperations } from './patch-content';
 
 const operations: readonly RevisionOperation[] = ['create', 'update', 'rollback', 'delete'];
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const operationProperty = { enum: operations, example: 'update' };
 const titleProperty = { ...nameSchema, example: 'Move the database' };
 const positiveIntegerError = { message: 'must be a positive integer' };
+
+export class PatchOperationDto {
+  @ApiProperty({ enum: ['add', 'replace', 'remove', 'test'], example: 'replace' })
+  readonly op: 'add' | 'replace' | 'remove' | 'test';
+
+  @ApiProperty({ example: '/discount', description: 'A JSON Pointer into the stored content.' })
+  readonly path: string;
+
+  @AnyJson({ required: false, example: 20, description: 'Required, except for `remove`.' })
+  readonly value?: JsonValue;
+}
+
+export const patchProperty = {
+  type: [PatchOperationDto] as [typeof PatchOperationDto],
+  minItems: 1,
+  maxItems: maxPatchOperations,
+};
+const itemOperations = [...operations, 'patch'];
 
 export class ChangesetItemRequestDto {
   @ApiProperty(projectIdExample)
@@ -47,9 +68,9 @@ export class ChangesetItemRequestDto {
   @Matches(keyPattern, { message: 'must be a valid config key' })
   readonly key: string;
 
-  @ApiProperty(operationProperty)
-  @IsIn(operations)
-  readonly operation: RevisionOperation;
+  @ApiProperty({ ...operationProperty, enum: itemOperations })
+  @IsIn(itemOperations)
+  readonly operation: RevisionOperation | 'patch';
 
   /** Any JSON value. `@IsOptional` allows null, which is valid content. */
   @AnyJson({
@@ -59,6 +80,15 @@ export class ChangesetItemRequestDto {
   })
   @IsOptional()
   readonly content?: JsonValue;
+
+  @ApiPropertyOptional({
+    ...patchProperty,
+    description:
+      'A JSON Patch (RFC 6902). Required for `patch`. It is applied to the content that the config has when the ' +
+      'change is published, so it needs no `expectedVersion`. It takes over any temporary values that it names.',
+  })
+  @IsOptional()
+  readonly patch?: JsonValue;
 
   @ApiPropertyOptional({
     example: exampleSchemaId,
@@ -104,6 +134,29 @@ const dryRunProperty = {
   default: false,
 };
 
+/** Decorates the `reverts` field of a changeset or a change request. */
+export const RevertsProperty = () =>
+  applyDecorators(
+    ApiPropertyOptional({
+      oneOf: [{ type: 'integer', minimum: 1 }, { type: 'string' }],
+      example: 42,
+      description:
+        'The log index or changeset ID of the change that the items undo. Each item must equal the one that ' +
+        '`POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.',
+    }),
+    ValidateIf((_dto, value) => value !== undefined),
+    ValidateBy(
+      {
+        name: 'isChangeReference',
+        validator: {
+          validate: (value: unknown) =>
+            typeof value === 'string' ? /^[\w-]{1,200}$/.test(value) : Number.isSafeInteger(value) && Number(value) > 0,
+        },
+      },
+      { message: 'must be the log index or the changeset ID of a change' },
+    ),
+  );
+
 export class CreateChangesetDto {
   @ApiProperty({ ...titleProperty, description: 'A short description of the changeset.' })
   @IsName()
@@ -129,6 +182,9 @@ export class CreateChangesetDto {
   @IsArray()
   @ArrayNotEmpty({ message: 'must not be empty' })
   readonly items: readonly unknown[];
+
+  @RevertsProperty()
+  readonly reverts?: number | string;
 }
 
 export class RevertChangesetDto {
@@ -239,6 +295,20 @@ export class ChangesetWithChangesDto extends AppliedChangesetDto {
   readonly items: readonly ChangedItemDto[];
 }
 
+export class AffectedRequestDto {
+  @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' })
+  readonly id: string;
+
+  @ApiProperty(titleProperty)
+  readonly title: string;
+
+  @ApiProperty({ type: String, format: 'date-time', nullable: true, example: '2026-01-31T09:00:00.000Z' })
+  readonly publishAt: string | null;
+
+  @ApiProperty({ example: '/discount', description: 'A path that both changes touch. Empty for the whole config.' })
+  readonly pointer: string;
+}
+
 export class DryRunItemDto {
   @ApiProperty(projectIdExample)
   readonly projectId: string;
@@ -288,11 +358,16 @@ export class DryRunItemDto {
   @ApiPropertyOptional({
     format: 'date-time',
     example: '2026-01-31T12:00:00.000Z',
-    description:
-      'Promotions only. Present if the source value is a temporary change, and gives its expiry time. The promoted ' +
-      'value does not expire.',
+    deprecated: true,
+    description: 'Never present: promotions skip configs that hold a temporary value, and list them in `skipped`.',
   })
   readonly sourceUntil?: string;
+
+  @ApiPropertyOptional({
+    type: [AffectedRequestDto],
+    description: 'Open or scheduled change requests that touch a value which this item changes. At most 20.',
+  })
+  readonly affectedRequests?: readonly AffectedRequestDto[];
 
   @ApiProperty({
     type: [InputErrorDto],

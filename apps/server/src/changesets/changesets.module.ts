@@ -5,12 +5,35 @@ import { ChangesetSeries } from './changeset-series';
 import { ChangesetWriter } from './changeset-writer';
 import { ChangesetsController } from './changesets.controller';
 import { ChangesetsService } from './changesets.service';
+import { ContentWorker } from './content-worker';
+import { ItemValidator } from './item-validator';
+import { PendingChanges } from './pending-changes';
 import { ProposedChanges } from './proposed-changes';
+import { UndoPlans } from './undo-plans';
 
 @Module({
   imports: [ConfigsModule],
   controllers: [ChangesetsController],
-  providers: [ChangesetsService, ChangesetWriter, ChangesetSeries, ChangesetHistory, ProposedChanges],
-  exports: [ChangesetWriter, ChangesetSeries, ChangesetHistory, ProposedChanges],
+  providers: [
+    ChangesetsService,
+    ChangesetWriter,
+    ChangesetSeries,
+    ChangesetHistory,
+    ProposedChanges,
+    ContentWorker,
+    ItemValidator,
+    PendingChanges,
+    UndoPlans,
+  ],
+  exports: [
+    ChangesetsService,
+    ItemValidator,
+    ContentWorker,
+    UndoPlans,
+    ChangesetWriter,
+    ChangesetSeries,
+    ChangesetHistory,
+    ProposedChanges,
+  ],
 })
 export class ChangesetsModule {}

@@ -1,23 +1,21 @@
 import { Injectable } from '@nestjs/common';
+import { shorten } from '@config-guardian/values';
+import { enforceEmergencyLimit } from '../change-requests/core/change-request.rules';
 import type { Page } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
-import { JsonText, shorten } from '@config-guardian/values';
-import { enforceEmergencyLimit } from '../change-requests/core/change-request.rules';
 import { reject, Rejected } from '../common/problems/rejected';
 import type { InputError } from '../common/problems/rejected';
-import { TimeSlicer } from '../common/time-slicer';
 import { ConsensusService } from '../consensus/consensus.service';
-import { ChangesetHistory } from './changeset-history';
-import type { ChangesetResponse, ItemWithRevisions } from './changeset-history';
-import { toChangesetResponse, withAuthor } from './changeset-history';
+import { parseChangeInputs } from './change-input';
+import { ChangesetHistory, toChangesetResponse, withAuthor } from './changeset-history';
+import type { ChangesetResponse } from './changeset-history';
 import { ChangesetWriter } from './changeset-writer';
 import type { ChangesetInput } from './changeset-writer';
 import { projectsOf } from './changeset.rules';
-import type { DryRunItem } from './dry-run-item';
 import type { CreateChangesetDto, ListChangesetsQuery, RevertChangesetDto } from './changesets.dto';
 import { applyChangeset } from './commands/apply-changeset.command';
-import type { ChangeInput } from './change-input';
-import { parseChangeInputs } from './change-input';
+import type { DryRunItem } from './dry-run-item';
+import { UndoPlans } from './undo-plans';
 
 /** The result of a dry run. It has no ID or index because nothing was written. */
 export type DryRunResponse = Omit<ChangesetResponse<DryRunItem>, 'id' | 'index'> & { readonly valid: boolean };
@@ -31,6 +29,7 @@ export class ChangesetsService {
     private readonly consensus: ConsensusService,
     private readonly writer: ChangesetWriter,
     private readonly history: ChangesetHistory,
+    private readonly undoPlans: UndoPlans,
   ) {}
 
   list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
@@ -47,7 +46,10 @@ export class ChangesetsService {
     this.consensus.requireSupported(applyChangeset);
     const { title, note, emergency } = dto;
     const items = await parseChangeInputs(dto.items);
-    return this.#applyOrDryRun({ title, note: note || null, reverts: null, emergency, items }, dto, context);
+    // A retry must not be verified again, because the first attempt has changed the plan.
+    const isUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
+    const changes = isUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };
+    return this.applyOrDryRun({ title, note: note || null, emergency, ...changes }, dto, context);
   }
 
   /** Applies the inverse of a changeset, provided that none of its configs has changed since. */
@@ -65,18 +67,12 @@ export class ChangesetsService {
     const metadata = {
       title: shorten(`Revert: ${title}`, maxTitleLength),
       note: dto.note || null,
-      reverts: id,
       emergency: dto.emergency,
     };
-    const slicer = new TimeSlicer();
-    const inverseItems: ChangeInput[] = [];
-    for (const item of items) {
-      inverseItems.push(invertItem(item));
-      await slicer.next();
-    }
+    const plan = await this.undoPlans.planRevert({ index: changeset.index, changesetId: id, items }, context);
     const explain = (errors: readonly InputError[]) => explainAlreadyReverted(errors, changeset);
     try {
-      const response = await this.#applyOrDryRun({ ...metadata, items: inverseItems }, dto, context);
+      const response = await this.applyOrDryRun({ ...metadata, items: plan.items, undo: plan.undo }, dto, context);
       if (!('valid' in response)) return response;
       return { ...response, items: response.items.map((item) => ({ ...item, errors: explain(item.errors) })) };
     } catch (error) {
@@ -85,7 +81,7 @@ export class ChangesetsService {
     }
   }
 
-  async #applyOrDryRun(
+  async applyOrDryRun(
     input: ChangesetInput,
     { dryRun = false }: { readonly dryRun?: boolean },
     context: RequestContext,
@@ -104,20 +100,6 @@ export class ChangesetsService {
     const written = repeated ? undefined : toChangesetResponse(this.consensus.state, input, result, context);
     return written ?? this.history.findOutcome(result.id, context);
   }
-}
-
-/** Builds the item that undoes `item`. It can only be applied if `item` is still the config's latest change. */
-function invertItem(item: ItemWithRevisions): ChangeInput {
-  const { projectId, key, operation, version, previousVersion, before, after, baseBefore } = item;
-  const changesBaseVersion = (after?.baseVersion ?? null) !== baseBefore;
-  const target = { projectId, key, expectedVersion: version, ...(changesBaseVersion && { baseVersion: baseBefore }) };
-  if (operation === 'create') return { ...target, operation: 'delete' };
-  if (!before || before.content === null || previousVersion === null)
-    throw new Error(`version ${previousVersion} of ${key} is missing from the history`);
-  if (operation === 'rollback') return { ...target, operation: 'rollback', targetVersion: previousVersion };
-  const { schemaId } = before;
-  const content = new JsonText(before.content);
-  return { ...target, operation: operation === 'delete' ? 'create' : 'update', schemaId, content };
 }
 
 /** Rewords version conflicts that were caused by an earlier revert, so that they name that revert. */

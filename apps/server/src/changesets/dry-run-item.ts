@@ -4,8 +4,9 @@ import type { ConfigEntity } from '../configs/config.entity';
 import type { StateView } from '../consensus/state/state';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
-import type { AppliedItem } from './changeset-payload';
 import type { ChangeInput } from './change-input';
+import type { AppliedItem } from './changeset-payload';
+import type { AffectedRequestDto } from './changesets.dto';
 
 export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly version: number | null;
@@ -15,6 +16,7 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly schema: NamedSchemaDto | null;
   readonly changes: JsonText;
   readonly errors: readonly InputError[];
+  readonly affectedRequests?: readonly AffectedRequestDto[];
 }
 
 export interface SimulatedItem {

@@ -1,16 +1,17 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { jsonText } from '@config-guardian/values';
 import type { RequestContext } from '../common/http/request-context';
+import { ResponseBudget } from '../common/http/response-budget';
 import { reject } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
-import { ResponseBudget } from '../common/http/response-budget';
+import type { ChangeInput } from './change-input';
 import { changesetLimits } from './changeset-size';
 import { ChangesetWriter } from './changeset-writer';
 import { applyChangeset } from './commands/apply-changeset.command';
 import type { DryRunItem } from './dry-run-item';
-import type { ChangeInput } from './change-input';
+import type { ChangeInputs } from './series-batches';
 
 /** A set of changes that has not been applied. */
 export interface Proposal {
@@ -31,18 +32,19 @@ export class ProposedChanges {
   ) {}
 
   /** Returns as many items as fit in one changeset and one response, but at least one. */
-  async propose(changes: AsyncIterable<ChangeInput>, context: RequestContext): Promise<Proposal> {
+  async propose(changes: ChangeInputs, context: RequestContext): Promise<Proposal> {
     this.consensus.requireSupported(applyChangeset);
     const { maxResponseBytes } = this.settings;
     const items: ChangeInput[] = [];
     const preview: DryRunItem[] = [];
     let [logBytes, responseBytes] = [0, 0];
-    for await (const item of changes) {
+    for await (const change of changes) {
+      const { planned: _planned, ...item } = change;
       if (context.deadline.isExpired) reject('timeout');
       if (items.length === changesetLimits.items) return { items, preview, hasMore: true };
       const budget = new ResponseBudget(Math.max(0, maxResponseBytes - responseBytes));
       budget.spend(item);
-      const result = await this.writer.dryRunOne(item, `/items/${items.length}`, budget, context);
+      const result = await this.writer.dryRunOne(change, `/items/${items.length}`, budget, context);
       logBytes += result.bytes;
       responseBytes += Buffer.byteLength(jsonText([item, result.item]));
       const isFull = logBytes > changesetLimits.bytes || responseBytes > maxResponseBytes;

@@ -1,13 +1,13 @@
-import { root } from '../../../../test/support/config-machine';
 import { ChangeRequestMachine, formatOutcome } from '../../../../test/support/change-request-machine';
-import { changeRequests, closedChangeRequests, temporaryChanges } from '../change-requests/core/change-request.table';
+import { root } from '../../../../test/support/config-machine';
 import { rejectChangeRequest } from '../change-requests/commands/reject-change-request.command';
+import { changeRequests, closedChangeRequests, temporaryChanges } from '../change-requests/core/change-request.table';
 import type { ChangeRequestInput } from '../change-requests/write-change-request.rules';
 import { grantRole } from '../roles/commands/grant-role.command';
 import { revokeRole } from '../roles/commands/revoke-role.command';
 import { createToken } from '../tokens/commands/create-token.command';
 import { revokeToken } from '../tokens/commands/revoke-token.command';
-import { expireChanges } from './commands/apply-changeset.command';
+import { expireChangesV3 } from './commands/apply-changeset.command';
 import { hashChangeRequest } from './publication.rules';
 
 const minuteMs = 60_000;
@@ -113,7 +113,7 @@ describe('a temporary change', () => {
   const expiresAtNoon = { until: toIsoString(noon) };
   const expire = (requests: ChangeRequestMachine, overrides: object, when = noon) => {
     const payload = { changesetId: 'end', title: 'End', note: null, reverts: 'r', items: [], ends: 'r', kept: [] };
-    return formatOutcome(requests.machine.attempt(expireChanges, { ...payload, ...overrides }, { at: when }));
+    return formatOutcome(requests.machine.attempt(expireChangesV3, { ...payload, ...overrides }, { at: when }));
   };
 
   it('is reverted at its expiry time, even if the author has left', () => {
@@ -151,7 +151,7 @@ describe('a temporary change', () => {
     expect(expire(requests, { items: [stale] })).toContain('version-conflict');
     expect(requests.machine.state.of(changeRequests).get('r')?.state).toBe('published');
     const payload = { changesetId: 'end', title: 'End', note: null, reverts: 'r', items: [], ends: 'r', kept: ['a'] };
-    const { changes } = requests.machine.append(expireChanges, payload, { at: noon });
+    const { changes } = requests.machine.append(expireChangesV3, payload, { at: noon });
     expect(requests.contentOf('a')).toBe('9');
     const closed = changes.find(({ table }) => table === (closedChangeRequests as object));
     expect(closed?.after).toMatchObject({ state: 'ended', problem: expect.stringContaining('left as it is: a') });

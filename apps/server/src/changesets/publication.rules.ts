@@ -1,7 +1,4 @@
 import { createHash } from 'node:crypto';
-import type { AuthorizedContext } from '../change-requests/core/enforce-protection.rules';
-import { recordEmergency, requireEmergencyAllowed } from '../change-requests/core/enforce-protection.rules';
-import { changeRequests, temporaryChanges } from '../change-requests/core/change-request.table';
 import type { ChangeRequestEntity } from '../change-requests/core/change-request.entity';
 import {
   approvalsNeeded,
@@ -13,6 +10,11 @@ import {
   validApproversOf,
   setTimer,
 } from '../change-requests/core/change-request.rules';
+import { changeRequests, temporaryChanges } from '../change-requests/core/change-request.table';
+import { recordEmergency } from '../change-requests/core/enforce-protection.rules';
+import type { AuthorizedContext } from '../change-requests/core/enforce-protection.rules';
+import { configsOwnedBy, release } from '../change-requests/core/temporary-values.rules';
+import { findEmergencyRejection } from '../change-requests/core/write-policy.rules';
 import { reject } from '../common/problems/rejected';
 import type { ApplyContext } from '../consensus/command';
 import type { StateView } from '../consensus/state/state';
@@ -20,15 +22,15 @@ import type { WritableState } from '../consensus/state/transaction';
 import { protectionOf } from '../projects/protection.rules';
 import { tokens } from '../tokens/tokens.table';
 import { isSuspended } from '../users/suspension.rules';
-import type { ChangesetItem } from './changeset.rules';
+import type { AppliedItem, ApplyChangeset, UndoneChange } from './changeset-payload';
 import { projectsOf } from './changeset.rules';
-import type { AppliedItem, ApplyChangeset } from './changeset-payload';
+import type { ChangesetItem } from './changeset.rules';
 
 /**
  * If the scheduler is more than this late for a scheduled change, it does not publish the change, and the author must
  * reschedule it.
  */
-const maxPublishDelayMs = 15 * 60_000;
+export const maxPublishDelayMs = 15 * 60_000;
 
 /** An item without its schema versions, which may change while the change request is open. */
 type RequestedItem = ChangesetItem extends infer Item ? (Item extends unknown ? Omit<Item, 'closure'> : never) : never;
@@ -37,12 +39,30 @@ export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'> 
   readonly publishAt: string | null;
   readonly until: string | null;
   readonly items: readonly RequestedItem[];
+  /** The log index of the change that the items undo. */
+  readonly reverts?: number | null;
+  readonly publishOnApproval?: boolean | null;
 }
 
 /** Hashes everything that an approval covers. Any edit changes the hash and so invalidates the approvals. */
-export function hashChangeRequest({ title, note, publishAt, until, items }: RequestedChange): string {
+export function hashChangeRequest({
+  title,
+  note,
+  publishAt,
+  until,
+  items,
+  reverts,
+  publishOnApproval,
+}: RequestedChange): string {
   const hasher = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
+  // Options count only if they are set, so that change requests from earlier releases keep their hashes.
+  if (reverts || publishOnApproval)
+    hasher.update(JSON.stringify({ reverts: reverts ?? null, publishOnApproval: publishOnApproval ?? false }));
   for (const item of items) {
+    if (item.operation === 'update' && item.patch !== undefined) {
+      hasher.update(JSON.stringify([item.projectId, item.key, 'patch', item.schemaId, item.patch, item.guards]));
+      continue;
+    }
     const { projectId, key, operation, expectedVersion, baseVersion = 'kept' } = item;
     const { schemaId = null, content = null } = 'content' in item ? item : {};
     const targetVersion = ('targetVersion' in item && item.targetVersion) || null;
@@ -63,18 +83,26 @@ export function authorizeChangeset(
   state: WritableState,
   changeset: ApplyChangeset,
   context: ApplyContext,
+  { ownsValues }: { readonly ownsValues: boolean },
 ): Authorization {
   const { changesetId: id, title, items, request, emergency: reason } = changeset;
   if (request) {
     const changeRequest = requirePublishable(state, changeset, context);
     return {
-      context: { ...context, authorization: 'request' },
-      afterWrite: (applied) => recordPublished(state, changeRequest, applied, context),
+      context: {
+        ...context,
+        authorization: 'request',
+        ...(ownsValues && changeRequest.until !== null && { temporaryRequestId: id }),
+      },
+      afterWrite: (applied) => recordPublished(state, changeRequest, ownsValues ? [] : applied, context),
     };
   }
   const protections = projectsOf(items).flatMap((projectId) => protectionOf(state, projectId) ?? []);
   if (reason === undefined || protections.length === 0) return { context };
-  for (const protection of protections) requireEmergencyAllowed(protection, state, context);
+  for (const protection of protections) {
+    const rejection = findEmergencyRejection(state, protection, context);
+    if (rejection) throw rejection;
+  }
   const projectIds = protections.map(({ projectId }) => projectId);
   return {
     context: { ...context, authorization: 'emergency' },
@@ -84,17 +112,23 @@ export function authorizeChangeset(
 
 function requirePublishable(
   state: StateView,
-  { changesetId, title, note, items, request }: ApplyChangeset,
+  { changesetId, title, note, items, request, undo }: ApplyChangeset,
   context: ApplyContext,
 ): ChangeRequestEntity {
   const changeRequest = requireChangeRequest(state, context, changesetId);
-  const { publishAt, until } = changeRequest;
+  const { publishAt, until, publishOnApproval } = changeRequest;
   if (changeRequest.state === 'published') reject('request-closed', 'It is published already.');
   if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
-  if (hashChangeRequest({ title, note, publishAt, until, items }) !== changeRequest.hash) reject('request-changed');
+  if (
+    hashChangeRequest({ title, note, publishAt, until, items, reverts: undo?.index, publishOnApproval }) !==
+    changeRequest.hash
+  )
+    reject('request-changed');
   if (publishAt !== null && publishAt > context.at)
     reject('request-not-ready', { detail: `It waits until ${publishAt}.`, retryAfterSeconds: 1 });
-  if (request === 'due' && publishAt !== null && context.atMs - Date.parse(publishAt) > maxPublishDelayMs)
+  // A scheduled patch replaces whatever it finds, so its approval holds only around its time.
+  const mustBeOnTime = request === 'due' || items.some((item) => item.operation === 'update' && item.isPatch);
+  if (mustBeOnTime && publishAt !== null && context.atMs - Date.parse(publishAt) > maxPublishDelayMs)
     reject('request-not-ready', `It was to be published at ${publishAt}, and nothing could be done then.`);
   if (until !== null && until <= context.at) reject('request-not-ready', `Its end, ${until}, has passed.`);
   requireAuthorAndApprovals(state, changeRequest);
@@ -134,14 +168,15 @@ function requireNoTemporaryChange(state: StateView, { projectId, key }: Changese
 function recordPublished(
   state: WritableState,
   changeRequest: ChangeRequestEntity,
-  applied: readonly AppliedItem[],
+  wholeConfigs: readonly AppliedItem[],
   context: ApplyContext,
 ): void {
   const { id: requestId, until } = changeRequest;
   const { index: modIndex } = context;
   recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'published' }, context);
   if (until === null) return closeChangeRequest(state, changeRequest, 'published', context);
-  for (const { projectId, key } of applied) state.of(temporaryChanges).put({ projectId, key, requestId, modIndex });
+  for (const { projectId, key } of wholeConfigs)
+    state.of(temporaryChanges).put({ projectId, key, requestId, modIndex });
   setTimer(state, requestId, until, context);
   state.of(changeRequests).put({ ...changeRequest, state: 'published', problem: null, modIndex });
 }
@@ -169,4 +204,36 @@ export function closeExpired(
   const problem = unrevertedKeys.length === 0 ? null : `Changed since, and left as it is: ${unrevertedKeys.join(', ')}`;
   recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'ended', note: problem }, context);
   closeChangeRequest(state, { ...changeRequest, problem }, 'ended', context);
+}
+
+/** Closes a temporary change that an undo has left with nothing to expire. */
+export function closeIfUndone(
+  state: WritableState,
+  { changesetId, isComplete }: UndoneChange,
+  context: ApplyContext,
+): void {
+  const changeRequest = changesetId === null ? undefined : state.of(changeRequests).get(changesetId);
+  if (!changeRequest?.until || changeRequest.state !== 'published') return;
+  if (isComplete)
+    for (const config of [...state.of(temporaryChanges).list('byRequest', [changeRequest.id])])
+      release(state, config, changeRequest.id);
+  if (configsOwnedBy(state, changeRequest.id, { withDeleted: true }).length === 0)
+    closeExpired(state, changeRequest, [], context);
+}
+
+/**
+ * Records the outcome of an expiry. The change request stays active if some values could not be restored, or if it owns
+ * values in a deleted project, which may still be restored. Its timer stays due, so the leader keeps checking.
+ */
+export function recordExpiry(
+  state: WritableState,
+  changeRequest: ChangeRequestEntity,
+  { kept, failure }: { readonly kept: readonly string[]; readonly failure: string | null },
+  context: ApplyContext,
+): void {
+  if (configsOwnedBy(state, changeRequest.id, { withDeleted: true }).length === 0)
+    return closeExpired(state, changeRequest, kept, context);
+  const event = failure === null ? ({ type: 'ended' } as const) : ({ type: 'failed', note: failure } as const);
+  recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), event, context);
+  state.of(changeRequests).put({ ...changeRequest, problem: failure, modIndex: context.index });
 }

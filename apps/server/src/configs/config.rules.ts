@@ -1,19 +1,21 @@
-import type { AuthorizedContext, EmergencyFields } from '../change-requests/core/enforce-protection.rules';
 import { enforceProtection } from '../change-requests/core/enforce-protection.rules';
-import type { Precondition } from '../common/http/precondition';
+import type { AuthorizedContext, EmergencyFields } from '../change-requests/core/enforce-protection.rules';
+import type { OwnershipFields } from '../change-requests/core/temporary-values.rules';
+import type { ExactUndoField } from '../change-requests/core/write-policy.rules';
 import { checkPrecondition } from '../common/http/precondition';
+import type { Precondition } from '../common/http/precondition';
 import { reject } from '../common/problems/rejected';
 import type { ApplyContext } from '../consensus/command';
-import type { OptionalNote } from '../consensus/command-note';
 import { noteOf } from '../consensus/command-note';
-import type { WritableState } from '../consensus/state/transaction';
-import type { StateView } from '../consensus/state/state';
+import type { OptionalNote } from '../consensus/command-note';
 import { stampChange } from '../consensus/stamp';
-import type { SchemaVersionRef } from '../schemas/schema.rules';
+import type { StateView } from '../consensus/state/state';
+import type { WritableState } from '../consensus/state/transaction';
 import { requireSchema, requireUnchanged } from '../schemas/schema.rules';
+import type { SchemaVersionRef } from '../schemas/schema.rules';
 import { requireCurrentSecrets } from '../secrets/core/secret.rules';
+import { baseVersionOf, storeBaseVersion } from './config-base.rules';
 import type { BaseVersionField } from './config-base.rules';
-import { storeBaseVersion } from './config-base.rules';
 import type { ConfigRevisionEntity } from './config-revision.entity';
 import type { ConfigEntity } from './config.entity';
 import { configRevisions, configs, configTombstones } from './configs.table';
@@ -21,8 +23,12 @@ import { configRevisions, configs, configTombstones } from './configs.table';
 /** A config without its content. Command results use this type, because they must not include the content. */
 export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'>;
 
+/** The optional fields of every command that writes a config. */
+export interface WriteOptions
+  extends OptionalNote, BaseVersionField, EmergencyFields, OwnershipFields, ExactUndoField {}
+
 /** Content that was validated before proposing, with the schema versions used. */
-export interface ValidatedContent extends OptionalNote, BaseVersionField, EmergencyFields {
+export interface ValidatedContent extends WriteOptions {
   readonly content: string;
   readonly schemaId: string;
   /** The versions of the schema, and of all schemas it references, that were used for validation. */
@@ -102,16 +108,42 @@ export function appendRevision(
   state: WritableState,
   config: Pick<ConfigEntity, 'projectId' | 'key' | 'version' | 'schemaId' | 'schemaVersion'>,
   change: Pick<ConfigRevisionEntity, 'operation' | 'content'> &
-    OptionalNote &
-    BaseVersionField &
-    EmergencyFields & { readonly before: ConfigEntity | undefined; readonly targetVersion?: number },
+    WriteOptions & { readonly before: ConfigEntity | undefined; readonly targetVersion?: number },
   context: AuthorizedContext,
 ): void {
   const { index, at, actorId } = context;
   const { projectId, key, version, schemaId, schemaVersion } = config;
-  const { operation, content, before, emergency, targetVersion = null } = change;
+  const {
+    operation,
+    content,
+    before,
+    emergency,
+    writtenPaths,
+    releases,
+    restores,
+    isExactUndo,
+    targetVersion = null,
+  } = change;
   const after = content === null ? undefined : { schemaId, content };
-  enforceProtection(state, { projectId, key, version, before, after, ...(emergency && { emergency }) }, context);
+  const baseBefore = baseVersionOf(state, config);
+  const baseVersions = {
+    before: baseBefore,
+    after: change.baseVersion === undefined ? baseBefore : change.baseVersion,
+  };
+  const write = {
+    projectId,
+    key,
+    version,
+    before,
+    after,
+    baseVersions,
+    emergency,
+    writtenPaths,
+    releases,
+    restores,
+    isExactUndo,
+  };
+  enforceProtection(state, write, context);
   const stamp = { modIndex: index, createdAt: at, createdBy: actorId };
   state.append(configRevisions, {
     projectId,

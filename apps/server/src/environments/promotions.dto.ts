@@ -12,10 +12,10 @@ import {
   Min,
   ValidateIf,
 } from 'class-validator';
+import type { JsonValue } from '@config-guardian/values';
 import { EmergencyProperty } from '../change-requests/core/emergency.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
 import { NoteProperty } from '../common/http/note';
-import type { JsonValue } from '@config-guardian/values';
 import { keyPattern } from '../configs/config.rules';
 import { keyProperty, versionProperty } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
@@ -140,6 +140,29 @@ export class OverrideOfConfigDto extends OverrideDto {
   readonly isCut?: boolean;
 }
 
+export class SkippedConfigDto {
+  @ApiProperty(keyProperty)
+  readonly key: string;
+
+  @ApiProperty({
+    format: 'date-time',
+    example: '2026-01-31T12:00:00.000Z',
+    description: 'When the next temporary value expires.',
+  })
+  readonly until: string;
+
+  @ApiProperty({
+    example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2',
+    description: 'The change request that wrote that value.',
+  })
+  readonly untilBy: string;
+}
+
+export const skippedProperty = {
+  type: [SkippedConfigDto] as [typeof SkippedConfigDto],
+  description: 'Configs that are not promoted, because they hold a temporary value in the source.',
+};
+
 @ApiExtraModels(ChangesetDto, ChangesetDryRunDto)
 export class PromotionDto {
   @ApiProperty({
@@ -162,4 +185,7 @@ export class PromotionDto {
     description: 'Former overrides whose value now equals that of the base project.',
   })
   readonly ended: readonly OverrideOfConfigDto[];
+
+  @ApiProperty(skippedProperty)
+  readonly skipped: readonly SkippedConfigDto[];
 }

@@ -1,15 +1,17 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { expiryOf } from '../change-requests/core/change-request.rules';
+import { escapeToken, JsonText } from '@config-guardian/values';
+import { expiriesIn } from '../change-requests/core/temporary-values.rules';
+import type { ChangeInput } from '../changesets/change-input';
 import type { ChangesetResponse } from '../changesets/changeset-history';
 import { ChangesetSeries } from '../changesets/changeset-series';
 import type { DryRunResponse } from '../changesets/changesets.service';
-import type { ChangeInput } from '../changesets/change-input';
 import type { RequestContext } from '../common/http/request-context';
-import { escapeToken, JsonText } from '@config-guardian/values';
-import { mapInSlices, TimeSlicer } from '../common/time-slicer';
+import { ResponseBudget } from '../common/http/response-budget';
+import { ErrorList } from '../common/problems/input-errors';
 import { Rejected, reject } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
+import { mapInSlices, TimeSlicer } from '../common/time-slicer';
 import { baseVersionOf } from '../configs/config-base.rules';
 import { ConfigVersions } from '../configs/config-versions';
 import { requireConfig } from '../configs/config.rules';
@@ -18,24 +20,23 @@ import type { EnvironmentEntity } from '../projects/environment.entity';
 import { environmentOf } from '../projects/environment.rules';
 import { environments } from '../projects/projects.table';
 import { projectRole } from '../roles/roles.permissions';
-import { ResponseBudget } from '../common/http/response-budget';
-import { ErrorList } from '../common/problems/input-errors';
-import type { ConfigOverride } from './override-report';
-import { OverrideReport } from './override-report';
 import { createEnvironment } from './commands/create-environment.command';
 import { parseExpectedConfigs, planExpected } from './expected-configs';
-import type { PromoteDto } from './promotions.dto';
-import type { OverrideView } from './merge/merge-texts';
 import { toOverrideView } from './merge/merge-texts';
+import type { OverrideView } from './merge/merge-texts';
 import { TextMerge } from './merge/text-merge';
+import { OverrideReport } from './override-report';
+import type { ConfigOverride } from './override-report';
 import { PromotedChanges } from './promoted-changes';
-import type { PlannedConfig, PromotionInput } from './promotion-plan';
 import { planPromotion, sourceVersionOf } from './promotion-plan';
+import type { PlannedConfig, PromotionInput } from './promotion-plan';
+import type { PromoteDto, ExpectedConfigDto, SkippedConfigDto } from './promotions.dto';
 
 export interface PromotionResponse {
   readonly changesets: readonly (ChangesetResponse | DryRunResponse)[];
   readonly kept: readonly ConfigOverride[];
   readonly ended: readonly ConfigOverride[];
+  readonly skipped: readonly SkippedConfigDto[];
 }
 
 /** Promotes configs to an environment and lists its overrides. */
@@ -53,11 +54,10 @@ export class PromotionsService {
   async promote(projectId: string, dto: PromoteDto, context: RequestContext): Promise<PromotionResponse> {
     this.consensus.requireSupported(createEnvironment);
     const earlierChangesets = await this.series.findFinished(context);
-    if (earlierChangesets) return { changesets: earlierChangesets, kept: [], ended: [] };
+    if (earlierChangesets) return { changesets: earlierChangesets, kept: [], ended: [], skipped: [] };
     const expected = dto.expected && (await parseExpectedConfigs(dto.expected));
     const promotion = await this.#resolvePromotion(projectId, dto, context);
-    const { state } = this.consensus;
-    const plan = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
+    const { plan, skipped } = await this.#plan(promotion, expected);
     // In a dry run, overrides and diffs share this budget. A real promotion iterates the plan twice, with a new budget
     // each time.
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
@@ -74,21 +74,21 @@ export class PromotionsService {
       items: { [Symbol.asyncIterator]: iterateChanges },
       pointerOf: ({ key }: ChangeInput) => `/configs/${escapeToken(key)}`,
     };
-    const changesets = dto.dryRun
-      ? await mapInSlices(await this.series.dryRun(series, context, budget), (changeset) =>
-          this.#flagTemporarySources(changeset, promotion),
-        )
-      : await this.series.write(series, context);
-    return { changesets, kept: report.kept, ended: report.ended };
+    const changesets = await (dto.dryRun
+      ? this.series.dryRun(series, context, budget)
+      : this.series.write(series, context));
+    return { changesets, kept: report.kept, ended: report.ended, skipped };
   }
 
-  /** Flags values that are temporary in the base project, because the promoted copy would not expire. */
-  #flagTemporarySources(changeset: DryRunResponse, { parentId: projectId }: PromotionInput): DryRunResponse {
-    const items = changeset.items.map((item) => {
-      const { until } = expiryOf(this.consensus.state, { projectId, key: item.key });
-      return until === undefined ? item : Object.assign({}, item, { sourceUntil: until });
-    });
-    return { ...changeset, items };
+  /** Skips configs that hold a temporary value in the source, because the promoted copy would never expire. */
+  async #plan(promotion: PromotionInput, expected: readonly ExpectedConfigDto[] | undefined) {
+    const { state } = this.consensus;
+    // Both read the state in the same tick, so no expiry can happen in between.
+    const expiries = expiriesIn(state, promotion.fromId);
+    const plan = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
+    const planned = new Set(expiries.size === 0 ? [] : plan.map(({ key }) => key));
+    const skipped = Array.from(expiries, ([key, expiry]) => ({ key, ...expiry })).filter(({ key }) => planned.has(key));
+    return { plan: plan.filter(({ key }) => !expiries.has(key)), skipped };
   }
 
   /** Returns the changes of a promotion, for use in a change request. */
@@ -96,14 +96,11 @@ export class PromotionsService {
     projectId: string,
     { expected, ...dto }: Pick<PromoteDto, 'from' | 'keys' | 'expected'>,
     context: RequestContext,
-  ): Promise<AsyncIterable<ChangeInput>> {
+  ): Promise<{ readonly items: AsyncIterable<ChangeInput>; readonly skipped: readonly SkippedConfigDto[] }> {
     const expectedItems = expected && (await parseExpectedConfigs(expected));
     const promotion = await this.#resolvePromotion(projectId, dto, context);
-    const { state } = this.consensus;
-    const plan = await (expectedItems
-      ? planExpected(state, promotion, expectedItems)
-      : planPromotion(state, promotion));
-    return { [Symbol.asyncIterator]: () => this.#generateChanges(plan, promotion) };
+    const { plan, skipped } = await this.#plan(promotion, expectedItems);
+    return { items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan, promotion) }, skipped };
   }
 
   /** Lists the differences between the config and its base version. */

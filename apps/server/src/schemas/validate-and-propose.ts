@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { RequestContext } from '../common/http/request-context';
 import { linearizable } from '../common/http/request-context';
+import type { RequestContext } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
 import type { CommandDefinition, CommandResult } from '../consensus/command';
 import type { ConsensusService, Executed } from '../consensus/consensus.service';
@@ -9,7 +9,7 @@ import type { ConsensusService, Executed } from '../consensus/consensus.service'
  * Schemas are very unlikely to change this often during one request. After this many attempts, the client is told to
  * retry.
  */
-const maxAttempts = 20;
+const defaultMaxAttempts = 20;
 const retryDelayMs = 5;
 const contentionDetail = {
   detail: 'The schemas or configs used for validation kept changing concurrently. Nothing was changed. Try again.',
@@ -28,6 +28,7 @@ export async function validateAndPropose<Payload extends object, Result extends 
   command: CommandDefinition<Payload, Result>,
   prepare: () => Promise<Payload>,
   context: RequestContext,
+  { maxAttempts = defaultMaxAttempts } = {},
 ): Promise<Executed<Result>> {
   for (let attempt = 1; ; attempt++) {
     const repeated = consensus.findRepeated<Result>(context);

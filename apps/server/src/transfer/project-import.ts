@@ -1,34 +1,33 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
-import { approvalRequiredError, requireEmergencyAllowed } from '../change-requests/core/enforce-protection.rules';
+import { JsonText, MalformedJson, pointerOf } from '@config-guardian/values';
+import { ChangeRequestsService } from '../change-requests/change-requests.service';
+import { decideWrite } from '../change-requests/core/write-policy.rules';
+import type { ChangeInput } from '../changesets/change-input';
 import type { ChangesetResponse } from '../changesets/changeset-history';
-import type { SeriesInput } from '../changesets/changeset-series';
 import { ChangesetSeries } from '../changesets/changeset-series';
+import type { SeriesInput } from '../changesets/changeset-series';
 import { itemSizeBytes } from '../changesets/changeset-size';
-import type { SimulatedItem } from '../changesets/dry-run-item';
 import { commandByOperation, lastVersionOf } from '../changesets/changeset.rules';
 import type { DryRunResponse } from '../changesets/changesets.service';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
-import type { ChangeInput } from '../changesets/change-input';
+import type { SimulatedItem } from '../changesets/dry-run-item';
 import type { ContextRequest, RequestContext } from '../common/http/request-context';
-import { JsonText, MalformedJson, pointerOf } from '@config-guardian/values';
-import { reject } from '../common/problems/rejected';
+import { reject, Rejected } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { mapInSlices, TimeSlicer } from '../common/time-slicer';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { Spool } from '../consensus/spool';
-import { protectionOf } from '../projects/protection.rules';
-import { ChangeRequestsService } from '../change-requests/change-requests.service';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { SecretValidation, withRedactedErrors } from '../secrets/core/secret-validation';
 import { parseEntries } from './file-entries';
 import { splitFile } from './file-parts';
 import { FileSchemas } from './file-schemas';
 import { ImportPlan } from './import-plan';
-import type { MissingSchema } from './missing-schemas';
 import { MissingSchemas } from './missing-schemas';
+import type { MissingSchema } from './missing-schemas';
 import { ReceivedFile } from './received-file';
 import { SpooledConfigs } from './spooled-configs';
 import type { ImportQuery } from './transfer.dto';
@@ -179,16 +178,22 @@ export class ProjectImport {
       const resolved = new JsonText(this.secrets.resolve(projectId, content)?.text ?? content);
       await withRedactedErrors(content, this.missingSchemas.requireValid(schema, resolved));
       const { state } = this.consensus;
-      const replaced = state.of(configs).get(projectId, key)?.content ?? null;
+      const before = state.of(configs).get(projectId, key);
       const newSchema = { id: null, name: schema.name, version: 1 };
-      const protection = protectionOf(state, projectId);
-      if (protection && emergency !== undefined) requireEmergencyAllowed(protection, state, context);
-      const rejection = protection && emergency === undefined ? { rejection: approvalRequiredError(protection) } : {};
       const version = lastVersionOf(state, item) + 1;
+      // The schema does not exist yet, so the command cannot be dry-run, and the write cannot be an undo.
+      const write = { projectId, key, version, before, after: { schemaId: '', content } };
+      const decision = decideWrite(state, write, {
+        ...context,
+        atMs: this.consensus.now,
+        isEmergency: emergency !== undefined,
+      });
+      if (decision instanceof Rejected && emergency !== undefined) throw decision;
+      const rejection = decision instanceof Rejected ? { rejection: decision } : {};
       return {
         content,
         version,
-        currentContent: replaced,
+        currentContent: before?.content ?? null,
         bytes: itemSizeBytes(state, itemWithText),
         newSchema,
         ...rejection,

@@ -1,22 +1,21 @@
 import { Injectable } from '@nestjs/common';
-import { JsonText } from '@config-guardian/values';
-import { lastVersionOf } from '../changesets/changeset.rules';
-import type { Proposal } from '../changesets/proposed-changes';
-import { ProposedChanges } from '../changesets/proposed-changes';
 import type { ChangeInput } from '../changesets/change-input';
+import { changeToState, currentStateOf, isSameState } from '../changesets/change-to-state';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import { ProposedChanges } from '../changesets/proposed-changes';
+import type { Proposal } from '../changesets/proposed-changes';
 import { inBatches } from '../common/batches';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
-import { baseVersionOf } from '../configs/config-base.rules';
 import { ConfigVersions } from '../configs/config-versions';
 import type { ConfigEntity } from '../configs/config.entity';
 import { configs, configTombstones } from '../configs/configs.table';
-import type { HistoricalConfig } from '../configs/point-in-time/historical-configs';
 import { HistoricalConfigs } from '../configs/point-in-time/historical-configs';
-import type { HistoricalKey, ProjectAtTime } from '../configs/point-in-time/historical-keys';
+import type { HistoricalConfig } from '../configs/point-in-time/historical-configs';
 import { take, listKeysAt, classifyKeyAt, joinByKey } from '../configs/point-in-time/historical-keys';
-import type { PointInTime } from '../configs/point-in-time/point-in-time';
+import type { HistoricalKey, ProjectAtTime } from '../configs/point-in-time/historical-keys';
 import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
+import type { PointInTime } from '../configs/point-in-time/point-in-time';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { StateView } from '../consensus/state/state';
 import type { RestoreDto } from './restorations.dto';
@@ -118,29 +117,8 @@ function toRestoreChange(
   past: HistoricalConfig | undefined,
   text: string | null,
 ): ChangeInput | undefined {
-  const current = state.of(configs).get(target.projectId, target.key);
-  if (!past || text === null) return current && { ...target, operation: 'delete', expectedVersion: current.version };
-  const { schemaId, baseVersion } = past;
-  const baseVersionField = baseVersion === baseVersionOf(state, target) ? {} : { baseVersion };
-  const content = new JsonText(text);
-  if (!current)
-    return {
-      ...target,
-      operation: 'create',
-      schemaId,
-      content,
-      expectedVersion: lastVersionOf(state, target),
-      ...baseVersionField,
-    };
-  const schemaDiffers = current.schemaId !== schemaId;
-  if (current.content === text && !schemaDiffers) return undefined;
-  const expectedVersion = current.version;
-  return {
-    ...target,
-    operation: 'update',
-    content,
-    ...(schemaDiffers && { schemaId }),
-    expectedVersion,
-    ...baseVersionField,
-  };
+  const current = currentStateOf(state, target);
+  const { schemaId, baseVersion } = past ?? current;
+  const restored = { content: text, schemaId, baseVersion };
+  return isSameState(current, restored) ? undefined : changeToState(target, current, restored);
 }

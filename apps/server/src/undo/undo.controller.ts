@@ -1,14 +1,17 @@
 import { Controller, HttpCode, Param, Post, type PipeTransform } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
+import { valueChanges } from '../change-requests/core/temporary-values.rules';
+import { ProposedChanges } from '../changesets/proposed-changes';
+import { UndoPlans } from '../changesets/undo-plans';
 import { Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { indexPattern } from '../common/http/read-query';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
 import { AllowApiTokens, Requires } from '../consensus/access.decorators';
+import { ConsensusService } from '../consensus/consensus.service';
 import { anyUser } from '../users/users.permissions';
-import { UndoService } from './undo.service';
+import { ProposedUndoDto } from './undo.dto';
 
 /** Parses a log index from a path parameter. */
 class LogIndexPipe implements PipeTransform<string, number> {
@@ -23,7 +26,11 @@ class LogIndexPipe implements PipeTransform<string, number> {
 @AllowApiTokens()
 @Controller('v1/activity')
 export class UndoController {
-  constructor(private readonly undos: UndoService) {}
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly plans: UndoPlans,
+    private readonly proposals: ProposedChanges,
+  ) {}
 
   @Post(':index/undo')
   @HttpCode(200)
@@ -32,12 +39,14 @@ export class UndoController {
     operationId: 'proposeUndo',
     summary: 'Preview the undo of a change',
     description:
-      'Returns the changes that would undo this one, without applying them. Submit them as a changeset or a ' +
-      'change request. Values that were modified later are left unchanged. Requires a role in an affected ' +
-      'project.',
+      'Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a ' +
+      'changeset or a change request. Values that were modified later stay as they are, and are listed in ' +
+      '`leftAlone`. Requires a role in an affected project.',
   })
-  @Reads(ProposedChangesDto, { problems: ['changeset-not-found', 'cluster-upgrading'] })
-  proposeUndo(@Param('index', LogIndexPipe) index: number, @Ctx() context: RequestContext) {
-    return this.undos.propose(index, context);
+  @Reads(ProposedUndoDto, { problems: ['changeset-not-found', 'cluster-upgrading'] })
+  async proposeUndo(@Param('index', LogIndexPipe) index: number, @Ctx() context: RequestContext) {
+    const { items, leftAlone } = await this.plans.plan(await this.plans.load(index, context), context);
+    const reverts = this.consensus.state.clusterVersion >= valueChanges.since ? index : null;
+    return { ...(await this.proposals.propose(items, context)), reverts, leftAlone };
   }
 }

@@ -1,4 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
+import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 
 export class UndoDto {
   @ApiProperty({
@@ -11,4 +12,35 @@ export class UndoDto {
 
   @ApiProperty({ example: false, description: 'Whether the undo needs approval. If so, open a change request.' })
   readonly needsApproval: boolean;
+}
+
+export class LeftAloneDto {
+  @ApiProperty({ example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' })
+  readonly projectId: string;
+
+  @ApiProperty({ example: 'menu' })
+  readonly key: string;
+
+  @ApiProperty({ example: '/discount', description: 'A JSON Pointer. Empty for the whole config, and for its schema.' })
+  readonly pointer: string;
+
+  @ApiProperty({
+    enum: ['changed', 'deleted', 'schema-changed'],
+    example: 'changed',
+    description: 'Whether a later write changed the value, deleted the config, or switched it to another schema.',
+  })
+  readonly reason: 'changed' | 'deleted' | 'schema-changed';
+}
+
+export class ProposedUndoDto extends ProposedChangesDto {
+  @ApiProperty({
+    type: 'integer',
+    nullable: true,
+    example: 42,
+    description: 'Send this as `reverts` with the items. Null during an upgrade, while the cluster does not accept it.',
+  })
+  readonly reverts: number | null;
+
+  @ApiProperty({ type: [LeftAloneDto], description: 'The parts of the change that stay. At most 20 per config.' })
+  readonly leftAlone: readonly LeftAloneDto[];
 }

@@ -1,13 +1,11 @@
-import { isWithinUndoWindow } from '../change-requests/core/enforce-protection.rules';
-import { undoableChanges } from '../change-requests/core/change-request.table';
 import { hasRequiredRoles } from '../change-requests/core/change-request.rules';
+import { decideWrite } from '../change-requests/core/write-policy.rules';
 import type { AppliedItem } from '../changesets/changeset-payload';
 import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
 import type { Caller } from '../common/caller';
+import { Rejected } from '../common/problems/rejected';
 import { configs } from '../configs/configs.table';
 import type { StateView } from '../consensus/state/state';
-import type { ProtectionEntity } from '../projects/protection.entity';
-import { protectionOf } from '../projects/protection.rules';
 import type { UndoDto } from './undo.dto';
 
 /**
@@ -26,22 +24,11 @@ export function describeUndo(
   });
   if (items.length === 0 || !hasRequiredRoles(state, caller, requiredRoles)) return null;
   const isExact = items.every((item) => isUnchangedSince(state, item, item.version));
-  const needsApproval = items.some((item) => {
-    const protection = protectionOf(state, item.projectId);
-    return protection !== undefined && !(isExact && canUndoWithoutApproval(state, protection, item, now));
+  const needsApproval = items.some(({ projectId, key }) => {
+    const [version, before] = [lastVersionOf(state, { projectId, key }) + 1, state.of(configs).get(projectId, key)];
+    const write = { projectId, key, version, before, isExactUndo: true };
+    const decision = decideWrite(state, write, { ...caller, atMs: Date.parse(now) });
+    return decision instanceof Rejected || (decision === 'undo' && !isExact);
   });
   return { isExact, needsApproval };
-}
-
-/** In a protected project, a config's last change can be undone without approval during the undo window. */
-function canUndoWithoutApproval(
-  state: StateView,
-  protection: ProtectionEntity,
-  item: AppliedItem,
-  at: string,
-): boolean {
-  const { projectId, key } = item;
-  const undoable = state.of(undoableChanges).find('config', projectId, key);
-  if (undoable?.version !== lastVersionOf(state, item)) return false;
-  return isWithinUndoWindow(undoable, protection, state.of(configs).get(projectId, key), { at, atMs: Date.parse(at) });
 }

@@ -1,4 +1,6 @@
-import { changeRequests } from '../core/change-request.table';
+import { reject } from '../../common/problems/rejected';
+import { defineCommand } from '../../consensus/command';
+import { anyUser } from '../../users/users.permissions';
 import {
   approversOf,
   authorsOf,
@@ -7,12 +9,12 @@ import {
   requireRoles,
   requireChangeRequest,
   joinIds,
+  isDueOnApproval,
+  setTimer,
 } from '../core/change-request.rules';
-import { reject } from '../../common/problems/rejected';
-import { defineCommand } from '../../consensus/command';
-import { anyUser } from '../../users/users.permissions';
-import type { ChangeRequestResult } from '../write-change-request.rules';
+import { changeRequests } from '../core/change-request.table';
 import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
+import type { ChangeRequestResult } from '../write-change-request.rules';
 
 export interface ReviewChangeRequest {
   readonly requestId: string;
@@ -42,6 +44,8 @@ export const approveChangeRequest = defineCommand<ReviewChangeRequest, ChangeReq
     const approvals = joinIds([...approvers, actorId]);
     const approved = state.of(changeRequests).put({ ...changeRequest, approvals, modIndex });
     recordEvent(state, approved, requiredRoles, { type: 'approved', note }, context);
+    // The leader publishes it even if the approver's node stops before doing so.
+    if (isDueOnApproval(state, approved)) setTimer(state, requestId, context.at, context);
     return resultOf(state, approved);
   },
   audit: ({ requestId }, result) => changeRequestAuditNote('approve', requestId, result),

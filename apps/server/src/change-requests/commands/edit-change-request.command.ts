@@ -1,9 +1,10 @@
-import { recordEvent, requiredRolesOf, requireChangeRequest } from '../core/change-request.rules';
 import { reject } from '../../common/problems/rejected';
 import { defineCommand } from '../../consensus/command';
 import { anyUser } from '../../users/users.permissions';
-import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
+import { recordEvent, requiredRolesOf, requireChangeRequest } from '../core/change-request.rules';
+import { valueChanges } from '../core/temporary-values.rules';
 import { changeRequestAuditNote, requireAuthor, resultOf, writeChangeRequest } from '../write-change-request.rules';
+import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
 
 /** Replaces the items, schedule or title of a change request, which clears its approvals. */
 export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({
@@ -28,3 +29,6 @@ export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
   },
   audit: ({ requestId }, result) => changeRequestAuditNote('edit', requestId, result),
 });
+
+/** Like version 1, but the payload may have patches, `reverts` and `publishOnApproval`. */
+export const editChangeRequestV2 = defineCommand({ ...editChangeRequest, version: 2, ...valueChanges });

@@ -1,3 +1,7 @@
+import { defineCommand } from '../../consensus/command';
+import type { ApplyContext } from '../../consensus/command';
+import type { WritableState } from '../../consensus/state/transaction';
+import { anyUser } from '../../users/users.permissions';
 import {
   authorsOf,
   closeChangeRequest,
@@ -5,12 +9,9 @@ import {
   requiredRolesOf,
   changeRequestsOf,
 } from '../core/change-request.rules';
-import type { ApplyContext } from '../../consensus/command';
-import { defineCommand } from '../../consensus/command';
-import type { WritableState } from '../../consensus/state/transaction';
-import { anyUser } from '../../users/users.permissions';
-import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
+import { valueChanges } from '../core/temporary-values.rules';
 import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../write-change-request.rules';
+import type { ChangeRequestResult, ChangeRequestInput } from '../write-change-request.rules';
 
 /** Opens a change request. Its items are stored in a history table; the in-memory state keeps only their hash. */
 export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({
@@ -34,6 +35,9 @@ export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
   audit: ({ requestId, title }, result) =>
     changeRequestAuditNote('open', requestId, result ?? { id: requestId, title, projectId: null }),
 });
+
+/** Like version 1, but the payload may have patches, `reverts` and `publishOnApproval`. */
+export const openChangeRequestV2 = defineCommand({ ...openChangeRequest, version: 2, ...valueChanges });
 
 /**
  * Withdraws the author's earlier change requests from the same source, such as a Git branch, because the new one

@@ -14,6 +14,10 @@ import {
   timerChangeRequestRef,
   undoableChanges,
   undoableChangeProjectRef,
+  takeovers,
+  temporaryValues,
+  temporaryValuesProjectRef,
+  temporaryValuesRequestRef,
 } from './change-request.table';
 
 /**
@@ -25,6 +29,8 @@ export const changeRequestCoreFeature: Feature = {
     changeRequestProjects,
     changeRequestTimers,
     temporaryChanges,
+    temporaryValues,
+    takeovers,
     undoableChanges,
     closedChangeRequests,
     changeRequestEvents,
@@ -36,6 +42,8 @@ export const changeRequestCoreFeature: Feature = {
     timerChangeRequestRef,
     temporaryChangeRequestRef,
     temporaryChangeProjectRef,
+    temporaryValuesRequestRef,
+    temporaryValuesProjectRef,
     undoableChangeProjectRef,
   ],
 };

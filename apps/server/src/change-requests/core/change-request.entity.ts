@@ -96,4 +96,10 @@ export class ChangeRequestEntity {
 
   @Column({ ...safeInteger, name: 'mod_index' })
   readonly modIndex: number;
+
+  @Column({ ...safeInteger, nullable: true, comment: 'Log index of the change that the change request undoes.' })
+  readonly reverts?: number | null;
+
+  @Column({ name: 'publish_on_approval', type: 'boolean', nullable: true })
+  readonly publishOnApproval?: boolean | null;
 }

@@ -1,26 +1,25 @@
-import type { Caller } from '../../common/caller';
 import { hasRestrictedToken } from '../../common/caller';
+import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../consensus/command';
 import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
-import { protectionOf } from '../../projects/protection.rules';
 import { projects } from '../../projects/projects.table';
+import { protectionOf } from '../../projects/protection.rules';
 import type { RoleName } from '../../roles/role.entity';
 import { includesRole } from '../../roles/role.rules';
 import { roleOf } from '../../roles/roles.permissions';
 import { isAdministratorId } from '../../users/administrator.rules';
 import { isSuspended } from '../../users/suspension.rules';
 import { users } from '../../users/users.table';
+import type { ChangeRequestEntity } from './change-request.entity';
 import {
   changeRequests,
   closedChangeRequests,
-  temporaryChanges,
   changeRequestEvents,
   changeRequestProjects,
   changeRequestTimers,
 } from './change-request.table';
-import type { ChangeRequestEntity } from './change-request.entity';
 import type { ClosedState } from './closed-request.entity';
 import type { RequestEventType } from './request-event.entity';
 
@@ -129,19 +128,11 @@ export const validApproversOf = (state: StateView, changeRequest: ChangeRequestE
   );
 };
 
-/** Fields present on a config whose current value is a temporary change. */
-export interface ExpiryFields {
-  /** When the temporary change expires. */
-  readonly until?: string;
-  /** The ID of the change request that made the temporary change. */
-  readonly untilBy?: string;
-}
-
-export function expiryOf(state: StateView, config: { readonly projectId: string; readonly key: string }): ExpiryFields {
-  const temporaryChange = state.of(temporaryChanges).get(config.projectId, config.key);
-  const changeRequest = temporaryChange && state.of(changeRequests).get(temporaryChange.requestId);
-  return changeRequest?.until ? { until: changeRequest.until, untilBy: changeRequest.id } : {};
-}
+/** Returns whether the change request asks to be published as soon as it is approved, and now is. */
+export const isDueOnApproval = (state: StateView, changeRequest: ChangeRequestEntity): boolean =>
+  changeRequest.publishOnApproval === true &&
+  changeRequest.publishAt === null &&
+  validApproversOf(state, changeRequest).length >= approvalsNeeded(state, requiredRolesOf(state, changeRequest));
 
 /** Appends the event once per project, so that each project's members and webhooks are notified. */
 export function recordEvent(

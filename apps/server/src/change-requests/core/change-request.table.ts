@@ -1,13 +1,14 @@
-import type { ReferenceDefinition } from '../../consensus/state/table-definition';
 import { defineHistory, defineTable } from '../../consensus/state/table-definition';
+import type { ReferenceDefinition } from '../../consensus/state/table-definition';
 import type { ProjectEntity } from '../../projects/project.entity';
 import { projects } from '../../projects/projects.table';
 import { ChangeRequestEntity } from './change-request.entity';
 import { ClosedRequestEntity } from './closed-request.entity';
-import { TemporaryChangeEntity } from './temporary-change.entity';
 import { RequestEventEntity } from './request-event.entity';
 import { RequestProjectEntity } from './request-project.entity';
 import { RequestTimerEntity } from './request-timer.entity';
+import { TemporaryChangeEntity } from './temporary-change.entity';
+import { TakeoverEntity, TemporaryValuesEntity } from './temporary-values.entity';
 import { UndoableChangeEntity } from './undoable-change.entity';
 
 export const changeRequests = defineTable<ChangeRequestEntity>()({
@@ -38,12 +39,30 @@ export const changeRequestTimers = defineTable<RequestTimerEntity>()({
   indexes: { byRequest: ['requestId'] },
 });
 
+/** Temporary changes that were published below cluster version 4. Each holds a whole config. Later ones use `temporaryValues`. */
 export const temporaryChanges = defineTable<TemporaryChangeEntity>()({
   name: 'ending_changes',
   entity: TemporaryChangeEntity,
   originalColumns: ['projectId', 'key', 'requestId', 'modIndex'],
   key: ['projectId', 'key'],
   indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
+});
+
+export const temporaryValues = defineTable<TemporaryValuesEntity>()({
+  name: 'temporary_values',
+  entity: TemporaryValuesEntity,
+  originalColumns: [
+    ...(['projectId', 'key', 'requestId', 'inverse', 'schemaId'] as const),
+    ...(['baseVersion', 'promotedVersion', 'version', 'modIndex'] as const),
+  ],
+  key: ['projectId', 'key', 'requestId'],
+  indexes: { byProject: ['projectId'], byConfig: ['projectId', 'key'], byRequest: ['requestId'] },
+});
+
+export const takeovers = defineHistory<TakeoverEntity>({
+  name: 'takeovers',
+  entity: TakeoverEntity,
+  key: ['projectId', 'key', 'requestId', 'index'],
 });
 
 export const undoableChanges = defineTable<UndoableChangeEntity>()({
@@ -111,6 +130,20 @@ export const temporaryChangeProjectRef: ReferenceDefinition<TemporaryChangeEntit
 
 export const undoableChangeProjectRef: ReferenceDefinition<UndoableChangeEntity, ProjectEntity> = {
   from: undoableChanges,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const temporaryValuesRequestRef: ReferenceDefinition<TemporaryValuesEntity, ChangeRequestEntity> = {
+  from: temporaryValues,
+  index: 'byRequest',
+  to: changeRequests,
+  onDelete: 'cascade',
+};
+
+export const temporaryValuesProjectRef: ReferenceDefinition<TemporaryValuesEntity, ProjectEntity> = {
+  from: temporaryValues,
   index: 'byProject',
   to: projects,
   onDelete: 'cascade',

@@ -54,4 +54,10 @@ export class ClosedRequestEntity {
 
   @Column({ ...safeInteger, name: 'mod_index', comment: 'Log index at which the change request was closed.' })
   readonly modIndex: number;
+
+  @Column({ ...safeInteger, nullable: true, comment: 'Log index of the change that the change request undoes.' })
+  readonly reverts?: number | null;
+
+  @Column({ name: 'publish_on_approval', type: 'boolean', nullable: true })
+  readonly publishOnApproval?: boolean | null;
 }

@@ -1,23 +1,17 @@
 import { hash } from 'node:crypto';
-import type { Caller } from '../../common/caller';
-import { reject, Rejected } from '../../common/problems/rejected';
+import { Rejected } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../consensus/command';
-import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
 import type { ProtectionEntity } from '../../projects/protection.entity';
 import { protectionOf } from '../../projects/protection.rules';
-import { requireProjectRole } from '../../roles/roles.permissions';
-import { changeRequests, changeRequestProjects, undoableChanges } from './change-request.table';
 import { recordEvent } from './change-request.rules';
-import type { UndoableChangeEntity } from './undoable-change.entity';
+import { changeRequests, changeRequestProjects, undoableChanges } from './change-request.table';
+import { transferOwnership } from './temporary-values.rules';
+import type { OwnershipContext, OwnershipFields } from './temporary-values.rules';
+import { decideWrite, hashValue, hourMs } from './write-policy.rules';
+import type { ChangeAuthorization, ConfigWrite } from './write-policy.rules';
 
-/**
- * Why a change to a protected project is allowed: an approved change request (`request`), an emergency (`emergency`),
- * the expiry of a temporary change (`end`), or the rotation of a referenced secret (`secret`).
- */
-export type ChangeAuthorization = 'request' | 'emergency' | 'end' | 'secret';
-
-export interface AuthorizedContext extends ApplyContext {
+export interface AuthorizedContext extends OwnershipContext {
   readonly authorization?: ChangeAuthorization;
 }
 
@@ -31,48 +25,26 @@ export interface EmergencyFields {
   readonly emergency?: Emergency;
 }
 
-/** A config's schema and content, or undefined if the config does not exist. */
-type ConfigValue = { readonly schemaId: string; readonly content: string } | undefined;
-
-export interface ConfigWrite extends EmergencyFields {
-  readonly projectId: string;
-  readonly key: string;
-  readonly version: number;
-  readonly before: (NonNullable<ConfigValue> & { readonly updatedAt: string }) | undefined;
-  readonly after: ConfigValue;
-}
-
 /**
- * Every config write goes through this check. A protected project accepts only authorized changes, emergency changes,
- * and an exact undo of the last change.
+ * Every config write goes through this gate. It updates the owners of temporary values, applies the write policy, and
+ * keeps the records that the policy needs.
  */
-export function enforceProtection(state: WritableState, change: ConfigWrite, context: AuthorizedContext): void {
+export function enforceProtection(
+  state: WritableState,
+  change: ConfigWrite & EmergencyFields & OwnershipFields,
+  context: AuthorizedContext,
+): void {
+  const { authorization } = context;
+  const takeover = authorization === 'secret' ? undefined : transferOwnership(state, change, context);
   const protection = protectionOf(state, change.projectId);
   if (!protection) return;
-  if (context.authorization === 'secret') return advanceUndoVersion(state, change, context);
-  if (!context.authorization) {
-    if (consumeUndo(state, protection, change, context)) return;
-    if (!change.emergency) throw approvalRequiredError(protection);
-    requireEmergencyAllowed(protection, state, context);
+  const decision = decideWrite(state, change, { ...context, isEmergency: change.emergency !== undefined, takeover });
+  if (decision instanceof Rejected) throw decision;
+  if (decision === 'secret') return advanceUndoVersion(state, change, context);
+  if (decision === 'undo') return consumeUndo(state, change);
+  if (decision === 'emergency' && change.emergency && !authorization)
     recordEmergency(state, { ...change.emergency, title: change.key, projectIds: [change.projectId] }, context);
-  }
-  if (context.authorization !== 'end') recordUndoable(state, protection, change, context);
-}
-
-/** Builds a rejection that explains how to open a change request. */
-export function approvalRequiredError({ approvals, emergency }: ProtectionEntity): Rejected {
-  const reviewers = approvals === 1 ? 'one other person' : `${approvals} other people`;
-  const emergencyHint = emergency === 'nobody' ? '' : ' In an emergency, say why in "emergency".';
-  const detail = `Here ${reviewers} must approve a change: ask with POST /v1/requests.${emergencyHint}`;
-  return new Rejected('approval-required', { detail, errors: [{ keyword: 'approval-required', message: detail }] });
-}
-
-/** Rejects callers who may not make emergency changes in the project. */
-export function requireEmergencyAllowed(protection: ProtectionEntity, state: StateView, context: Caller): void {
-  const { projectId, emergency } = protection;
-  if (context.token) reject('approval-required', 'A token for programs has no emergency.');
-  if (emergency === 'nobody') reject('approval-required', 'The project allows no change without approval, ever.');
-  requireProjectRole(state, context, projectId, emergency);
+  if (decision !== 'end') recordUndoable(state, protection, change, takeover !== undefined, context);
 }
 
 /** Records an emergency change as a change request, which stays listed until another user acknowledges it. */
@@ -104,43 +76,13 @@ export function recordEmergency(
   recordEvent(state, changeRequest, targets, { type: 'emergency', note: reason }, context);
 }
 
-const hourMs = 3_600_000;
 /** The number of expired undo records deleted per write. It is more than one, so that a backlog shrinks. */
 const maxPrunedPerWrite = 5;
 
-const hashValue = (value: ConfigValue): string =>
-  value ? hash('sha256', `${value.schemaId}\n${value.content}`, 'hex') : '';
-
-/**
- * Returns whether the last change can still be undone without approval. `current` is the config after that change.
- * The current `undoHours` applies, so shortening the window also affects earlier changes. Deletion times are not
- * stored, so a deletion can only be undone if the protection settings have not changed since.
- */
-export function isWithinUndoWindow(
-  undoable: UndoableChangeEntity,
-  { undoHours, modIndex }: ProtectionEntity,
-  current: { readonly updatedAt: string } | undefined,
-  { at, atMs }: Pick<ApplyContext, 'at' | 'atMs'>,
-): boolean {
-  if (undoable.until <= at) return false;
-  return current ? Date.parse(current.updatedAt) + undoHours * hourMs > atMs : modIndex < undoable.modIndex;
-}
-
-/**
- * Returns whether the change exactly reverses the config's last change within the undo window. If so, deletes the undo
- * record so that it cannot be used twice.
- */
-function consumeUndo(
-  state: WritableState,
-  protection: ProtectionEntity,
-  change: ConfigWrite,
-  context: ApplyContext,
-): boolean {
-  const undoable = state.of(undoableChanges).find('config', change.projectId, change.key);
-  if (!undoable || !isWithinUndoWindow(undoable, protection, change.before, context)) return false;
-  if (undoable.version !== change.version - 1 || undoable.replaced !== hashValue(change.after)) return false;
-  state.of(undoableChanges).delete(undoable.until, undoable.projectId, undoable.key);
-  return true;
+/** Deletes the undo record, so that it cannot be used twice. */
+function consumeUndo(state: WritableState, { projectId, key }: ConfigWrite): void {
+  const undoable = state.of(undoableChanges).find('config', projectId, key);
+  if (undoable) state.of(undoableChanges).delete(undoable.until, projectId, key);
 }
 
 /** A secret rotation bumps the version without changing the content, so the undo record stays valid. */
@@ -157,6 +99,7 @@ function recordUndoable(
   state: WritableState,
   { undoHours }: ProtectionEntity,
   { projectId, key, version, before }: ConfigWrite,
+  isTakeover: boolean,
   { index, at, atMs }: ApplyContext,
 ): void {
   const table = state.of(undoableChanges);
@@ -168,5 +111,8 @@ function recordUndoable(
   for (const row of new Set(obsolete)) if (row) table.delete(row.until, row.projectId, row.key);
   if (undoHours === 0) return;
   const until = new Date(atMs + undoHours * hourMs).toISOString();
-  table.put({ until, projectId, key, version, replaced: hashValue(before), modIndex: index });
+  // Writing the old content again would make a temporary value permanent, so a takeover gets a hash that nothing matches.
+  // The undo planner can still undo it, because it restores the expiry too.
+  const replaced = isTakeover ? 'takeover' : hashValue(before);
+  table.put({ until, projectId, key, version, replaced, modIndex: index });
 }

@@ -1,12 +1,12 @@
 import type { AuthorizedContext } from '../../change-requests/core/enforce-protection.rules';
-import type { ConfigEvent } from '../../configs/config.events';
+import { release, valueChanges } from '../../change-requests/core/temporary-values.rules';
 import { configsChanged } from '../../configs/config.events';
+import type { ConfigEvent } from '../../configs/config.events';
 import { defineCommand, theSystem } from '../../consensus/command';
 import type { WritableState } from '../../consensus/state/transaction';
 import { checkProjectRole } from '../../projects/projects.permissions';
 import { anyUser } from '../../users/users.permissions';
 import type { AppliedChangeset, AppliedItem, ApplyChangeset } from '../changeset-payload';
-import type { ChangesetItem } from '../changeset.rules';
 import {
   isNoOpItem,
   commandByOperation,
@@ -17,9 +17,17 @@ import {
   projectsOf,
   appendSummaryHash,
 } from '../changeset.rules';
+import type { ChangesetItem } from '../changeset.rules';
 import { changesetItems, changesets, rejectedChangesets } from '../changesets.table';
-import { authorizeChangeset, closeExpired, closeIfReverted, requireExpired } from '../publication.rules';
 import { tryEach } from '../item-errors';
+import {
+  authorizeChangeset,
+  closeExpired,
+  closeIfReverted,
+  requireExpired,
+  closeIfUndone,
+  recordExpiry,
+} from '../publication.rules';
 
 /**
  * Applies all items atomically, each under the rules of its single-config command: role, precondition and schema
@@ -50,13 +58,13 @@ export const applyChangesetV1 = defineCommand<ApplyChangeset, AppliedChangeset>(
 /**
  * Like version 1, but no-op items keep their version. Also supports publishing change requests and emergency changes.
  */
-export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
+export const applyChangesetV2 = defineCommand<ApplyChangeset, AppliedChangeset>({
   ...applyChangesetV1,
   version: 2,
   since: 3,
   before: { command: applyChangesetV1, payload: (payload) => payload },
   apply(state, payload, context) {
-    const authorization = authorizeChangeset(state, payload, context);
+    const authorization = authorizeChangeset(state, payload, context, { ownsValues: false });
     const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
     authorization.afterWrite?.(applied.items ?? []);
     closeIfReverted(state, payload.reverts, context);
@@ -70,6 +78,27 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   },
 });
 
+/** Nodes below cluster version 4 would ignore the planner's fields, and so compute another state. */
+const withoutPlannedFields = <Payload extends ApplyChangeset>({ undo: _undo, items, ...payload }: Payload) => ({
+  ...payload,
+  items: items.map(({ isExactUndo: _isExact, releases: _releases, ...item }) => item),
+});
+
+/** Like version 2, but with patches and undos, and a temporary change owns values instead of whole configs. */
+export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
+  ...applyChangesetV2,
+  version: 4,
+  ...valueChanges,
+  before: { command: applyChangesetV2, payload: withoutPlannedFields },
+  apply(state, payload, context) {
+    const authorization = authorizeChangeset(state, payload, context, { ownsValues: true });
+    const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
+    authorization.afterWrite?.(applied.items ?? []);
+    if (payload.undo) closeIfUndone(state, payload.undo, context);
+    return applied;
+  },
+});
+
 export interface ExpireChanges extends ApplyChangeset {
   /** The ID of the change request that has expired. */
   readonly ends: string;
@@ -78,7 +107,7 @@ export interface ExpireChanges extends ApplyChangeset {
 }
 
 /** Reverts an expired temporary change. Runs as the system, because the author may have left. */
-export const expireChanges = defineCommand<ExpireChanges, AppliedChangeset>({
+export const expireChangesV3 = defineCommand<ExpireChanges, AppliedChangeset>({
   ...applyChangesetV1,
   version: 3,
   since: 3,
@@ -87,6 +116,29 @@ export const expireChanges = defineCommand<ExpireChanges, AppliedChangeset>({
     const changeRequest = requireExpired(state, payload.ends, context);
     const applied = applyAll(state, payload, { ...context, authorization: 'end' }, applyUnlessNoOp);
     closeExpired(state, changeRequest, payload.kept, context);
+    return applied;
+  },
+});
+
+export interface ExpireValues extends ExpireChanges {
+  /** Why some values could not be restored. */
+  readonly failure: string | null;
+  /** Configs that the change holds as a whole, and in which nothing is left to restore. */
+  readonly released: readonly { readonly projectId: string; readonly key: string }[];
+}
+
+/** Like version 3, but the change request stays active while it has values that could not be restored. */
+export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
+  ...applyChangesetV1,
+  version: 5,
+  ...valueChanges,
+  before: { command: expireChangesV3, payload: withoutPlannedFields },
+  requires: theSystem,
+  apply(state, payload, context) {
+    const changeRequest = requireExpired(state, payload.ends, context);
+    const applied = applyAll(state, payload, { ...context, authorization: 'end' }, applyUnlessNoOp);
+    for (const config of payload.released) release(state, config, changeRequest.id);
+    recordExpiry(state, changeRequest, payload, context);
     return applied;
   },
 });
@@ -100,7 +152,7 @@ const applyUnlessNoOp: typeof applyItem = (state, item, note, context) => {
 
 function applyAll(
   state: WritableState,
-  { changesetId, title, note, reverts, reads = [], items }: ApplyChangeset,
+  { changesetId, title, note, reverts, reads = [], items, undo }: ApplyChangeset,
   context: AuthorizedContext,
   apply: typeof applyItem,
 ): AppliedChangeset {
@@ -119,7 +171,17 @@ function applyAll(
     applied.push(apply(collectEvents(state, events), item, note, context));
     state.append(changesetItems, { index, place: position, ...(applied.at(-1) as AppliedItem) });
   });
-  state.append(changesets, { index, id: changesetId, title, note, reverts, createdAt: at, createdBy: actorId });
+  const undone = undo && { undoesIndex: undo.index, completesUndo: undo.isComplete };
+  state.append(changesets, {
+    index,
+    id: changesetId,
+    title,
+    note,
+    reverts,
+    ...undone,
+    createdAt: at,
+    createdBy: actorId,
+  });
   for (const [projectId, events] of eventsByProject)
     if (events.length > 0) state.emit(configsChanged({ projectId, changes: events }));
   return { id: changesetId, index, at, items: applied };

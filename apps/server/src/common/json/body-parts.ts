@@ -15,11 +15,14 @@ type BodyField =
   | { readonly kind: 'object'; readonly name: string; readonly fields: readonly BodyField[] }
   | { readonly kind: 'value'; readonly name: string; readonly text: string };
 
-/** A slice of an array as JSON text, without the items' `content` fields. */
+/** The fields that hold users' JSON, which may be large and must keep its exact numbers. */
+export const verbatimFields: readonly string[] = ['content', 'patch'];
+
+/** A slice of an array as JSON text, without the items' verbatim fields. */
 export interface ListPart {
   readonly text: string;
-  /** The canonical JSON of each content, with its item's index in this part. */
-  readonly contents: readonly (readonly [index: number, text: string])[];
+  /** The canonical JSON of each verbatim field, with its item's index in this part. */
+  readonly contents: readonly (readonly [index: number, name: string, text: string])[];
 }
 
 export interface ReadBodyRequest extends ParseLimits {
@@ -59,10 +62,11 @@ function splitFields(body: JsonObject, pointer: string): readonly BodyField[] {
 }
 
 function* listParts(items: readonly JsonValue[]): Generator<ListPart> {
-  let [texts, contents, characters] = [[] as string[], [] as [number, string][], 0];
+  let [texts, contents, characters] = [[] as string[], [] as [number, string, string][], 0];
   for (const item of items) {
-    if (isJsonObject(item) && Object.hasOwn(item, 'content'))
-      contents.push([texts.length, jsonText(item['content'] ?? null)]);
+    for (const name of verbatimFields)
+      if (isJsonObject(item) && Object.hasOwn(item, name))
+        contents.push([texts.length, name, jsonText(item[name] ?? null)]);
     const text = jsonText(isJsonObject(item) ? withoutContent(item) : dropIfOversized(item));
     texts.push(text);
     characters += text.length;
@@ -77,7 +81,7 @@ function* listParts(items: readonly JsonValue[]): Generator<ListPart> {
 const withoutContent = (item: JsonObject): JsonObject =>
   Object.fromEntries(
     Object.entries(item)
-      .filter(([name]) => name !== 'content')
+      .filter(([name]) => !verbatimFields.includes(name))
       .slice(0, maxFields)
       .map(([name, value]) => [name, dropIfOversized(value)]),
   );

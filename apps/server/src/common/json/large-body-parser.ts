@@ -1,9 +1,9 @@
 import { JsonText, setOwnField } from '@config-guardian/values';
 import { Rejected, reject } from '../problems/rejected';
-import { TimeSlicer } from '../time-slicer';
 import { toPoolRejection } from '../threads/pool-rejection';
 import { workerEntry } from '../threads/worker-entry';
 import { JobLimitError, WorkerPool } from '../threads/worker-pool';
+import { TimeSlicer } from '../time-slicer';
 import type { BodyParts, ListPart, ReadBodyRequest } from './body-parts';
 import type { ReadBodyReply } from './body.worker';
 
@@ -59,6 +59,6 @@ async function assembleBody(parts: BodyParts): Promise<unknown> {
 
 function itemsOf({ text, contents }: ListPart): readonly unknown[] {
   const items = JSON.parse(text) as readonly Record<string, unknown>[];
-  for (const [index, content] of contents) setOwnField(items[index] ?? {}, 'content', new JsonText(content));
+  for (const [index, name, content] of contents) setOwnField(items[index] ?? {}, name, new JsonText(content));
   return items;
 }

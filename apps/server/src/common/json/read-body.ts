@@ -8,12 +8,12 @@ import {
 } from '@config-guardian/values';
 import { ErrorList } from '../problems/input-errors';
 import { Rejected, reject } from '../problems/rejected';
-import { type ReadBodyRequest, nestedBodyField } from './body-parts';
+import { type ReadBodyRequest, nestedBodyField, verbatimFields } from './body-parts';
 import { parseReceived } from './received-json';
 import { appendShortened } from './shortened-pointers';
 
 /**
- * Numbers inside a `content` field keep their original text. Other numbers are API parameters such as
+ * Numbers inside a `content` or `patch` field keep their original text. Other numbers are API parameters such as
  * `expectedVersion`, where `3.0` means 3; they are converted, or rejected if JavaScript cannot represent them exactly.
  */
 function withPlainNumbers(body: JsonValue): JsonValue {
@@ -28,7 +28,7 @@ function withPlainNumbers(body: JsonValue): JsonValue {
     if (!isJsonObject(value)) return value;
     const fields = value as Record<string, JsonValue>;
     for (const name of Object.keys(fields))
-      if (name !== 'content') fields[name] = convert(fields[name] ?? null, appendShortened(pointer, name));
+      if (!verbatimFields.includes(name)) fields[name] = convert(fields[name] ?? null, appendShortened(pointer, name));
     return fields;
   };
   const result = convert(body, '');

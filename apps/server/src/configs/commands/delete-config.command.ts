@@ -1,9 +1,6 @@
-import type { EmergencyFields } from '../../change-requests/core/enforce-protection.rules';
 import type { Precondition } from '../../common/http/precondition';
 import { defineCommand } from '../../consensus/command';
-import type { OptionalNote } from '../../consensus/command-note';
 import { projectRole } from '../../roles/roles.permissions';
-import type { BaseVersionField } from '../config-base.rules';
 import { configDeleted } from '../config.events';
 import {
   appendRevision,
@@ -12,9 +9,10 @@ import {
   requireConfigPrecondition,
   withEmergencyNote,
 } from '../config.rules';
+import type { WriteOptions } from '../config.rules';
 import { configs, configTombstones } from '../configs.table';
 
-export interface DeleteConfig extends Precondition, OptionalNote, BaseVersionField, EmergencyFields {
+export interface DeleteConfig extends Precondition, WriteOptions {
   readonly projectId: string;
   readonly key: string;
 }

@@ -1,13 +1,14 @@
+import { expiriesUsingSecret } from '../../change-requests/core/temporary-values.rules';
 import { listNames, maxListedNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
+import { findReferencingConfigs } from '../../configs/secret-usage';
 import { defineCommand } from '../../consensus/command';
 import { stampChange } from '../../consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';
 import { secretOf } from '../core/secret.rules';
 import { secrets } from '../core/secrets.table';
-import { findReferencingConfigs } from '../../configs/secret-usage';
-import type { SecretName } from './put-secret.command';
 import { requireVersion } from './put-secret.command';
+import type { SecretName } from './put-secret.command';
 
 export interface DeleteSecret extends SecretName {
   readonly expectedVersion: number | null;
@@ -26,6 +27,12 @@ export const deleteSecret = defineCommand<DeleteSecret, { readonly version: numb
     const keys = findReferencingConfigs(state, projectId, name).map(({ key }) => key);
     if (keys.length > 0)
       reject('secret-in-use', `Configs refer to it: ${listNames(keys.slice(0, maxListedNames), keys.length)}.`);
+    const [expiry] = expiriesUsingSecret(state, projectId, name);
+    if (expiry)
+      reject(
+        'secret-in-use',
+        `${expiry.key} references it again when the temporary change ${expiry.requestId} expires. Make that change permanent first.`,
+      );
     const version = current.version + 1;
     state.of(secrets).put({ ...current, version, sealed: null, ...stampChange(context) });
     return { version };

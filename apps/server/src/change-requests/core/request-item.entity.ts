@@ -1,6 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { RevisionOperation } from '../configs/config-revision.entity';
-import { safeInteger } from '../database/columns';
+import type { RevisionOperation } from '../../configs/config-revision.entity';
+import { safeInteger } from '../../database/columns';
 
 @Entity({ name: 'request_items', comment: 'The config changes that change requests propose; append-only.' })
 export class RequestItemEntity {
@@ -42,4 +42,14 @@ export class RequestItemEntity {
     comment: 'The promoted version of the base config; 0 for none, null to keep the current one.',
   })
   readonly baseVersion: number | null;
+
+  @Column({
+    type: 'text',
+    nullable: true,
+    comment: 'JSON Patch, if the item edits values. content is then only a preview.',
+  })
+  readonly patch?: string | null;
+
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of what each operation of the patch expects to find.' })
+  readonly guards?: string | null;
 }

@@ -1,0 +1,208 @@
+// A temporary change owns the values that it wrote, until it expires or another write takes them over.
+import { applyInverses, inverseOf, jsonText, parseStored, rebaseInverse } from '@config-guardian/values';
+import type { Inverse, MaybeJson } from '@config-guardian/values';
+import { reject } from '../../common/problems/rejected';
+import type { ApplyContext, VersionChain } from '../../consensus/command';
+import type { StateView } from '../../consensus/state/state';
+import type { WritableState } from '../../consensus/state/transaction';
+import { changeRequests, takeovers, temporaryChanges, temporaryValues } from './change-request.table';
+import type { OriginalValues, TemporaryValuesEntity } from './temporary-values.entity';
+import type { ConfigWrite } from './write-policy.rules';
+
+/** Patches, `reverts` and the ownership of values need this cluster version. */
+export const valueChanges = { since: 4 } as const satisfies VersionChain;
+
+interface ConfigName {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** How a write affects ownership beyond the values that it changes. Only the server sets these fields. */
+export interface OwnershipFields {
+  /** The paths that a patch names. The write takes them over even if their values stay the same. */
+  readonly writtenPaths?: readonly string[];
+  /** The temporary change whose values this write restores completely. */
+  readonly releases?: string;
+  /** The values that temporary changes own after this write, because it undoes a takeover. */
+  readonly restores?: readonly (OriginalValues & { readonly requestId: string })[];
+}
+
+export const parseContent = (text: string | null | undefined): MaybeJson =>
+  text === null || text === undefined ? undefined : parseStored(text);
+export const parseInverse = (text: string | null): Inverse | undefined => parseContent(text) as Inverse | undefined;
+export const serializeOrNull = (value: Inverse | MaybeJson): string | null =>
+  value === undefined ? null : jsonText(value);
+
+export const temporaryValuesOf = (
+  state: StateView,
+  { projectId, key }: ConfigName,
+): readonly TemporaryValuesEntity[] => [...state.of(temporaryValues).list('byConfig', [projectId, key])];
+
+/** Returns the configs in which a temporary change still has values to restore. */
+export function configsOwnedBy(
+  state: StateView,
+  requestId: string,
+  { withDeleted = false } = {},
+): readonly ConfigName[] {
+  const tables = withDeleted
+    ? [state.withDeleted(temporaryValues), state.withDeleted(temporaryChanges)]
+    : [state.of(temporaryValues), state.of(temporaryChanges)];
+  return tables.flatMap((table): ConfigName[] => [...table.list('byRequest', [requestId])]);
+}
+
+/** Fields present on a config that holds a temporary value. */
+export interface ExpiryFields {
+  /** When the next temporary value expires. */
+  readonly until?: string;
+  /** The ID of the change request that wrote that value. */
+  readonly untilBy?: string;
+}
+
+export function expiryOf(state: StateView, config: ConfigName): ExpiryFields {
+  let next: ExpiryFields = {};
+  for (const row of [
+    state.of(temporaryChanges).get(config.projectId, config.key),
+    ...temporaryValuesOf(state, config),
+  ]) {
+    const until = row && state.of(changeRequests).get(row.requestId)?.until;
+    if (until && (next.until === undefined || until < next.until)) next = { until, untilBy: row.requestId };
+  }
+  return next;
+}
+
+/** Returns the next expiry of each config in the project that holds a temporary value. */
+export function expiriesIn(state: StateView, projectId: string): ReadonlyMap<string, Required<ExpiryFields>> {
+  const rows = [
+    ...state.of(temporaryChanges).list('byProject', [projectId]),
+    ...state.of(temporaryValues).list('byProject', [projectId]),
+  ];
+  const expiries = new Map<string, Required<ExpiryFields>>();
+  for (const row of rows) {
+    const { until, untilBy } = expiryOf(state, row);
+    if (until && untilBy) expiries.set(row.key, { until, untilBy });
+  }
+  return expiries;
+}
+
+/** Returns whether a write that leaves the content as it is would still change who owns its values. */
+export function changesOwnership(
+  state: StateView,
+  { writtenPaths, releases, restores, content, ...config }: ConfigName & OwnershipFields & { readonly content: string },
+): boolean {
+  if (restores) return true;
+  if (!writtenPaths && !releases) return false;
+  const value = parseContent(content);
+  return temporaryValuesOf(state, config).some(
+    ({ requestId, inverse }) =>
+      requestId === releases || rebaseInverse(parseInverse(inverse), value, value, writtenPaths).overwritten,
+  );
+}
+
+/** Every write rebases all temporary changes of its config inside `apply`, so their number is limited. */
+const maxTemporaryChangesPerConfig = 20;
+
+export interface OwnershipContext extends ApplyContext {
+  /** The temporary change that this write publishes. */
+  readonly temporaryRequestId?: string;
+}
+
+export interface Takeover {
+  /** Whether a value that was taken over is still different from its original, and so no longer expires. */
+  readonly keepsTemporaryValue: boolean;
+}
+
+/** Updates the owners of a config's values for a write. Returns undefined if the write takes nothing over. */
+export function transferOwnership(
+  state: WritableState,
+  write: ConfigWrite & OwnershipFields,
+  context: OwnershipContext,
+): Takeover | undefined {
+  const { projectId, key, releases, restores, writtenPaths } = write;
+  const { index, temporaryRequestId } = context;
+  if (releases !== undefined) release(state, write, releases);
+  const rows = temporaryValuesOf(state, write);
+  if (rows.length === 0 && temporaryRequestId === undefined && !restores) return undefined;
+
+  const [before, after] = [parseContent(write.before?.content), parseContent(write.after?.content)];
+  const changesSchema = write.before?.schemaId !== write.after?.schemaId;
+  const taken: OriginalValues[] = [];
+  let keepsTemporaryValue = false;
+  for (const row of rows) {
+    const { requestId, baseVersion } = row;
+    const { remaining, overwritten, conflicts } = rebaseInverse(parseInverse(row.inverse), before, after, writtenPaths);
+    const [takenSchemaId, schemaId] = changesSchema ? [row.schemaId, null] : [null, row.schemaId];
+    putOrDelete(state, { ...row, inverse: serializeOrNull(remaining), schemaId, modIndex: index });
+    if (!overwritten && takenSchemaId === null) continue;
+    const values = { inverse: serializeOrNull(overwritten), schemaId: takenSchemaId, baseVersion };
+    taken.push(values);
+    state.append(takeovers, { index, projectId, key, requestId, ...values });
+    keepsTemporaryValue ||= conflicts.length > 0 || (takenSchemaId !== null && takenSchemaId !== write.after?.schemaId);
+  }
+  for (const values of restores ?? []) restore(state, write, values, context);
+  if (temporaryRequestId !== undefined) {
+    // Values taken over from another temporary change still return to their original.
+    const original = applyInverses(
+      taken.map(({ inverse }) => parseInverse(inverse)),
+      before,
+    );
+    const schemaId = taken.find((values) => values.schemaId !== null)?.schemaId ?? write.before?.schemaId ?? null;
+    const { before: baseBefore, after: baseAfter } = write.baseVersions;
+    putOrDelete(state, {
+      projectId,
+      key,
+      requestId: temporaryRequestId,
+      inverse: serializeOrNull(inverseOf(original, after)),
+      schemaId: original === undefined || schemaId === write.after?.schemaId ? null : schemaId,
+      baseVersion: taken[0]?.baseVersion ?? baseBefore,
+      promotedVersion: baseAfter === baseBefore ? null : baseAfter,
+      version: write.version,
+      modIndex: index,
+    });
+    if (temporaryValuesOf(state, write).length > maxTemporaryChangesPerConfig)
+      reject(
+        'request-not-ready',
+        `${key} already has ${maxTemporaryChangesPerConfig} temporary changes. Expire one of them first.`,
+      );
+  }
+  return taken.length === 0 ? undefined : { keepsTemporaryValue };
+}
+
+/** Ends a temporary change's ownership of one config. */
+export function release(state: WritableState, { projectId, key }: ConfigName, requestId: string): void {
+  if (state.of(temporaryValues).get(projectId, key, requestId))
+    state.of(temporaryValues).delete(projectId, key, requestId);
+  if (state.of(temporaryChanges).get(projectId, key)?.requestId === requestId)
+    state.of(temporaryChanges).delete(projectId, key);
+}
+
+function restore(
+  state: WritableState,
+  { projectId, key }: ConfigName,
+  values: NonNullable<OwnershipFields['restores']>[number],
+  { index: modIndex, at }: ApplyContext,
+): void {
+  const until = state.of(changeRequests).get(values.requestId)?.until;
+  if (!until || until <= at)
+    reject('version-conflict', `A temporary change of ${key} expired while the undo was prepared. Undo it again.`);
+  const current = state.of(temporaryValues).get(projectId, key, values.requestId);
+  // Version 0 means that the temporary change is not the config's last change.
+  putOrDelete(state, { promotedVersion: null, version: 0, ...current, projectId, key, ...values, modIndex });
+}
+
+function putOrDelete(state: WritableState, row: TemporaryValuesEntity): void {
+  const current = state.of(temporaryValues).get(row.projectId, row.key, row.requestId);
+  if (row.inverse === null && row.schemaId === null) release(state, row, row.requestId);
+  else if (current?.inverse !== row.inverse || current.schemaId !== row.schemaId) state.of(temporaryValues).put(row);
+}
+
+/** Returns the temporary values of a project whose expiry would restore a reference to the secret. */
+export function expiriesUsingSecret(
+  state: StateView,
+  projectId: string,
+  name: string,
+): readonly TemporaryValuesEntity[] {
+  const reference = JSON.stringify({ $secret: name });
+  return [...state.of(temporaryValues).list('byProject', [projectId])].filter(({ inverse }) =>
+    inverse?.includes(reference),
+  );
+}

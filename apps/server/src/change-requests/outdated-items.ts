@@ -1,0 +1,92 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { isUnchangedSince } from '../changesets/changeset.rules';
+import { ContentWorker } from '../changesets/content-worker';
+import { maxPublishDelayMs } from '../changesets/publication.rules';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
+import { configs } from '../configs/configs.table';
+import { ConsensusService } from '../consensus/consensus.service';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import type { RequestItemEntity } from './core/request-item.entity';
+
+const deletionSql = `SELECT 1 FROM config_revisions
+  WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND operation = 'delete' LIMIT 1`;
+
+/** Selects the contents before and after each emergency write to a config since a log index. */
+const emergencyWritesSql = `SELECT previous.content AS before, revision.content AS after FROM request_events AS event
+  JOIN config_revisions AS revision ON revision.project_id = event.project_id AND revision.mod_index = event.index AND revision.key = $2
+  JOIN config_revisions AS previous
+    ON previous.project_id = revision.project_id AND previous.key = revision.key AND previous.version = revision.version - 1
+  WHERE event.project_id = $1 AND event.opened_index > $3 AND event.type = 'emergency'
+    AND previous.content IS NOT NULL AND revision.content IS NOT NULL
+  ORDER BY event.opened_index LIMIT 1 OFFSET $4`;
+
+const updateHint = 'Update it before publishing.';
+
+/** Decides whether the approval of an item still holds for the current state of its config. */
+@Injectable()
+export class OutdatedItems {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly worker: ContentWorker,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxDepth'>,
+  ) {}
+
+  /** Returns why the item is outdated, or undefined if it is not. */
+  async findReason(
+    transaction: EntityManager,
+    changeRequest: ChangeRequestEntity,
+    item: RequestItemEntity,
+  ): Promise<string | undefined> {
+    const { state, now } = this.consensus;
+    const { projectId, key, patch, guards } = item;
+    const isUnchanged = isUnchangedSince(state, item, item.expectedVersion);
+    if (!patch || !guards)
+      return isUnchanged ? undefined : `A config has changed since this change request was written. ${updateHint}`;
+    if (isLate(changeRequest, now))
+      return 'Its scheduled time passed more than 15 minutes ago. It needs a new time and a new approval.';
+    if (isUnchanged) return undefined;
+    const reason = await this.findVoidingWrite(transaction, changeRequest, item);
+    const current = state.of(configs).get(projectId, key);
+    if (reason !== undefined || !current) return reason;
+    const guarding = { isScheduled: changeRequest.publishAt !== null, expected: guards };
+    const result = await this.worker.run('patchContent', {
+      content: current.content,
+      patch,
+      maxDepth: this.settings.maxDepth,
+      guards: guarding,
+    });
+    return 'error' in result ? `${key}: ${result.error.message}. ${updateHint}` : undefined;
+  }
+
+  /** Checks what the guards of a patch cannot see: a deletion, another schema, and an emergency write to a scheduled path. */
+  async findVoidingWrite(
+    transaction: EntityManager,
+    { publishAt }: ChangeRequestEntity,
+    { index, projectId, key, schemaId, patch }: RequestItemEntity,
+  ): Promise<string | undefined> {
+    if (!patch) return undefined;
+    const current = this.consensus.state.of(configs).get(projectId, key);
+    if (!current || (await transaction.query<unknown[]>(deletionSql, [projectId, key, index])).length > 0)
+      return `${key} was deleted after this change request was written. ${updateHint}`;
+    if (current.schemaId !== schemaId) return `${key} has another schema now. ${updateHint}`;
+    // One write at a time, because the contents can be large.
+    for (let offset = 0; publishAt !== null; offset++) {
+      const [write] = await transaction.query<{ before: string; after: string }[]>(emergencyWritesSql, [
+        projectId,
+        key,
+        index,
+        offset,
+      ]);
+      if (!write) break;
+      const [path] = await this.worker.run('findOverlaps', { ...write, patches: [patch] });
+      if (typeof path === 'string')
+        return `${key}: ${path || 'The content'} was changed in an emergency. ${updateHint}`;
+    }
+    return undefined;
+  }
+}
+
+export const isLate = ({ publishAt }: ChangeRequestEntity, now: number): boolean =>
+  publishAt !== null && now - Date.parse(publishAt) > maxPublishDelayMs;

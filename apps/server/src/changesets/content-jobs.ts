@@ -1,0 +1,17 @@
+import { planExpiry, planUndo } from '../undo/core/undo-planner';
+import { findOverlaps, patchContent } from './patch-content';
+
+/** The pure computations on contents that `ContentWorker` runs. */
+const jobs = { findOverlaps, patchContent, planExpiry, planUndo };
+
+export type JobName = keyof typeof jobs;
+export type JobInput<Name extends JobName> = Parameters<(typeof jobs)[Name]>[0];
+export type JobResult<Name extends JobName> = ReturnType<(typeof jobs)[Name]>;
+
+export interface ContentJob<Name extends JobName = JobName> {
+  readonly name: Name;
+  readonly input: JobInput<Name>;
+}
+
+export const runJob = <Name extends JobName>({ name, input }: ContentJob<Name>): JobResult<Name> =>
+  jobs[name](input as never) as JobResult<Name>;

@@ -1,0 +1,133 @@
+// Applies JSON Patches to stored contents. The functions are pure, and run on a worker thread if the input is large.
+import { hash } from 'node:crypto';
+import {
+  applyPatch,
+  isJsonArray,
+  isJsonObject,
+  jsonText,
+  maxQuotedLength,
+  parseStored,
+  PatchMismatch,
+  shorten,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
+import type { JsonValue, MaybeJson, PatchStep } from '@config-guardian/values';
+import type { InputError } from '../common/problems/rejected';
+
+export const maxPatchOperations = 1_000;
+
+export interface PatchInput {
+  /** Canonical JSON. */
+  readonly content: string;
+  /** The patch as JSON text, not yet validated. */
+  readonly patch: string;
+  readonly maxDepth: number;
+  /** Set for a change request. `expected` holds the guards that were recorded when it was opened. */
+  readonly guards?: { readonly isScheduled: boolean; readonly expected?: string };
+}
+
+export type PatchResult =
+  | { readonly content: string; readonly writtenPaths: readonly string[]; readonly guards: string }
+  | { readonly code: 'validation-failed' | 'version-conflict' | 'value-not-representable'; readonly error: InputError };
+
+export function patchContent({ content, patch, maxDepth, guards: guarding }: PatchInput): PatchResult {
+  const parsed = parseStored(patch);
+  const error = findPatchError(parsed);
+  if (error) return { code: 'validation-failed', error };
+  const steps = parsed as unknown as readonly PatchStep[];
+  const expected = guarding?.expected === undefined ? undefined : (JSON.parse(guarding.expected) as readonly string[]);
+  const guards: string[] = [];
+  const checkGuard = (document: JsonValue, step: PatchStep): void => {
+    const position = guards.push(guardOf(document, step, guarding?.isScheduled ?? false)) - 1;
+    if (expected && expected[position] !== guards[position])
+      throw new PatchMismatch(position, 'has changed since the change request was opened');
+  };
+  try {
+    const { document, writtenPaths } = applyPatch(parseStored(content), steps, guarding && checkGuard);
+    if (!isDeeperThan(document, maxDepth))
+      return { content: jsonText(document), writtenPaths, guards: JSON.stringify(guards) };
+    const message = `would nest the content more than ${maxDepth} levels deep`;
+    return { code: 'value-not-representable', error: { pointer: '/patch', message } };
+  } catch (mismatch) {
+    if (!(mismatch instanceof PatchMismatch)) throw mismatch;
+    const path = shorten(steps[mismatch.position]?.path || 'The content', maxQuotedLength);
+    return {
+      code: 'version-conflict',
+      error: { pointer: `/patch/${mismatch.position}/path`, message: `${path} ${mismatch.reason}` },
+    };
+  }
+}
+
+function findPatchError(patch: JsonValue): InputError | undefined {
+  if (!isJsonArray(patch) || patch.length === 0 || patch.length > maxPatchOperations)
+    return { pointer: '/patch', message: `must be a list of 1 to ${maxPatchOperations} JSON Patch operations` };
+  for (const [position, step] of patch.entries()) {
+    const errorAt = (field: string, message: string): InputError => ({
+      pointer: `/patch/${position}${field}`,
+      message,
+    });
+    if (!isJsonObject(step)) return errorAt('', 'must be an object with op and path');
+    const { op, path } = step;
+    if (op !== 'add' && op !== 'replace' && op !== 'remove' && op !== 'test')
+      return errorAt('/op', 'must be add, replace, remove or test');
+    if (typeof path !== 'string' || !tokensOf(path))
+      return errorAt('/path', 'must be a JSON Pointer such as /limits/max');
+    if (op !== 'remove' && !Object.hasOwn(step, 'value')) return errorAt('/value', `is required for ${op}`);
+    if (op === 'remove' && path === '') return errorAt('/path', 'must not be empty; delete the config instead');
+  }
+  return undefined;
+}
+
+const isContainer = (value: MaybeJson): value is Extract<JsonValue, object> =>
+  isJsonArray(value) || isJsonObject(value);
+
+const isDeeperThan = (value: JsonValue, depth: number): boolean =>
+  isContainer(value) &&
+  (depth === 0 || Object.values(value).some((child: JsonValue) => isDeeperThan(child, depth - 1)));
+
+/**
+ * Describes what an operation must find for an approval to hold. A list position is guarded by its whole entry, because
+ * entries move. A scheduled change replaces any scalar, so that several schedules can follow each other.
+ */
+function guardOf(document: JsonValue, { op, path }: PatchStep, isScheduled: boolean): string {
+  if (op === 'test') return '';
+  let value: MaybeJson = document;
+  for (const token of tokensOf(path) ?? []) {
+    if (isJsonArray(value)) return token === '-' ? 'list' : fingerprint(valueAt(value, [token]));
+    value = value === undefined ? undefined : valueAt(value, [token]);
+  }
+  return isScheduled && !isContainer(value) ? 'scalar' : fingerprint(value);
+}
+
+const fingerprint = (value: MaybeJson): string =>
+  value === undefined ? 'missing' : hash('sha256', sortedText(value), 'base64url');
+
+function sortedText(value: JsonValue): string {
+  if (isJsonArray(value)) return `[${value.map(sortedText).join()}]`;
+  if (!isJsonObject(value)) return jsonText(value);
+  const fields = Object.keys(value)
+    .sort()
+    .map((name) => `${JSON.stringify(name)}:${sortedText(value[name] ?? null)}`);
+  return `{${fields.join()}}`;
+}
+
+export interface OverlapInput {
+  /** The contents before and after a write. */
+  readonly before: string;
+  readonly after: string;
+  /** Valid patches as JSON text. */
+  readonly patches: readonly string[];
+}
+
+/** Returns for each patch the first path whose guarded value the write changes, or null. */
+export function findOverlaps({ before, after, patches }: OverlapInput): readonly (string | null)[] {
+  const documents = [parseStored(before), parseStored(after)] as const;
+  return patches.map((patch) => {
+    const step = (parseStored(patch) as unknown as readonly PatchStep[]).find(({ path }) => {
+      const [one, other] = documents.map((document) => guardOf(document, { op: 'remove', path }, false));
+      return one !== other;
+    });
+    return step ? shorten(step.path, maxQuotedLength) : null;
+  });
+}

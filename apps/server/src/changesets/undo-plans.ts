@@ -1,0 +1,291 @@
+import { Injectable } from '@nestjs/common';
+import { isDeepStrictEqual } from 'node:util';
+import { jsonText } from '@config-guardian/values';
+import { changeRequests, temporaryChanges, temporaryValues } from '../change-requests/core/change-request.table';
+import { TakeoverEntity } from '../change-requests/core/temporary-values.entity';
+import type { TemporaryValuesEntity } from '../change-requests/core/temporary-values.entity';
+import { valueChanges } from '../change-requests/core/temporary-values.rules';
+import type { RequestContext } from '../common/http/request-context';
+import { reject } from '../common/problems/rejected';
+import { TimeSlicer } from '../common/time-slicer';
+import type { ConfigName } from '../configs/change-validator';
+import { ConfigRevisionEntity } from '../configs/config-revision.entity';
+import { ConfigVersions } from '../configs/config-versions';
+import { ConsensusService } from '../consensus/consensus.service';
+import { History } from '../consensus/history';
+import { environmentOf } from '../projects/environment.rules';
+import { projects } from '../projects/projects.table';
+import type { BaseContents, ConfigState, LeftAlone } from '../undo/core/undo-planner';
+import type { ChangeInput } from './change-input';
+import { changeToState, currentStateOf, isSameState } from './change-to-state';
+import type { VersionedConfigState } from './change-to-state';
+import { ChangesetHistory } from './changeset-history';
+import type { ItemWithRevisions } from './changeset-history';
+import type { UndoneChange } from './changeset-payload';
+import { isUnchangedSince } from './changeset.rules';
+import { ContentWorker } from './content-worker';
+import { tryEach } from './item-errors';
+import { projectsVisibleTo } from './visible-projects';
+
+/** A past change with its revisions. */
+export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
+  readonly items: readonly ItemWithRevisions[];
+}
+
+export interface UndoPlan {
+  readonly undo: UndoneChange;
+  readonly items: readonly ChangeInput[];
+  readonly leftAlone: readonly (ConfigName & LeftAlone)[];
+}
+
+/** A single-config change is identified by its audit record. A changeset has its own row. */
+const changeByIndexSql = `SELECT changesets.id AS "changesetId", records.project_id AS "projectId", records.subject_id AS key,
+    records.version_after AS version
+  FROM audit_records AS records LEFT JOIN changesets USING (index)
+  WHERE index = $1 AND outcome = 'applied' AND (changesets.id IS NOT NULL OR subject_type = 'config')`;
+const changeNotFoundMessage = 'No config change has this index, or you do not have access to its projects.';
+
+interface ChangeRow {
+  readonly changesetId: string | null;
+  readonly projectId: string | null;
+  readonly key: string;
+  readonly version: number | null;
+}
+
+type TimedContext = Pick<RequestContext, 'deadline'>;
+
+/** Loads what the undo planner needs, and turns its results into items. */
+@Injectable()
+export class UndoPlans {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly changesets: ChangesetHistory,
+    private readonly versions: ConfigVersions,
+    private readonly worker: ContentWorker,
+  ) {}
+
+  /** Loads a change by its log index or changeset ID. Items in deleted projects are left out. */
+  async load(reference: number | string, context: RequestContext): Promise<PastChange> {
+    if (typeof reference === 'string') return this.#loadChangeset(reference, context);
+    const { appliedIndex, state } = this.consensus;
+    const [row] = await this.history.at(appliedIndex, context.deadline, (transaction) =>
+      transaction.query<ChangeRow[]>(changeByIndexSql, [reference]),
+    );
+    if (row && row.changesetId !== null) return this.#loadChangeset(row.changesetId, context);
+    const { projectId = null, key = '', version = null } = row ?? {};
+    if (projectId === null || version === null) return reject('changeset-not-found', changeNotFoundMessage);
+    const isVisible = projectsVisibleTo(state, context)?.has(projectId) ?? true;
+    if (!isVisible || !state.of(projects).get(projectId)) reject('changeset-not-found', changeNotFoundMessage);
+    return { index: reference, changesetId: null, items: [await this.#loadItem({ projectId, key }, version, context)] };
+  }
+
+  /** Plans the undo of a change. Values that were written later stay as they are. */
+  async plan({ items: changed, ...change }: PastChange, context: TimedContext): Promise<UndoPlan> {
+    const takeovers = await this.#loadTakeovers(change.index, context);
+    const items: ChangeInput[] = [];
+    const leftAlone: (ConfigName & LeftAlone)[] = [];
+    const slicer = new TimeSlicer();
+    for (const item of changed) {
+      if (item.version === item.previousVersion) continue;
+      const planned = await this.#planItem(change, item, currentStateOf(this.consensus.state, item), takeovers);
+      if (planned.isNeeded) items.push(planned.change);
+      for (const part of planned.leftAlone) leftAlone.push({ projectId: item.projectId, key: item.key, ...part });
+      await slicer.next();
+    }
+    return { undo: { ...change, isComplete: leftAlone.length === 0 }, items, leftAlone };
+  }
+
+  /** Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. */
+  async planRevert({ items: changed, ...change }: PastChange, context: TimedContext): Promise<UndoPlan> {
+    const takeovers = await this.#loadTakeovers(change.index, context);
+    const items: ChangeInput[] = [];
+    const slicer = new TimeSlicer();
+    for (const item of changed) {
+      const { projectId, key, operation, version, previousVersion, before } = item;
+      const { change: inverse } = await this.#planItem(change, item, { ...stateAfter(item), version }, takeovers);
+      const isRollback =
+        operation === 'rollback' && 'content' in inverse && jsonText(inverse.content) === before?.content;
+      items.push(
+        isRollback && previousVersion !== null
+          ? {
+              projectId,
+              key,
+              operation,
+              targetVersion: previousVersion,
+              expectedVersion: version,
+              planned: inverse.planned,
+            }
+          : inverse,
+      );
+      await slicer.next();
+    }
+    return { undo: { ...change, isComplete: true }, items, leftAlone: [] };
+  }
+
+  /**
+   * Checks that each item equals the planned one, and adds the planner's fields to it. Otherwise any editor could cancel
+   * an expiry or bypass approval by calling a change an undo.
+   */
+  async verify(
+    reference: number | string,
+    items: readonly ChangeInput[],
+    context: RequestContext,
+  ): Promise<Pick<UndoPlan, 'undo' | 'items'>> {
+    this.consensus.requireSupported(valueChanges);
+    const plan = await this.plan(await this.load(reference, context), context);
+    const verified: ChangeInput[] = [];
+    tryEach(items, (item) => {
+      const planned = plan.items.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
+      if (!planned || !this.#isSameChange(item, planned))
+        return reject(
+          'version-conflict',
+          `${item.key} is not what undoing this change requires now. Preview the undo again, and send its items unchanged.`,
+        );
+      verified.push({
+        ...item,
+        expectedVersion: item.expectedVersion ?? planned.expectedVersion ?? 0,
+        planned: planned.planned,
+      });
+    });
+    return {
+      undo: { ...plan.undo, isComplete: plan.undo.isComplete && items.length === plan.items.length },
+      items: verified,
+    };
+  }
+
+  /**
+   * Plans the expiry of the values that a temporary change owns in one config. With `only`, it restores just the values
+   * at these positions, and the change keeps the others.
+   */
+  async planExpiry(
+    owned: TemporaryValuesEntity,
+    only?: readonly number[],
+  ): Promise<{ readonly change: ChangeInput; readonly valueCount: number }> {
+    const { state } = this.consensus;
+    const current = currentStateOf(state, owned);
+    const base =
+      current.baseVersion === owned.promotedVersion
+        ? undefined
+        : await this.#loadBase(owned, owned.baseVersion, current);
+    const { target, valueCount } = await this.worker.run('planExpiry', { owned, current, base, only });
+    const planned = {
+      releases: owned.requestId,
+      ...(isUnchangedSince(state, owned, owned.version) && { isExactUndo: true }),
+    };
+    return { change: { ...changeToState(owned, current, target), ...(!only && { planned }) }, valueCount };
+  }
+
+  async #planItem(
+    { changesetId }: Omit<PastChange, 'items'>,
+    item: ItemWithRevisions,
+    current: VersionedConfigState,
+    allTakeovers: readonly TakeoverEntity[],
+  ) {
+    const { state, now } = this.consensus;
+    const { projectId, key } = item;
+    const { content = null, schemaId = null } = item.before ?? {};
+    const [before, after] = [{ content, schemaId, baseVersion: item.baseBefore }, stateAfter(item)];
+    const takeovers = allTakeovers.filter((row) => row.projectId === projectId && row.key === key);
+    const isRunning = ({ requestId }: TakeoverEntity): boolean =>
+      Date.parse(state.of(changeRequests).get(requestId)?.until ?? '') > now;
+    const running = takeovers.filter(isRunning).map(({ requestId, inverse, schemaId, baseVersion }) => ({
+      taken: { requestId, inverse, schemaId, baseVersion },
+      owned: state.of(temporaryValues).get(projectId, key, requestId),
+    }));
+    const overdue = takeovers.filter((row) => !isRunning(row));
+    const ownsValues = changesetId !== null && state.of(temporaryValues).get(projectId, key, changesetId) !== undefined;
+    const holdsConfig =
+      changesetId !== null && state.of(temporaryChanges).get(projectId, key)?.requestId === changesetId;
+    const isExactUndo = isUnchangedSince(state, item, item.version);
+    // Undoing a promotion brings back the old base's values on purpose.
+    const base =
+      before.baseVersion === after.baseVersion ? await this.#loadBase(item, before.baseVersion, current) : undefined;
+    const { target, leftAlone, restores } = await this.worker.run('planUndo', {
+      before,
+      after,
+      current,
+      base,
+      overdue,
+      running,
+    });
+    const releasesValues = ownsValues && leftAlone.length === 0;
+    const planned = {
+      ...(isExactUndo && { isExactUndo }),
+      ...((releasesValues || holdsConfig) && { releases: changesetId }),
+      ...(restores.length > 0 && { restores }),
+    };
+    const isNeeded =
+      !isSameState(current, target) ||
+      (target.content !== null && releasesValues) ||
+      (target.content !== null && restores.length > 0);
+    return { change: { ...changeToState(item, current, target), planned }, isNeeded, leftAlone };
+  }
+
+  /** Returns undefined unless the config's base version has changed from `oldVersion`. */
+  async #loadBase(
+    { projectId, key }: ConfigName,
+    oldVersion: number | null,
+    { baseVersion }: ConfigState,
+  ): Promise<BaseContents | undefined> {
+    const parentId = environmentOf(this.consensus.state, projectId)?.parentId;
+    if (parentId === undefined || baseVersion === oldVersion) return undefined;
+    const references = [oldVersion, baseVersion].map((version) => ({ projectId: parentId, key, version }));
+    const lookUp = await this.versions.readAll(references);
+    const [old = null, current = null] = references.map((reference) => lookUp(reference)?.content);
+    return { old, current };
+  }
+
+  #isSameChange(item: ChangeInput, planned: ChangeInput): boolean {
+    const current = currentStateOf(this.consensus.state, planned);
+    const [one, other] = [item, planned].map((change) => ({
+      operation: change.operation,
+      content: 'content' in change ? jsonText(change.content) : null,
+      schemaId: ('schemaId' in change ? change.schemaId : undefined) ?? current.schemaId,
+      baseVersion: change.baseVersion === undefined ? current.baseVersion : change.baseVersion,
+    }));
+    return isDeepStrictEqual(one, other);
+  }
+
+  #loadTakeovers(index: number, { deadline }: TimedContext): Promise<readonly TakeoverEntity[]> {
+    return this.history.at(index, deadline, (transaction) =>
+      transaction.find(TakeoverEntity, { where: { index }, order: { requestId: 'ASC' } }),
+    );
+  }
+
+  async #loadChangeset(id: string, context: RequestContext): Promise<PastChange> {
+    const { state } = this.consensus;
+    const { index, items, isPartial } = await this.changesets.find(id, context);
+    const exists = ({ projectId }: ConfigName): boolean => state.of(projects).get(projectId) !== undefined;
+    const existing = items.filter(exists);
+    if (
+      isPartial &&
+      (await this.changesets.findUnfiltered(id, context.deadline)).items.filter(exists).length > existing.length
+    )
+      reject('forbidden', 'This change also affects projects that you do not have access to.');
+    return { index, changesetId: id, items: existing };
+  }
+
+  async #loadItem(
+    { projectId, key }: ConfigName,
+    version: number,
+    { deadline }: TimedContext,
+  ): Promise<ItemWithRevisions> {
+    const [after, previous] = await this.history.at(this.consensus.appliedIndex, deadline, async (transaction) => {
+      const revisions = transaction.getRepository(ConfigRevisionEntity);
+      return [
+        await revisions.findOneByOrFail({ projectId, key, version }),
+        await revisions.findOneBy({ projectId, key, version: version - 1 }),
+      ] as const;
+    });
+    const before = previous?.operation === 'delete' ? null : previous;
+    const baseBefore = previous?.baseVersion ?? null;
+    const { operation } = after;
+    return { projectId, key, operation, version, previousVersion: before?.version ?? null, before, after, baseBefore };
+  }
+}
+
+function stateAfter({ after }: ItemWithRevisions): ConfigState {
+  const { content = null, schemaId = null, baseVersion = null } = after ?? {};
+  return { content, schemaId: content === null ? null : schemaId, baseVersion };
+}

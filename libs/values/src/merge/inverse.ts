@@ -1,0 +1,338 @@
+import { alignItems } from '../diff/item-alignment';
+import { StructuralIds } from '../diff/structural-ids';
+import { isSameJsonValue } from '../json/json-equality';
+import { appendToken, tokensOf } from '../json/json-pointer';
+import { getOwnField, isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
+import type { JsonValue } from '../json/json-value';
+import { referencedSecretName } from '../json/secret-references';
+import { mergeDocuments } from './merge-documents';
+import type { MaybeJson } from './merge-documents';
+
+/**
+ * The edits that turn a document back into an earlier one. It is a tree rather than a list of paths, so it is never
+ * much larger than the two documents. A leaf holds the earlier value, or none if the value did not exist. `position` is
+ * where a removed field was in its object.
+ *
+ * The state machine stores inverses and rebases them, so released behavior of this file must not change.
+ */
+export type Inverse =
+  | { readonly fields: { readonly [name: string]: Inverse } }
+  | { readonly value?: JsonValue; readonly position?: number };
+
+const isSame = (a: MaybeJson, b: MaybeJson): boolean =>
+  a === undefined || b === undefined ? a === b : isSameJsonValue(a, b);
+
+const fieldOf = (value: MaybeJson, name: string): MaybeJson =>
+  isJsonObject(value) ? getOwnField(value, name) : undefined;
+
+/** Returns undefined if there are no entries. */
+function toFields(entries: readonly (readonly [string, Inverse | undefined])[]): Inverse | undefined {
+  const fields: Record<string, Inverse> = {};
+  for (const [name, inverse] of entries) if (inverse) setOwnField(fields, name, inverse);
+  return Object.keys(fields).length > 0 ? { fields } : undefined;
+}
+
+/** Returns the inverse that turns `changed` into `original`, or undefined if they are equal. */
+export function inverseOf(original: MaybeJson, changed: MaybeJson): Inverse | undefined {
+  const isReference = [original, changed].some((value) => referencedSecretName(value) !== undefined);
+  if (!isJsonObject(original) || !isJsonObject(changed) || isReference)
+    return isSame(original, changed) ? undefined : original === undefined ? {} : { value: original };
+  return toFields([
+    ...Object.entries(original).map(
+      ([name, value], position) =>
+        [name, Object.hasOwn(changed, name) ? inverseOf(value, changed[name]) : { value, position }] as const,
+    ),
+    ...Object.keys(changed).flatMap((name) => (Object.hasOwn(original, name) ? [] : [[name, {}] as const])),
+  ]);
+}
+
+export function applyInverse(inverse: Inverse | undefined, current: MaybeJson): MaybeJson {
+  if (!inverse) return current;
+  if (!('fields' in inverse)) return inverse.value;
+  const object = isJsonObject(current) ? current : {};
+  const positionOf = (name: string): number => (inverse.fields[name] as { position?: number }).position ?? Infinity;
+  const removedNames = Object.keys(inverse.fields)
+    .filter((name) => !Object.hasOwn(object, name))
+    .sort((a, b) => positionOf(b) - positionOf(a) || 0);
+  const restored: Record<string, JsonValue> = {};
+  let count = 0;
+  const restore = (name: string): void => {
+    const fieldInverse = Object.hasOwn(inverse.fields, name) ? inverse.fields[name] : undefined;
+    const value = applyInverse(fieldInverse, getOwnField(object, name));
+    if (value === undefined) return;
+    setOwnField(restored, name, value);
+    count += 1;
+  };
+  for (const name of Object.keys(object)) {
+    while (removedNames.length > 0 && positionOf(removedNames.at(-1) ?? '') <= count) restore(removedNames.pop() ?? '');
+    restore(name);
+  }
+  for (const name of removedNames.reverse()) restore(name);
+  return restored;
+}
+
+/** Applies several inverses of the same document. Where they overlap, the first one wins. */
+export const applyInverses = (inverses: readonly (Inverse | undefined)[], current: MaybeJson): MaybeJson =>
+  inverses.reduce<MaybeJson>(
+    (restored, inverse) => applyInverse(rebaseInverse(inverse, current, restored).remaining, restored),
+    current,
+  );
+
+/** Yields the JSON Pointer of each value that the inverse restores, and an inverse that restores only this value. */
+export function* leavesOf(inverse: Inverse | undefined, pointer = ''): Generator<readonly [string, Inverse]> {
+  if (!inverse) return;
+  if (!('fields' in inverse)) return yield [pointer, inverse];
+  for (const [name, field] of Object.entries(inverse.fields))
+    for (const [leafPointer, leaf] of leavesOf(field, appendToken(pointer, name)))
+      yield [leafPointer, { fields: { [name]: leaf } }];
+}
+
+/**
+ * Updates an environment's inverse after a promotion: an earlier value that came from `oldBase` is replaced by its
+ * counterpart in `newBase`. Otherwise restoring it would create an override.
+ */
+export function followBase(inverse: Inverse, oldBase: MaybeJson, newBase: MaybeJson): Inverse {
+  if ('fields' in inverse) {
+    const entries = Object.entries(inverse.fields).map(
+      ([name, field]) => [name, followBase(field, fieldOf(oldBase, name), fieldOf(newBase, name))] as const,
+    );
+    return toFields(entries) ?? inverse;
+  }
+  const { content } = mergeDocuments(oldBase, newBase, inverse.value);
+  return content === undefined ? {} : { ...inverse, value: content };
+}
+
+interface SplitInverse {
+  /** The part that still applies after the write. */
+  readonly remaining?: Inverse;
+  /** The part whose values the write replaced. It applies to the document before the write. */
+  readonly overwritten?: Inverse;
+}
+
+export interface RebasedInverse extends SplitInverse {
+  /** The paths that the write replaced with something other than their earlier value. */
+  readonly conflicts: readonly string[];
+}
+
+/**
+ * Carries an inverse of `before` across a later write. The write overwrites the values that it changes, and also those
+ * at `writtenPaths` in `after`, even if they are unchanged. Lists are followed entry by entry where that is unambiguous.
+ */
+export function rebaseInverse(
+  inverse: Inverse | undefined,
+  before: MaybeJson,
+  after: MaybeJson,
+  writtenPaths: readonly string[] = [],
+): RebasedInverse {
+  const rebase = new Rebase();
+  const written = writtenPaths.map((path) => tokensOf(path) ?? []);
+  return {
+    ...(inverse && rebase.split(inverse, { before, after, written, pointer: '' })),
+    conflicts: rebase.conflicts,
+  };
+}
+
+/** The effect of a write on one value. `written` holds the explicitly written paths, relative to that value. */
+interface Write<Value = MaybeJson> {
+  readonly before: Value;
+  readonly after: Value;
+  readonly written: readonly (readonly string[])[];
+  readonly pointer: string;
+}
+
+const writtenBelow = ({ written }: Write, token: string | number): Write['written'] =>
+  written.flatMap((path) => (path.length === 0 || path[0] === String(token) ? [path.slice(1)] : []));
+
+/** The entries `start` to `end` of one list correspond to `otherStart` to `otherEnd` of another. Ends are exclusive. */
+interface Hunk {
+  start: number;
+  end: number;
+  otherStart: number;
+  otherEnd: number;
+}
+
+type List = readonly JsonValue[];
+
+class Rebase {
+  readonly conflicts: string[] = [];
+  readonly #ids = new StructuralIds();
+  /** The number of table cells left for aligning lists, which bounds the time of the whole rebase. */
+  #alignmentBudget = 250_000;
+
+  split(inverse: Inverse, write: Write): SplitInverse {
+    const { before, after, written, pointer } = write;
+    if ('fields' in inverse && isJsonObject(after)) {
+      const parts = Object.entries(inverse.fields).map(([name, field]) => ({
+        name,
+        ...this.split(field, {
+          before: fieldOf(before, name),
+          after: fieldOf(after, name),
+          written: writtenBelow(write, name),
+          pointer: appendToken(pointer, name),
+        }),
+      }));
+      return {
+        remaining: toFields(parts.map(({ name, remaining }) => [name, remaining])),
+        overwritten: toFields(parts.map(({ name, overwritten }) => [name, overwritten])),
+      };
+    }
+    if (written.length === 0 && isSame(before, after)) return { remaining: inverse };
+    const original = applyInverse(inverse, before);
+    if (isSame(original, after)) return { overwritten: inverse };
+    const isList = isJsonArray(original) && isJsonArray(before) && isJsonArray(after);
+    const list = isList && written.every(({ length }) => length > 0) && this.#splitList(original, write as Write<List>);
+    if (list) return list;
+    this.conflicts.push(pointer);
+    return { overwritten: inverse };
+  }
+
+  /** Returns undefined if the inverse moves entries or edits duplicates, which cannot be told apart. */
+  #splitList(original: List, write: Write<List>): SplitInverse | undefined {
+    const { before, after, pointer } = write;
+    const [originalIds, beforeIds, afterIds] = [this.#idsOf(original), this.#idsOf(before), this.#idsOf(after)];
+    const [inOriginal, inBefore, inAfter] = [indexById(originalIds), indexById(beforeIds), indexById(afterIds)];
+    const edits = this.#hunksOf(beforeIds, originalIds).flatMap(toSingleEntries);
+    const isAmbiguous = (edit: Hunk): boolean =>
+      beforeIds.slice(edit.start, edit.end).some((id) => inBefore.get(id) === duplicate || inOriginal.has(id)) ||
+      (!isOneToOne(edit) && originalIds.slice(edit.otherStart, edit.otherEnd).some((id) => inBefore.has(id)));
+    if (edits.some(isAmbiguous)) return undefined;
+
+    const { indexesAfter, removed } = this.#trackEntries(beforeIds, afterIds);
+    // A moved entry is found by its value.
+    const locate = (index: number): number | undefined => {
+      const moved = inAfter.get(beforeIds[index] ?? duplicate) ?? duplicate;
+      return moved === duplicate ? indexesAfter[index] : moved;
+    };
+    const [remaining, overwritten] = [new ListEditor(after), new ListEditor(before)];
+    let [anchor, scanned, hasConflict] = [-1, 0, false];
+    for (const edit of edits) {
+      const { start, end } = edit;
+      for (; scanned < start; scanned++) anchor = indexesAfter[scanned] ?? anchor;
+      const entries = original.slice(edit.otherStart, edit.otherEnd);
+      const indexes = Array.from({ length: end - start }, (_, offset) => start + offset);
+      const indexAfter = locate(start);
+      if (isOneToOne(edit) && indexAfter !== undefined) {
+        const parts = this.split(inverseOf(entries[0], before[start]) ?? {}, {
+          before: before[start],
+          after: after[indexAfter],
+          written: writtenBelow(write, indexAfter),
+          pointer: appendToken(pointer, indexAfter),
+        });
+        remaining.set(indexAfter, applyInverse(parts.remaining, after[indexAfter]));
+        overwritten.set(start, applyInverse(parts.overwritten, before[start]));
+        continue;
+      }
+      const isUntouched = (index: number): boolean => {
+        const found = locate(index) ?? -1;
+        return afterIds[found] === beforeIds[index] && writtenBelow(write, found).length === 0;
+      };
+      const isPresent = entries.map((entry) => inAfter.has(this.#ids.idOf(entry)));
+      if (indexes.every(isUntouched) && !isPresent.includes(true)) {
+        for (const index of indexes) remaining.set(locate(index) ?? -1, undefined);
+        remaining.insertAfter(anchor, entries);
+      } else {
+        for (const index of indexes) overwritten.set(index, undefined);
+        overwritten.insertAfter(start - 1, entries);
+        const isGone = (index: number): boolean => removed.has(index) && locate(index) === undefined;
+        hasConflict ||= !indexes.every(isGone) || isPresent.includes(false);
+      }
+    }
+    if (hasConflict) this.conflicts.push(pointer);
+    return { remaining: inverseOf(remaining.result, after), overwritten: inverseOf(overwritten.result, before) };
+  }
+
+  /** Finds each entry's index after the write. An entry has none if it was removed, or edited next to an insertion. */
+  #trackEntries(beforeIds: readonly number[], afterIds: readonly number[]) {
+    const indexesAfter: (number | undefined)[] = [];
+    const removed = new Set<number>();
+    let shift = 0;
+    const keepUntil = (end: number): void => {
+      while (indexesAfter.length < end) indexesAfter.push(indexesAfter.length + shift);
+    };
+    for (const { start, end, otherStart, otherEnd } of this.#hunksOf(beforeIds, afterIds)) {
+      keepUntil(end - start === otherEnd - otherStart ? end : start);
+      while (indexesAfter.length < end) {
+        if (otherStart === otherEnd) removed.add(indexesAfter.length);
+        indexesAfter.push(undefined);
+      }
+      shift = otherEnd - end;
+    }
+    keepUntil(beforeIds.length);
+    return { indexesAfter, removed };
+  }
+
+  #idsOf(list: List): readonly number[] {
+    return list.map((entry) => this.#ids.idOf(entry));
+  }
+
+  #hunksOf(ids: readonly number[], otherIds: readonly number[]): readonly Hunk[] {
+    const { steps, work } = alignItems(ids, otherIds, Math.max(0, this.#alignmentBudget));
+    this.#alignmentBudget -= work;
+    const hunks: Hunk[] = [];
+    let [index, otherIndex] = [0, 0];
+    let hunk: Hunk | undefined;
+    for (const step of steps) {
+      const isKept = step === 'keep' || (step === 'change' && ids[index] === otherIds[otherIndex]);
+      if (isKept) hunk = undefined;
+      else if (!hunk) hunks.push((hunk = { start: index, end: index, otherStart: otherIndex, otherEnd: otherIndex }));
+      if (step !== 'add') index += 1;
+      if (step !== 'remove') otherIndex += 1;
+      if (hunk) [hunk.end, hunk.otherEnd] = [index, otherIndex];
+    }
+    return hunks;
+  }
+}
+
+const isOneToOne = ({ start, end, otherStart, otherEnd }: Hunk): boolean =>
+  end - start === 1 && otherEnd - otherStart === 1;
+
+/** Splits a hunk into one per entry, unless it replaces some entries by a different number of others. */
+function toSingleEntries(hunk: Hunk): readonly Hunk[] {
+  const [length, otherLength] = [hunk.end - hunk.start, hunk.otherEnd - hunk.otherStart];
+  if (length !== otherLength && length > 0 && otherLength > 0) return [hunk];
+  const [step, otherStep] = [Math.sign(length), Math.sign(otherLength)];
+  return Array.from({ length: Math.max(length, otherLength) }, (_, offset) => {
+    const [start, otherStart] = [hunk.start + offset * step, hunk.otherStart + offset * otherStep];
+    return { start, end: start + step, otherStart, otherEnd: otherStart + otherStep };
+  });
+}
+
+/** Stands for the index of a value that occurs more than once. */
+const duplicate = -1;
+
+function indexById(ids: readonly number[]): ReadonlyMap<number, number> {
+  const indexes = new Map<number, number>();
+  for (const [index, id] of ids.entries()) indexes.set(id, indexes.has(id) ? duplicate : index);
+  return indexes;
+}
+
+/** Edits a list by the indexes that its entries had at the start. */
+class ListEditor {
+  readonly #entries: MaybeJson[];
+  readonly #insertions = new Map<number, List[]>();
+
+  constructor(list: List) {
+    this.#entries = [...list];
+  }
+
+  /** Undefined removes the entry. */
+  set(index: number, entry: MaybeJson): void {
+    this.#entries[index] = entry;
+  }
+
+  /** The index -1 inserts at the start. */
+  insertAfter(index: number, entries: List): void {
+    const insertions = this.#insertions.get(index) ?? [];
+    insertions.push(entries);
+    this.#insertions.set(index, insertions);
+  }
+
+  get result(): List {
+    const insertedAfter = (index: number): List => this.#insertions.get(index)?.flat(1) ?? [];
+    const edited = this.#entries.flatMap((entry, index) => [
+      ...(entry === undefined ? [] : [entry]),
+      ...insertedAfter(index),
+    ]);
+    return [...insertedAfter(-1), ...edited];
+  }
+}
