@@ -5549,6 +5549,20 @@ paths:
             type: string
             enum:
               - me
+        - name: only
+          required: false
+          in: query
+          description: "Only return change requests that are not over: those that are not published yet, running temporary changes, failed expiries and unacknowledged emergency changes."
+          schema:
+            type: string
+            enum:
+              - active
+        - name: key
+          required: false
+          in: query
+          description: Only return active change requests that change this config of `projectId`.
+          schema:
+            type: string
       responses:
         "200":
           description: OK
@@ -7449,6 +7463,249 @@ paths:
       security:
         - bearer: []
       summary: Publish a change request
+      tags:
+        - Requests
+  /v1/requests/{requestId}/expire:
+    post:
+      description: "Restores the original of each value that the temporary change still owns. The rules of undo apply: in a protected project this needs no approval only within the undo window, and while it is the last change of its configs. Requires the same roles as making the changes directly."
+      operationId: expireRequest
+      parameters:
+        - name: requestId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The change request ID.
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ExpireRequestDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RequestWithChangesDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`request-not-found`: Change request not found. `project-not-found`: Project not found. `config-not-found`: Config not found. `schema-not-found`: Schema not found. `revision-not-found`: Revision not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-not-found
+                title: Change request not found
+                status: 404
+                detail: No change request has this ID, or you have no access to any project that it changes.
+                instance: /v1/...
+                code: request-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-changed
+                title: Change request was edited
+                status: 409
+                detail: The change request no longer matches the "hash" that you sent. An approval covers only the content you reviewed, so review the change request again.
+                instance: /v1/...
+                code: request-changed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "428":
+          description: "`version-required`: Precondition required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-required
+                title: Precondition required
+                status: 428
+                detail: "Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read."
+                instance: /v1/...
+                code: version-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Expire a temporary change now
       tags:
         - Requests
   /v1/requests/{requestId}/seen:
@@ -22440,7 +22697,7 @@ paths:
         - Changesets
   /v1/activity/{index}/undo:
     post:
-      description: Returns the changes that would undo this one, without applying them. Submit them as a changeset or a change request. Values that were modified later are left unchanged. Requires a role in an affected project.
+      description: Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a changeset or a change request. Values that were modified later stay as they are, and are listed in `leftAlone`. Requires a role in an affected project.
       operationId: proposeUndo
       parameters:
         - name: index
@@ -22490,7 +22747,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/ProposedChangesDto"
+                $ref: "#/components/schemas/ProposedUndoDto"
         "400":
           description: "`validation-failed`: Validation failed."
           content:
@@ -25488,6 +25745,11 @@ components:
             - ended
             - withdrawn
           example: open
+          description: A temporary change is `published` while it owns a value, `ended` afterwards, and `failed` while its expiry cannot restore a value. In that last case `isLive` is true.
+        isLive:
+          type: boolean
+          example: false
+          description: Whether it is a temporary change that services still read values of.
         hash:
           type: string
           pattern: ^[0-9a-f]{64}$
@@ -25528,6 +25790,15 @@ components:
           type: string
           nullable: true
           example: Europe/Berlin
+        publishOnApproval:
+          type: boolean
+          example: false
+          description: Whether the last required approval also publishes the change request.
+        reverts:
+          type: integer
+          nullable: true
+          example: null
+          description: The log index of the change that it undoes.
         emergency:
           type: string
           nullable: true
@@ -25572,10 +25843,12 @@ components:
               - update
               - publish
               - seen
+              - expire
       required:
         - id
         - title
         - state
+        - isLive
         - hash
         - projectIds
         - authors
@@ -25584,6 +25857,8 @@ components:
         - publishAt
         - until
         - timeZone
+        - publishOnApproval
+        - reverts
         - emergency
         - problem
         - isBehind
@@ -25606,6 +25881,36 @@ components:
       required:
         - items
         - nextCursor
+    PatchOperationDto:
+      type: object
+      properties:
+        op:
+          type: string
+          enum:
+            - add
+            - replace
+            - remove
+            - test
+          example: replace
+        path:
+          type: string
+          example: /discount
+          description: A JSON Pointer into the stored content.
+        value:
+          example: 20
+          description: Required, except for `remove`.
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+      required:
+        - op
+        - path
     ChangesetItemRequestDto:
       type: object
       properties:
@@ -25624,6 +25929,7 @@ components:
             - update
             - rollback
             - delete
+            - patch
           example: update
         content:
           description: The new content. Required for `create` and `update`.
@@ -25639,6 +25945,13 @@ components:
             - type: string
             - type: number
             - type: boolean
+        patch:
+          minItems: 1
+          maxItems: 1000
+          description: A JSON Patch (RFC 6902). Required for `patch`. It is applied to the content that the config has when the change is published, so it needs no `expectedVersion`. It takes over any temporary values that it names.
+          type: array
+          items:
+            $ref: "#/components/schemas/PatchOperationDto"
         schemaId:
           type: string
           example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
@@ -25737,6 +26050,17 @@ components:
           maxLength: 200
           example: git main
           description: Identifies the origin, such as a Git branch. Any open change request of yours with the same source is withdrawn and replaced by this one.
+        reverts:
+          oneOf:
+            - type: integer
+              minimum: 1
+            - type: string
+          example: 42
+          description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
+        publishOnApproval:
+          type: boolean
+          default: false
+          description: Publishes the change request as soon as it has its approvals. Has no effect together with `publishAt`.
       required:
         - title
     NamedSchemaDto:
@@ -25865,6 +26189,13 @@ components:
             - type: string
             - type: number
             - type: boolean
+        patch:
+          minItems: 1
+          maxItems: 1000
+          description: Present if the item is a patch. Until it is published, `content` and `changes` show its effect on the current version.
+          type: array
+          items:
+            $ref: "#/components/schemas/PatchOperationDto"
         changes:
           description: The diff against `expectedVersion`.
           type: array
@@ -25931,6 +26262,27 @@ components:
         - actorId
         - actorName
         - note
+    SkippedConfigDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        until:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: When the next temporary value expires.
+        untilBy:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The change request that wrote that value.
+      required:
+        - key
+        - until
+        - untilBy
     RequestWithChangesDto:
       type: object
       properties:
@@ -25955,6 +26307,11 @@ components:
             - ended
             - withdrawn
           example: open
+          description: A temporary change is `published` while it owns a value, `ended` afterwards, and `failed` while its expiry cannot restore a value. In that last case `isLive` is true.
+        isLive:
+          type: boolean
+          example: false
+          description: Whether it is a temporary change that services still read values of.
         hash:
           type: string
           pattern: ^[0-9a-f]{64}$
@@ -25995,6 +26352,15 @@ components:
           type: string
           nullable: true
           example: Europe/Berlin
+        publishOnApproval:
+          type: boolean
+          example: false
+          description: Whether the last required approval also publishes the change request.
+        reverts:
+          type: integer
+          nullable: true
+          example: null
+          description: The log index of the change that it undoes.
         emergency:
           type: string
           nullable: true
@@ -26039,6 +26405,7 @@ components:
               - update
               - publish
               - seen
+              - expire
         note:
           type: string
           nullable: true
@@ -26058,10 +26425,16 @@ components:
           type: array
           items:
             type: string
+        skipped:
+          description: Configs that are not promoted, because they hold a temporary value in the source.
+          type: array
+          items:
+            $ref: "#/components/schemas/SkippedConfigDto"
       required:
         - id
         - title
         - state
+        - isLive
         - hash
         - projectIds
         - authors
@@ -26070,6 +26443,8 @@ components:
         - publishAt
         - until
         - timeZone
+        - publishOnApproval
+        - reverts
         - emergency
         - problem
         - isBehind
@@ -26136,6 +26511,17 @@ components:
           maxLength: 200
           example: git main
           description: Identifies the origin, such as a Git branch. Any open change request of yours with the same source is withdrawn and replaced by this one.
+        reverts:
+          oneOf:
+            - type: integer
+              minimum: 1
+            - type: string
+          example: 42
+          description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
+        publishOnApproval:
+          type: boolean
+          default: false
+          description: Publishes the change request as soon as it has its approvals. Has no effect together with `publishAt`.
       required:
         - title
     DecideRequestDto:
@@ -26167,6 +26553,20 @@ components:
           type: string
           pattern: ^[0-9a-f]{64}$
           description: If set, the request fails when the change request has been edited since you read this hash.
+    ExpireRequestDto:
+      type: object
+      properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
     ConfirmRequestDto:
       type: object
       properties:
@@ -26542,6 +26942,32 @@ components:
         - id
         - index
         - items
+    AffectedRequestDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        title:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: Move the database
+        publishAt:
+          type: string
+          format: date-time
+          nullable: true
+          example: 2026-01-31T09:00:00.000Z
+        pointer:
+          type: string
+          example: /discount
+          description: A path that both changes touch. Empty for the whole config.
+      required:
+        - id
+        - title
+        - publishAt
+        - pointer
     DryRunItemDto:
       type: object
       properties:
@@ -26600,7 +27026,13 @@ components:
           type: string
           format: date-time
           example: 2026-01-31T12:00:00.000Z
-          description: Promotions only. Present if the source value is a temporary change, and gives its expiry time. The promoted value does not expire.
+          deprecated: true
+          description: "Never present: promotions skip configs that hold a temporary value, and list them in `skipped`."
+        affectedRequests:
+          description: Open or scheduled change requests that touch a value which this item changes. At most 20.
+          type: array
+          items:
+            $ref: "#/components/schemas/AffectedRequestDto"
         errors:
           description: The reasons why the item cannot be applied. Empty if it is valid.
           type: array
@@ -26732,10 +27164,16 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/OverrideOfConfigDto"
+        skipped:
+          description: Configs that are not promoted, because they hold a temporary value in the source.
+          type: array
+          items:
+            $ref: "#/components/schemas/SkippedConfigDto"
       required:
         - changesets
         - kept
         - ended
+        - skipped
     OverrideDto:
       type: object
       properties:
@@ -26819,6 +27257,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangesetItemRequestDto"
+        reverts:
+          oneOf:
+            - type: integer
+              minimum: 1
+            - type: string
+          example: 42
+          description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
       required:
         - title
         - items
@@ -27883,35 +28328,6 @@ components:
         - createdBy
         - createdByName
         - note
-    PatchOperationDto:
-      type: object
-      properties:
-        op:
-          type: string
-          enum:
-            - add
-            - remove
-            - replace
-          example: replace
-        path:
-          type: string
-          description: A JSON Pointer into the content.
-          example: /port
-        value:
-          description: The new value. Omitted for `remove`.
-          example: 5433
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-      required:
-        - op
-        - path
     DiffDto:
       type: object
       properties:
@@ -29808,6 +30224,10 @@ components:
           type: boolean
           example: false
           description: Whether the change was undone, either by a revert or because the next version of each config restored its previous content.
+        isPartlyUndone:
+          type: boolean
+          example: false
+          description: Whether only some of its configs or values were undone.
         undo:
           nullable: true
           description: Details for undoing the change with `POST /v1/activity/{index}/undo`. Null if you cannot undo it or it is already undone.
@@ -29828,6 +30248,7 @@ components:
         - hasMore
         - revertedBy
         - isUndone
+        - isPartlyUndone
         - undo
     PageOfActivityDto:
       type: object
@@ -29843,6 +30264,67 @@ components:
       required:
         - items
         - nextCursor
+    LeftAloneDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          example: menu
+        pointer:
+          type: string
+          example: /discount
+          description: A JSON Pointer. Empty for the whole config, and for its schema.
+        reason:
+          type: string
+          enum:
+            - changed
+            - deleted
+            - schema-changed
+          example: changed
+          description: Whether a later write changed the value, deleted the config, or switched it to another schema.
+      required:
+        - projectId
+        - key
+        - pointer
+        - reason
+    ProposedUndoDto:
+      type: object
+      properties:
+        items:
+          maxItems: 200
+          description: The proposed changes. Send all or some of them as `items` to `POST /v1/changesets` or `POST /v1/requests`.
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangesetItemRequestDto"
+        preview:
+          maxItems: 200
+          description: The diff or errors of each item, in the same order as `items`.
+          type: array
+          items:
+            $ref: "#/components/schemas/DryRunItemDto"
+        hasMore:
+          type: boolean
+          example: false
+          description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
+        reverts:
+          type: integer
+          nullable: true
+          example: 42
+          description: Send this as `reverts` with the items. Null during an upgrade, while the cluster does not accept it.
+        leftAlone:
+          description: The parts of the change that stay. At most 20 per config.
+          type: array
+          items:
+            $ref: "#/components/schemas/LeftAloneDto"
+      required:
+        - items
+        - preview
+        - hasMore
+        - reverts
+        - leftAlone
     RestoreDto:
       type: object
       properties:
