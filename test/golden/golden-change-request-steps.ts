@@ -1,7 +1,13 @@
 import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
 import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
-import { editChangeRequest } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
-import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import {
+  editChangeRequestV2,
+  editChangeRequest,
+} from '../../apps/server/src/change-requests/commands/edit-change-request.command';
+import {
+  openChangeRequestV2,
+  openChangeRequest,
+} from '../../apps/server/src/change-requests/commands/open-change-request.command';
 import { rejectChangeRequest } from '../../apps/server/src/change-requests/commands/reject-change-request.command';
 import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
 import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
@@ -9,7 +15,12 @@ import { stopChangeRequest } from '../../apps/server/src/change-requests/command
 import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
 import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
 import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
-import { applyChangesetV2, expireChangesV3 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import {
+  applyChangeset,
+  expireChanges,
+  applyChangesetV2,
+  expireChangesV3,
+} from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
@@ -202,4 +213,64 @@ export const changeRequestSteps: readonly GoldenStep[] = [
   ...closingSteps,
   ...emergencySteps,
   ...scheduleSteps,
+];
+
+const patchOf = (key: string, content: string, expectedVersion: number) => ({
+  ...update(key, content, expectedVersion),
+  isPatch: true as const,
+});
+const offerUntil = '2029-01-01T00:00:00.000Z';
+const offerPatch = { patch: '[{"op":"replace","path":"/a","value":2}]', guards: '["scalar"]' };
+const offerItem = { ...patchOf('offer', '{"a":2,"list":["x","y"]}', 1), ...offerPatch };
+const offer = changeRequest('offer', offerItem, { until: offerUntil });
+const ownedAgain = [{ requestId: 'offer', inverse: '{"fields":{"a":{"value":1}}}', schemaId: null, baseVersion: null }];
+const edit = (id: string, item: object, overrides?: Partial<ApplyChangeset>) =>
+  changeset(id, [{ operation: 'update', ...item }], overrides);
+const valueExpiry = (id: string, items: readonly object[], failure: string | null) => ({
+  ...changeset(id, items),
+  ends: 'offer',
+  kept: [],
+  failure,
+  released: [],
+});
+
+/** Patches and the ownership of values, which need cluster version 4. */
+export const valueChangeSteps: readonly GoldenStep[] = [
+  step('offer-create', createConfig, { ...target('offer'), ...port, content: '{"a":1,"list":["x"]}' }, 'root'),
+  step('offer-open-late', openChangeRequestV2, { ...offer, until }, 'root'),
+  step('offer-open', openChangeRequestV2, { ...offer, publishOnApproval: true }, 'root'),
+  step('offer-edit-by-other', editChangeRequestV2, offer, 'ann'),
+  step('offer-edit', editChangeRequestV2, offer, 'root'),
+  step('offer-publish', applyChangeset, publication(offer), 'root'),
+  step('offer-stale-update', applyChangeset, edit('offer-stale', update('offer', '1', 1)), 'root'),
+  step('offer-add-entry', updateConfig, update('offer', '{"a":2,"list":["x","y","z"]}', 2), 'root'),
+  step(
+    'offer-take-over',
+    applyChangeset,
+    edit('offer-keep', { ...patchOf('offer', '{"a":2,"list":["x","y","z"]}', 3), writtenPaths: ['/a', '/list'] }),
+    'root',
+  ),
+  step(
+    'offer-undo-takeover',
+    applyChangeset,
+    edit(
+      'offer-undo',
+      { ...update('offer', '{"a":2,"list":["x","y","z"]}', 4), restores: ownedAgain },
+      { undo: { index: 1, changesetId: 'offer-keep', isComplete: false } },
+    ),
+    'root',
+  ),
+  step('offer-expire-early', expireChanges, valueExpiry('offer-early', [], null)),
+  step('offer-expiry-fails', expireChanges, valueExpiry('offer-failed', [], 'Could not restore offer.'), {
+    at: Date.parse(offerUntil),
+  }),
+  step(
+    'offer-expire',
+    expireChanges,
+    valueExpiry(
+      'offer-end',
+      [{ operation: 'update', ...update('offer', '{"a":1,"list":["x","y","z"]}', 5), releases: 'offer' }],
+      null,
+    ),
+  ),
 ];

@@ -28,7 +28,7 @@ import { hardDeleteUser } from '../../apps/server/src/users/commands/hard-delete
 import { resetPassword } from '../../apps/server/src/users/commands/reset-password.command';
 import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
 import { accountNameSteps, accountSteps } from './golden-account-steps';
-import { changeRequestSteps } from './golden-change-request-steps';
+import { changeRequestSteps, valueChangeSteps } from './golden-change-request-steps';
 import { chatEncryptionSteps, chatSteps } from './golden-chat-steps';
 import { clusterSteps } from './golden-cluster-steps';
 import { deletionSteps } from './golden-deletion-steps';
@@ -369,4 +369,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...schemaOwnerSteps,
   ...chatEncryptionSteps,
   ...suspensionSteps,
+  ...valueChangeSteps,
 ];

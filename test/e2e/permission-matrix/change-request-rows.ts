@@ -1,8 +1,8 @@
 import { unique } from '../../support/remote-world';
 import type { Session, TestProject } from '../../support/remote-world';
 import type { MatrixFixture } from './actors';
-import type { Call, Row } from './row';
 import { row } from './row';
+import type { Call, Row } from './row';
 import * as may from './rules';
 
 /** Creates a fixture lazily and only once, because a project can have only a few environments. */
@@ -50,6 +50,16 @@ async function aRequest(fixture: MatrixFixture, author?: Session): Promise<Call>
   return { parameters: { requestId: body.id }, body: { hash: body.hash } };
 }
 
+async function aTemporaryChange(fixture: MatrixFixture): Promise<Call> {
+  const input = {
+    ...(await aChange(fixture)),
+    publishAt: null,
+    until: new Date(Date.now() + 86_400_000).toISOString(),
+  };
+  const { body } = await fixture.world.asAdmin('post', '/v1/requests').send(input).expect(201);
+  return { parameters: { requestId: body.id } };
+}
+
 const aRequestToReview = async (fixture: MatrixFixture): Promise<Call> => aRequest(fixture, await anAuthor(fixture));
 
 async function anApprovedRequest(fixture: MatrixFixture): Promise<Call> {
@@ -92,6 +102,7 @@ export const changeRequestRowsForApiTokens: Readonly<Record<string, Row>> = {
   })),
   updateRequest: row(may.authorOfRequest, (fixture) => aRequest(fixture)),
   withdrawRequest: row(may.adminsOfRequest, async (fixture) => ({ ...(await aRequestToReview(fixture)), body: {} })),
+  expireRequest: row(may.editorsOfRequest, aTemporaryChange),
   publishRequest: row(may.adminsOfRequest, anApprovedRequest),
 };
 

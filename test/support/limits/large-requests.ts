@@ -96,6 +96,7 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   },
   revertChangeset: () => [{ body: '{"dryRun":true}' }],
   approveRequest: withHash,
+  expireRequest: () => [{ body: '{}' }],
   confirmEmergency: () => [{ body: '{}' }],
   updateRequest: withHash,
   publishRequest: withHash,

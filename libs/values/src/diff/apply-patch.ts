@@ -50,8 +50,9 @@ export function applyPatch(
     }
     const isInsertionOrRemoval = token !== undefined && isJsonArray(parent) && step.op !== 'replace';
     if (isInsertionOrRemoval) {
-      const index = token === '-' || token === String(parent.length) ? parent.length : Number(token);
-      if (current === undefined && index !== parent.length) fail('is not a position in the list');
+      const isEnd = token === '-' || token === String(parent.length);
+      if (current === undefined && !isEnd) fail('is not a position in the list');
+      const index = isEnd ? parent.length : Number(token);
       if (step.op === 'remove') (parent as JsonValue[]).splice(index, 1);
       else (parent as JsonValue[]).splice(index, 0, step.value);
       writtenPaths = writtenPaths.flatMap((path) => shiftPath(path, parentTokens, index, step.op === 'add' ? 1 : -1));

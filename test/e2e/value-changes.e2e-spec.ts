@@ -1,0 +1,327 @@
+import { LogClock } from '../../apps/server/src/consensus/log-clock';
+import { ChangeRequests } from '../support/change-requests';
+import { eventually } from '../support/eventually';
+import { expectProblem } from '../support/problem';
+import { replace, ValueChanges } from '../support/value-changes';
+import { aWorld, unique } from '../support/world';
+import type { Session, TestProject, TestSchema, World } from '../support/world';
+
+let world: World;
+let requests: ChangeRequests;
+let anySchema: TestSchema;
+let shop: TestProject;
+let menu: ValueChanges;
+
+/** The node's clock stands still, so that a busy machine cannot make a step late. */
+let nowMs = Date.now();
+const inMinutes = (minutes: number): string => new Date(nowMs + minutes * 60_000).toISOString();
+const skipMinutes = (minutes: number): void => void (nowMs += minutes * 60_000);
+
+const initial = { discount: 10, title: 'Menu', dishes: ['soup'] };
+
+beforeAll(async () => {
+  jest.spyOn(LogClock.prototype, 'now', 'get').mockImplementation(() => nowMs);
+  world = await aWorld({ ACCESS_TOKEN_TTL: '24h' });
+  anySchema = await world.aSchema({});
+  requests = new ChangeRequests(world, anySchema);
+});
+afterAll(() => world.close());
+beforeEach(async () => {
+  shop = await world.aProject();
+  menu = new ValueChanges(world, shop);
+  await menu.create(initial, anySchema.id);
+});
+
+const discount = (value: number) => [replace('/discount', value)];
+const addDish = (value: string) => [{ op: 'add', path: '/dishes/-', value }];
+
+async function anEnvironment(name: string): Promise<ValueChanges> {
+  const { body } = await world.asAdmin('post', `/v1/projects/${shop.id}/environments`).send({ name }).expect(201);
+  const environment = new ValueChanges(world, body);
+  await promote(environment);
+  return environment;
+}
+const promote = async ({ project }: ValueChanges) =>
+  (await world.asAdmin('post', `/v1/projects/${project.id}/promotions`).send({}).expect(200)).body;
+const overridesOf = async ({ path }: ValueChanges) =>
+  (await world.asAdmin('get', `${path}/overrides`).expect(200)).body;
+
+describe('a patch', () => {
+  it('loses no edit when 64 clients patch one config at once', async () => {
+    const names = Array.from({ length: 64 }, (_, index) => `field${index}`);
+    await Promise.all(names.map((name) => menu.patch([{ op: 'add', path: `/${name}`, value: 1 }]).expect(201)));
+    expect(await menu.content()).toEqual({ ...initial, ...Object.fromEntries(names.map((name) => [name, 1])) });
+  });
+
+  it.each([0, 100_000])('keeps every digit, in a body with %i more bytes', async (padding) => {
+    const patch = `[{"op":"replace","path":"/discount","value":9223372036854775807},{"op":"replace","path":"/title","value":"${'x'.repeat(padding)}"}]`;
+    const body = `{"title":"Edit","items":[{"projectId":"${shop.id}","key":"menu","operation":"patch","patch":${patch}}]}`;
+    const response = await world.asAdmin('post', '/v1/changesets').type('json').send(body).expect(201);
+    expect(response.body.items).toMatchObject([{ operation: 'update', version: 2 }]);
+    expect((await world.asAdmin('get', menu.path)).text).toContain('"discount":9223372036854775807');
+  });
+
+  it('names the path that does not fit, and the operation that is malformed', async () => {
+    expect(
+      expectProblem(await menu.patch([...discount(1), replace('/a/b', 1)]), 409, 'version-conflict').errors,
+    ).toEqual([{ pointer: '/items/0/patch/1/path', message: '/a/b does not exist' }]);
+    const moved = await menu.patch([{ op: 'move', from: '/title', path: '/name' }]);
+    expect(expectProblem(moved, 400, 'validation-failed').errors).toMatchObject([{ pointer: '/items/0/patch/0/op' }]);
+    expect(await menu.read()).toMatchObject({ version: 1 });
+  });
+});
+
+describe('scheduled patches', () => {
+  it('follow each other on one value, and survive edits of other values', async () => {
+    const last = await menu.open(discount(10), { publishAt: inMinutes(3) });
+    const first = await menu.open(discount(50), { publishAt: inMinutes(1) });
+    const title = [replace('/title', 'Lunch')];
+    expect((await menu.patch(title, { dryRun: true })).body.items[0].affectedRequests).toBeUndefined();
+    expect((await menu.patch(discount(20), { dryRun: true })).body.items[0].affectedRequests).toMatchObject([
+      { id: last, pointer: '/discount' },
+      { id: first },
+    ]);
+    await menu.patch(title).expect(201);
+    expect(await menu.request(first)).toMatchObject({
+      isBehind: false,
+      items: [{ content: { title: 'Lunch', discount: 50 } }],
+    });
+    skipMinutes(4);
+    await menu.waitForState(last, 'published');
+    expect(await menu.read()).toMatchObject({ version: 4, content: { discount: 10, title: 'Lunch' } });
+    expect((await menu.request(last)).items).toMatchObject([
+      { patch: discount(10), changes: [{ before: 50, after: 10 }] },
+    ]);
+  });
+
+  it('are stopped by an emergency write to their path, by a re-creation, and by a long delay', async () => {
+    const [stopped, unaffected, recreated] = [
+      await menu.open(discount(50), { publishAt: inMinutes(1) }),
+      await menu.open([replace('/title', 'Lunch')], { publishAt: inMinutes(1) }),
+      await menu.open([replace('/title', 'Dinner')], { publishAt: inMinutes(5) }),
+    ];
+    await requests.protect(shop).expect(200);
+    await menu.patch(discount(0), { emergency: 'Losing money.' }).expect(201);
+    await world.asAdmin('delete', `/v1/projects/${shop.id}/protection`).expect(204);
+    const { body: list } = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}&key=menu`).expect(200);
+    expect(list.items).toMatchObject([
+      { isBehind: false },
+      { isBehind: false },
+      { problem: expect.stringContaining('emergency') },
+    ]);
+    skipMinutes(2);
+    await menu.waitForState(stopped, 'failed');
+    await menu.waitForState(unaffected, 'published');
+
+    await world.asAdmin('delete', menu.path).expect(204);
+    await menu.create(initial, anySchema.id);
+    const late = await menu.open(discount(70), { publishAt: inMinutes(4) });
+    skipMinutes(3);
+    await menu.waitForState(recreated, 'failed');
+    skipMinutes(20);
+    await menu.waitForState(late, 'failed');
+    expectProblem(await requests.decide(late, 'publish', world.admin), 409, 'request-not-ready');
+    expect(await menu.content()).toEqual(initial);
+  });
+});
+
+describe('a temporary change', () => {
+  it('restores only what nobody has written since, even if the value is the same again', async () => {
+    const id = await menu.open([...discount(50), replace('/title', 'Sale'), ...addDish('cake')], {
+      until: inMinutes(1),
+    });
+    await menu.patch([...discount(30), ...addDish('tea')]).expect(201);
+    await menu.put({ discount: 50, title: 'Sale', dishes: ['soup', 'cake', 'tea'] });
+    skipMinutes(1);
+    await menu.waitForState(id, 'ended');
+    expect(await menu.content()).toEqual({ discount: 50, title: 'Menu', dishes: ['soup', 'tea'] });
+    expect((await menu.activity()).at(-2)).toMatchObject({ changesetId: id, isUndone: false, isPartlyUndone: true });
+  });
+
+  it('is extended by another one, which still returns to the original value', async () => {
+    const first = await menu.open(discount(50), { until: inMinutes(1) });
+    const other = await menu.open([replace('/title', 'Sale')], { until: inMinutes(2) });
+    const second = await menu.open(discount(50), { until: inMinutes(5) });
+    expect(await menu.request(first)).toMatchObject({ state: 'ended', isLive: false });
+    const { body: active } = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}&only=active`).expect(200);
+    expect(active.items).toMatchObject([{ id: second, isLive: true, actions: ['expire'] }, { id: other }]);
+    skipMinutes(2);
+    await menu.waitForState(other, 'ended');
+    expect(await menu.read()).toMatchObject({ content: { discount: 50, title: 'Menu' }, untilBy: second });
+    skipMinutes(3);
+    await menu.waitForState(second, 'ended');
+    expect(await menu.content()).toEqual(initial);
+  });
+
+  it('gets its value back when the takeover is undone, or the original if it is overdue', async () => {
+    const id = await menu.open(discount(50), { until: inMinutes(5) });
+    await menu.patch(discount(50)).expect(201);
+    expect((await menu.read()).until).toBeUndefined();
+    expect((await menu.undo(await menu.lastIndex())).status).toBe(201);
+    expect(await menu.read()).toMatchObject({ content: { discount: 50 }, untilBy: id });
+
+    await menu.patch(discount(30)).expect(201);
+    skipMinutes(6);
+    expect((await menu.undo(await menu.lastIndex())).status).toBe(201);
+    expect(await menu.content()).toEqual(initial);
+  });
+
+  it('leaves a config that was deleted and created again', async () => {
+    const item = { projectId: shop.id, key: 'new', operation: 'create', schemaId: anySchema.id, content: 1 } as const;
+    const { id } = (await requests.open(world.admin, [item], { until: inMinutes(1) }).expect(201)).body;
+    const created = new ValueChanges(world, shop, 'new');
+    await world.asAdmin('delete', created.path).expect(204);
+    await created.create(1, anySchema.id);
+    skipMinutes(1);
+    await eventually(async () => (await menu.request(id)).events.at(-1).type === 'ended');
+    expect(await created.content()).toBe(1);
+  });
+
+  it('restores a schema, and keeps a change of it when it is updated', async () => {
+    const other = await world.aSchema({ type: 'object' });
+    const item = {
+      projectId: shop.id,
+      key: 'menu',
+      operation: 'update',
+      schemaId: other.id,
+      content: initial,
+      expectedVersion: 1,
+    } as const;
+    const { id } = (
+      await requests.open(world.admin, [item], { publishAt: inMinutes(1), until: inMinutes(2) }).expect(201)
+    ).body;
+    await menu.patch(discount(20)).expect(201);
+    expect((await requests.decide(id, 'update', world.admin)).body.items).toMatchObject([{ schema: { id: other.id } }]);
+    skipMinutes(1);
+    await menu.waitForState(id, 'published');
+    skipMinutes(1);
+    await menu.waitForState(id, 'ended');
+    expect(await menu.read()).toMatchObject({ schemaId: anySchema.id, content: { discount: 20 } });
+  });
+
+  it('keeps the secret that it will restore', async () => {
+    const secret = `/v1/projects/${shop.id}/secrets/old`;
+    await world.asAdmin('put', secret).send({ value: 'x' });
+    await menu.patch([replace('/title', { $secret: 'old' })]).expect(201);
+    await menu.open([replace('/title', 'plain')], { until: inMinutes(60) });
+    expectProblem(await world.asAdmin('delete', secret), 409, 'secret-in-use');
+  });
+
+  it('restores what it can, and stays failed until the rest is settled', async () => {
+    const schema = await world.aSchema({
+      if: { properties: { strict: { const: true } } },
+      then: { properties: { a: { minimum: 2 } } },
+    });
+    const config = new ValueChanges(world, shop, unique('config'));
+    await config.create({ a: 1, b: 1, strict: false }, schema.id);
+    const id = await config.open([replace('/a', 2), replace('/b', 2)], { until: inMinutes(1) });
+    await config.patch([replace('/strict', true)]).expect(201);
+    skipMinutes(1);
+    await config.waitForState(id, 'failed');
+    expect(await config.request(id)).toMatchObject({
+      isLive: true,
+      problem: expect.stringMatching(/Could not restore .*\/a/),
+    });
+    expect(await config.content()).toEqual({ a: 2, b: 1, strict: true });
+    await config.patch([replace('/strict', false)]).expect(201);
+    skipMinutes(1);
+    await config.waitForState(id, 'ended');
+    expect(await config.content()).toEqual({ a: 1, b: 1, strict: false });
+  });
+
+  it('is not promoted, and returns to the value that was promoted in the meantime', async () => {
+    const production = await anEnvironment('production');
+    const inBase = await menu.open(discount(50), { until: inMinutes(60) });
+    expect(await promote(production)).toMatchObject({ changesets: [], skipped: [{ key: 'menu', untilBy: inBase }] });
+    expect((await menu.expire(inBase).expect(200)).body).toMatchObject({ state: 'ended' });
+
+    const id = await production.open(discount(50), { until: inMinutes(1) });
+    await menu.patch(discount(20)).expect(201);
+    await promote(production);
+    expect(await production.content()).toMatchObject({ discount: 50 });
+    skipMinutes(1);
+    await production.waitForState(id, 'ended');
+    expect(await production.content()).toMatchObject({ discount: 20 });
+    expect(await overridesOf(production)).toEqual([]);
+  });
+});
+
+describe('an undo', () => {
+  it('names what it leaves alone, and accepts only its own plan', async () => {
+    const creation = await menu.lastIndex();
+    await menu.patch([...discount(20), replace('/title', 'Lunch')]).expect(201);
+    const edit = await menu.lastIndex();
+    await menu.patch(discount(30)).expect(201);
+    expect(await menu.planUndo(creation)).toMatchObject({
+      items: [],
+      leftAlone: [{ key: 'menu', pointer: '', reason: 'changed' }],
+    });
+    const { items, leftAlone } = await menu.planUndo(edit);
+    expect(leftAlone).toMatchObject([{ pointer: '/discount' }]);
+    const forged = { title: 'Undo', reverts: edit, items: [{ ...items[0], content: {} }] };
+    expectProblem(await world.asAdmin('post', '/v1/changesets').send(forged), 409, 'version-conflict');
+    expect((await menu.undo(edit)).status).toBe(201);
+    expect(await menu.content()).toEqual({ ...initial, discount: 30 });
+    expect((await menu.activity()).at(-2)).toMatchObject({ index: edit, isUndone: false, isPartlyUndone: true });
+  });
+
+  it('of a promotion leaves no overrides, also by change request and after a later edit', async () => {
+    const production = await anEnvironment('production');
+    await menu.patch(discount(20)).expect(201);
+    const [{ index }] = (await promote(production)).changesets;
+    await production.patch([replace('/title', 'Own')]).expect(201);
+    const { items, reverts } = await production.planUndo(index);
+    expect((await requests.open(world.admin, items, { reverts }).expect(201)).body).toMatchObject({
+      state: 'published',
+      reverts,
+    });
+    expect(await overridesOf(production)).toMatchObject([{ pointer: '/title' }]);
+  });
+});
+
+describe('in a protected project', () => {
+  let [ada, bob] = [] as Session[] as [Session, Session];
+  beforeEach(async () => {
+    [ada, bob] = [await world.aMember(shop, 'editor'), await world.aMember(shop, 'editor')];
+    await requests.protect(shop).expect(200);
+  });
+
+  async function publish(patch: readonly object[], fields: object = {}): Promise<string> {
+    const id = await menu.open(patch, { publishOnApproval: true, ...fields }, ada);
+    expect((await requests.decide(id, 'approve', bob)).body).toMatchObject({ state: 'published' });
+    return id;
+  }
+
+  it('an approval survives edits of other values, but not of the same value', async () => {
+    const [other, same] = [
+      await menu.open([replace('/title', 'Lunch')], {}, ada),
+      await menu.open(discount(30), {}, ada),
+    ];
+    for (const id of [other, same]) await requests.decide(id, 'approve', bob);
+    await publish(discount(20));
+    expect((await requests.decide(other, 'publish', ada)).status).toBe(200);
+    expectProblem(await requests.decide(same, 'publish', ada), 409, 'version-conflict');
+    expect(await menu.request(same)).toMatchObject({ isBehind: true, problem: expect.stringContaining('/discount') });
+    expect((await requests.decide(same, 'update', ada)).body).toMatchObject({ isBehind: false, approvals: [] });
+  });
+
+  it('nobody makes a temporary value permanent alone', async () => {
+    const id = await publish(discount(50), { until: inMinutes(60) });
+    expectProblem(await menu.patch(discount(50), {}, ada), 403, 'approval-required');
+    await publish([replace('/title', 'Lunch')]);
+    expectProblem(await menu.patch([replace('/title', 'Menu'), ...discount(50)], {}, ada), 403, 'approval-required');
+    expectProblem(await menu.expire(id, ada), 403, 'approval-required');
+
+    await publish(discount(30));
+    expectProblem(await menu.put({ ...initial, title: 'Lunch', discount: 50 }, {}, ada), 403, 'approval-required');
+    expect((await menu.undo(await menu.lastIndex(), ada)).status).toBe(201);
+    expect(await menu.read()).toMatchObject({ content: { discount: 50 }, untilBy: id });
+  });
+
+  it('one editor can expire the last change within the undo window', async () => {
+    const id = await publish(discount(50), { until: inMinutes(60) });
+    expect((await menu.expire(id, ada).expect(200)).body).toMatchObject({ state: 'ended' });
+    expect(await menu.content()).toEqual(initial);
+    expectProblem(await menu.expire(id, ada), 409, 'request-closed');
+  });
+});
