@@ -1,25 +1,34 @@
 import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
 import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
-import { editChangeRequest } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
-import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import {
+  editChangeRequestV2,
+  editChangeRequest,
+} from '../../apps/server/src/change-requests/commands/edit-change-request.command';
+import {
+  openChangeRequestV2,
+  openChangeRequest,
+} from '../../apps/server/src/change-requests/commands/open-change-request.command';
 import { rejectChangeRequest } from '../../apps/server/src/change-requests/commands/reject-change-request.command';
 import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
 import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
 import { stopChangeRequest } from '../../apps/server/src/change-requests/commands/stop-change-request.command';
 import { withdrawChangeRequest } from '../../apps/server/src/change-requests/commands/withdraw-change-request.command';
 import type { ChangeRequestEntity } from '../../apps/server/src/change-requests/core/change-request.entity';
-import {
-  changeRequests,
-  temporaryChanges,
-  undoableChanges,
-} from '../../apps/server/src/change-requests/core/change-request.table';
+import { changeRequests, undoableChanges } from '../../apps/server/src/change-requests/core/change-request.table';
+import { configsOwnedBy } from '../../apps/server/src/change-requests/core/temporary-values.rules';
 import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
 import type { ChangesetItem } from '../../apps/server/src/changesets/changeset.rules';
-import { applyChangeset, expireChanges } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import {
+  applyChangesetV2,
+  expireChangesV3,
+  applyChangeset,
+  expireChanges,
+} from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
 import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { configs } from '../../apps/server/src/configs/configs.table';
+import type { CommandDefinition } from '../../apps/server/src/consensus/command';
 import { protections } from '../../apps/server/src/projects/projects.table';
 import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
 import { roles } from '../../apps/server/src/roles/roles.table';
@@ -201,9 +210,7 @@ const anExpiry = generatorFor(expireChanges, (context) => {
   );
   const expiredRequestId =
     temporary.length > 0 && context.pick.chance(0.95) ? context.pick.of(temporary).id : 'nothing';
-  const items = [...context.state.of(temporaryChanges).list('byRequest', [expiredRequestId])].map((configRef) =>
-    randomChange(context, configRef),
-  );
+  const items = configsOwnedBy(context.state, expiredRequestId).map((configRef) => randomChange(context, configRef));
   return {
     changesetId: context.newId('changeset'),
     title: 'End',
@@ -213,7 +220,7 @@ const anExpiry = generatorFor(expireChanges, (context) => {
     ends: expiredRequestId,
     kept: [],
     failure: null,
-    released: [],
+    released: items.map(({ projectId, key }) => ({ projectId, key })),
   };
 });
 
@@ -227,12 +234,20 @@ const aNewChangeRequest = generatorFor(openChangeRequest, (context) =>
   randomChangeRequest(context, context.newId('request')),
 );
 
+/** Sends the same payloads as another version of the command. */
+const asVersion =
+  (command: object, generate: ProposalGenerator): ProposalGenerator =>
+  (context) => ({ ...generate(context), command: command as CommandDefinition });
+
 /** One generator for each change request and protection command. */
 export const changeRequestGenerators: readonly ProposalGenerator[] = [
   aNewChangeRequest,
+  asVersion(openChangeRequestV2, aNewChangeRequest),
   anEdit,
+  asVersion(editChangeRequestV2, anEdit),
   anApproval,
   anExpiry,
+  asVersion(expireChangesV3, anExpiry),
   aProtection,
   generatorFor(rejectChangeRequest, (context) => decisionOn(context)),
   generatorFor(withdrawChangeRequest, (context) => ({
@@ -259,7 +274,7 @@ export const frequentChangeRequestGenerators: readonly ProposalGenerator[] = [
   anApproval,
   anApproval,
   anApproval,
-  aPublication,
+  asVersion(applyChangesetV2, aPublication),
   aPublication,
   aPublication,
   aPublication,

@@ -3,7 +3,11 @@ import { endSession } from '../../apps/server/src/auth/commands/end-session.comm
 import { purgeExpiredSessions } from '../../apps/server/src/auth/commands/purge-expired-sessions.command';
 import { renewSession } from '../../apps/server/src/auth/commands/renew-session.command';
 import type { ChangesetItem } from '../../apps/server/src/changesets/changeset.rules';
-import { applyChangeset, applyChangesetV1 } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import {
+  applyChangeset,
+  applyChangesetV1,
+  applyChangesetV2,
+} from '../../apps/server/src/changesets/commands/apply-changeset.command';
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { deleteConfig } from '../../apps/server/src/configs/commands/delete-config.command';
 import { deleteSchema } from '../../apps/server/src/configs/commands/delete-schema.command';
@@ -17,16 +21,16 @@ import { withNote } from '../../apps/server/src/consensus/command-note';
 import { createEnvironment } from '../../apps/server/src/environments/commands/create-environment.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { deleteProject } from '../../apps/server/src/projects/commands/delete-project.command';
-import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-delete-project.command';
 import { expireApiKeys } from '../../apps/server/src/projects/commands/expire-api-keys.command';
+import { hardDeleteProject } from '../../apps/server/src/projects/commands/hard-delete-project.command';
 import { regenerateApiKey } from '../../apps/server/src/projects/commands/regenerate-api-key.command';
 import { restoreProject } from '../../apps/server/src/projects/commands/restore-project.command';
 import { updateProject } from '../../apps/server/src/projects/commands/update-project.command';
 import { changeRole } from '../../apps/server/src/roles/commands/change-role.command';
 import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
 import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
-import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
 import { createSchemaCycle } from '../../apps/server/src/schemas/commands/create-schema-cycle.command';
+import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
 import { holdSchema } from '../../apps/server/src/schemas/commands/hold-schema.command';
 import { restoreSchema } from '../../apps/server/src/schemas/commands/restore-schema.command';
 import { schemas as schemaRows } from '../../apps/server/src/schemas/schemas.table';
@@ -38,14 +42,14 @@ import { resetPassword } from '../../apps/server/src/users/commands/reset-passwo
 import { restoreUser } from '../../apps/server/src/users/commands/restore-user.command';
 import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
 import { accountGenerators, frequentAccountGenerators } from './account-generators';
-import type { ProposalGenerator, Proposal } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
-import { clusterGenerators } from './cluster-generators';
-import { frequentRemovalGenerators, removalGenerators } from './removal-generators';
 import { frequentChangeRequestGenerators, changeRequestGenerators } from './change-request-generators';
-import { secretReferenceFields, secretGenerators } from './secret-generators';
-import { text } from './random-strings';
+import { clusterGenerators } from './cluster-generators';
 import type { GeneratorContext } from './generator-context';
+import { generatorFor } from './proposal-generator';
+import type { ProposalGenerator, Proposal } from './proposal-generator';
+import { text } from './random-strings';
+import { frequentRemovalGenerators, removalGenerators } from './removal-generators';
+import { secretReferenceFields, secretGenerators } from './secret-generators';
 import { frequentTokenGenerators, tokenGenerators } from './token-generators';
 import { frequentWebhookGenerators, webhookGenerators } from './webhook-generators';
 
@@ -246,7 +250,7 @@ const configs: readonly ProposalGenerator[] = [
 ];
 
 /** Items refer to distinct configs, as the API guarantees. Some are based on stale state. */
-const changesets: readonly ProposalGenerator[] = [applyChangesetV1, applyChangeset].map((command) =>
+const changesets: readonly ProposalGenerator[] = [applyChangesetV1, applyChangesetV2, applyChangeset].map((command) =>
   generatorFor(command, (context) => {
     const targets = Array.from({ length: 1 + context.pick.below(4) }, () => context.pickConfig());
     const items = [

@@ -1,6 +1,6 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
-import type { Envelope } from '../../apps/server/src/consensus/envelope';
 import { decodeEnvelope } from '../../apps/server/src/consensus/envelope';
+import type { Envelope } from '../../apps/server/src/consensus/envelope';
 import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import type { RowChange } from '../../apps/server/src/consensus/state/transaction';
 
@@ -126,7 +126,7 @@ export class ProtectionChecker {
   ): string | undefined {
     const { type, version, payload } = command;
     if (type !== 'changeset.apply') return undefined;
-    if (version === 3) return this.#checkExpiry(command, protectedChanges);
+    if (version === 3 || version === 5) return this.#checkExpiry(command, protectedChanges);
     if (payload['request'] !== undefined) return this.#checkPublish(command);
     return payload['emergency'] === undefined ? undefined : this.#checkEmergency(command, protectedChanges, changes);
   }

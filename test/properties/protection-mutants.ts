@@ -2,6 +2,7 @@ import type { Mutant } from '../sim/mutants';
 import type * as Runs from './protected-runs';
 
 const protectionRules = 'apps/server/src/change-requests/core/enforce-protection.rules.ts';
+const policyRules = 'apps/server/src/change-requests/core/write-policy.rules.ts';
 const changeRequestRules = 'apps/server/src/change-requests/core/change-request.rules.ts';
 const publicationRules = 'apps/server/src/changesets/publication.rules.ts';
 const writeRules = 'apps/server/src/change-requests/write-change-request.rules.ts';
@@ -23,8 +24,8 @@ const mutants: readonly Mutant[] = [
   {
     name: 'publishes content other than what was approved',
     file: publicationRules,
-    find: "!== changeRequest.hash) reject('request-changed');",
-    replace: '.length !== changeRequest.hash.length) return changeRequest;',
+    find: "reject('request-changed');",
+    replace: 'return changeRequest;',
   },
   {
     name: 'skips the approval check for deletions',
@@ -53,32 +54,31 @@ const mutants: readonly Mutant[] = [
   {
     name: 'allows an undo to be undone without approval',
     file: protectionRules,
-    find: 'if (consumeUndo(state, protection, change, context)) return;',
-    replace:
-      'if (consumeUndo(state, protection, change, context)) return recordUndoable(state, protection, change, context);',
+    find: "if (decision === 'undo') return consumeUndo(state, change);",
+    replace: '',
   },
   {
     name: 'allows an undo to restore any value',
-    file: protectionRules,
-    find: ' || undoable.replaced !== hashValue(change.after)',
+    file: policyRules,
+    find: 'if (!isExactUndo && undoable.replaced !== hashValue(after)) return false;',
     replace: '',
   },
   {
     name: 'allows an undo after the undo window',
-    file: protectionRules,
-    find: ' || !isWithinUndoWindow(undoable, protection, change.before, context)',
-    replace: '',
+    file: policyRules,
+    find: 'isUndoInWindow(state, protection, write, circumstances.atMs)',
+    replace: 'isUndoInWindow(state, protection, write, 0)',
   },
   {
     name: 'uses the undo window of earlier protection settings',
-    file: protectionRules,
-    find: 'return current ? Date.parse(current.updatedAt) + undoHours * hourMs > atMs : modIndex < undoable.modIndex;',
+    file: policyRules,
+    find: 'return before ? Date.parse(before.updatedAt) + undoHours * hourMs > atMs : modIndex < undoable.modIndex;',
     replace: 'return true;',
   },
   {
     name: 'allows emergency changes with an API token',
-    file: protectionRules,
-    find: "if (context.token) reject('approval-required', 'A token for programs has no emergency.');",
+    file: policyRules,
+    find: "if (caller.token) reject('approval-required', 'A token for programs has no emergency.');",
     replace: '',
   },
   {

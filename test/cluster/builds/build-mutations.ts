@@ -52,16 +52,16 @@ export const changesetsItemByItem: BuildMutation = {
   file: 'apps/server/src/changesets/changeset-writer.js',
   original:
     'return (0, _validateandpropose.validateAndPropose)(this.consensus, _applychangesetcommand.applyChangeset, prepare, context);',
-  mutated: `
+  mutated: `{
     const { items: all, ...shared } = await prepare();
     const done = [];
     let last;
     for (const [n, item] of all.entries()) {
-      const one = { ...shared, changesetId: changesetId + n, items: [item] };
+      const one = { ...shared, changesetId: shared.changesetId + n, items: [item] };
       last = await this.consensus.execute(_applychangesetcommand.applyChangeset, one, { ...context, commandId: context.commandId + n });
       done.push(...(last.result.items ?? []));
     }
-    return { ...last, result: { ...last.result, items: done } };`,
+    return { ...last, result: { ...last.result, items: done } };}`,
 };
 
 /** Copies the current build with one line mutated, and returns the path of its main.js. */

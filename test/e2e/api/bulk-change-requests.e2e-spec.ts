@@ -1,7 +1,7 @@
-import { update } from '../../support/changesets';
-import { sharedWorld } from '../../support/shared-node';
-import { expectProblem } from '../../support/problem';
 import { ChangeRequests, expectChangeRequest } from '../../support/change-requests';
+import { update } from '../../support/changesets';
+import { expectProblem } from '../../support/problem';
+import { sharedWorld } from '../../support/shared-node';
 import type { TestProject, World } from '../../support/world';
 
 let world: World;
@@ -61,19 +61,14 @@ describe('promotions and imports', () => {
     expect(emergency.body).toMatchObject({ schemas: ['a new one'], changesets: [{}] });
   });
 
-  it('flag temporary source values in a dry run', async () => {
+  it('skip a config that holds a temporary value', async () => {
     const key = await requests.aConfig(shop);
     const live = await world.asAdmin('post', `/v1/projects/${shop.id}/environments`).send({ name: 'live' }).expect(201);
     const until = new Date(Date.now() + 3_600_000).toISOString();
     const { id } = (await requests.open(world.admin, [update(shop, key, 2)], { until }).expect(201)).body;
     expect((await requests.configOf(shop, key)).body).toMatchObject({ until, untilBy: id });
-    // A config can have only one temporary change, so the second change request is rejected and not left open.
-    const second = requests.open(world.admin, [update(shop, key, 3, 2)], { until });
-    expect(expectProblem(await second, 409, 'request-not-ready').detail).toContain(id);
-    const stillOpen = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}&state=open`).expect(200);
-    expect(stillOpen.body.items).toEqual([]);
     const promoted = await world.asAdmin('post', `/v1/projects/${live.body.id}/promotions`).send({ dryRun: true });
-    expect(promoted.body.changesets[0].items).toMatchObject([{ key, sourceUntil: until }]);
+    expect(promoted.body).toMatchObject({ changesets: [], skipped: [{ key, until, untilBy: id }] });
   });
 });
 

@@ -1,8 +1,8 @@
 import type { Response } from 'supertest';
-import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
-import type { Session, TestProject, TestSchema, World } from '../../support/world';
+import { sharedWorld } from '../../support/shared-node';
 import { unique } from '../../support/world';
+import type { Session, TestProject, TestSchema, World } from '../../support/world';
 
 type Caller = Pick<Session, 'accessToken'>;
 
@@ -129,7 +129,7 @@ describe('a promotion', () => {
     });
     const { content } = (await shop.get(shop.live, 'app')).body;
     expect(content).toEqual({ db: { host: 'live', pool: 9 }, list: [1, 2], log: 'warn', new: true });
-    expect((await shop.promote(shop.live)).body).toEqual({ changesets: [], kept: [], ended: [] });
+    expect((await shop.promote(shop.live)).body).toEqual({ changesets: [], kept: [], ended: [], skipped: [] });
     expect((await shop.overrides(shop.live, 'app')).body).toEqual([
       { pointer: '/db/host', value: 'live', parentValue: 'test2' },
       { pointer: '/list', value: [1, 2], parentValue: [1] },

@@ -7,7 +7,8 @@ import { grantRole } from '../roles/commands/grant-role.command';
 import { revokeRole } from '../roles/commands/revoke-role.command';
 import { createToken } from '../tokens/commands/create-token.command';
 import { revokeToken } from '../tokens/commands/revoke-token.command';
-import { expireChangesV3 } from './commands/apply-changeset.command';
+import type { ApplyChangeset } from './changeset-payload';
+import { applyChangesetV2, expireChangesV3 } from './commands/apply-changeset.command';
 import { hashChangeRequest } from './publication.rules';
 
 const minuteMs = 60_000;
@@ -128,13 +129,15 @@ describe('a temporary change', () => {
     expect([...requests.machine.state.of(temporaryChanges).all()]).toEqual([]);
   });
 
-  it('cannot be published after its expiry time or on top of another temporary change', () => {
+  it('cannot be published after its expiry time, or on a config that an older one holds as a whole', () => {
     const requests = new ChangeRequestMachine({ approvals: 1 });
     expect(formatOutcome(requests.publish(openApproved(requests, expiresAtNoon), { at: noon }))).toContain(
       'has passed',
     );
     const next = new ChangeRequestMachine({ approvals: 1 });
-    next.publish(openApproved(next, expiresAtNoon));
+    const { requestId: changesetId, title, note, items } = openApproved(next, expiresAtNoon);
+    const publication = { changesetId, title, note, reverts: null, items, request: 'now' };
+    next.machine.run(applyChangesetV2, publication as ApplyChangeset, { actor: 'editor' });
     const overlapping = next.buildRequest('again', [next.change('a', '3')], { until: toIsoString(noon + minuteMs) });
     next.open(overlapping);
     next.approve(overlapping);

@@ -1,10 +1,11 @@
 import { aMachineWithMembers, aProject, asRoot } from '../../../../test/support/members';
 import type { MachineWithLog } from '../../../../test/support/state-machine';
+import { changeRequestCoreFeature } from '../change-requests/core/change-request-core.feature';
 import { changesetsFeature } from '../changesets/changesets.feature';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
-import { configsFeature } from '../configs/configs.feature';
 import { createConfig } from '../configs/commands/create-config.command';
 import { updateConfig } from '../configs/commands/update-config.command';
+import { configsFeature } from '../configs/configs.feature';
 import type { CommandDefinition } from '../consensus/command';
 import { createEnvironment } from '../environments/commands/create-environment.command';
 import { environmentsFeature } from '../environments/environments.feature';
@@ -17,8 +18,8 @@ import { schemasFeature } from '../schemas/schemas.feature';
 import { createUser } from '../users/commands/create-user.command';
 import { deleteUser } from '../users/commands/delete-user.command';
 import { updateUser } from '../users/commands/update-user.command';
-import type { CreateToken } from './commands/create-token.command';
 import { createToken } from './commands/create-token.command';
+import type { CreateToken } from './commands/create-token.command';
 import { recordTokenUse } from './commands/record-token-use.command';
 import { revokeToken } from './commands/revoke-token.command';
 import { countTokens, maxTokensPerUser, expiredRetentionMs, tokenDirectory } from './token.rules';
@@ -40,7 +41,14 @@ const change = (projectId: string) => ({
 
 /** Adds the project `other`, which only root can access, and the config `app` in both projects. */
 function aMachine(): MachineWithLog {
-  const features = [tokensFeature, schemasFeature, configsFeature, changesetsFeature, environmentsFeature];
+  const features = [
+    tokensFeature,
+    changeRequestCoreFeature,
+    schemasFeature,
+    configsFeature,
+    changesetsFeature,
+    environmentsFeature,
+  ];
   const machine = aMachineWithMembers(...features);
   aProject(machine, 'other');
   machine.run(createSchema, { ...schema, schemaId: 'any', references: [], closure: [] }, asRoot);
