@@ -1,3 +1,4 @@
+import { jsonText, parseStored } from '@config-guardian/values';
 import { parse } from 'yaml';
 import type { RecordedResponse, RecordedExchange } from './recorded-requests';
 
@@ -46,6 +47,28 @@ const ignoredFields: readonly {
 ];
 const problemTextFields = /^(title|detail)$/;
 
+/** Wrong results that a release returned. Each correction turns the recorded body into the right one. */
+const corrections: readonly { readonly text: RegExp; readonly correct: (text: string) => string }[] = [
+  {
+    // The undo of a creation that was edited later proposed an item without a schema, which nobody could submit.
+    text: /^\{"items":\[\{[^{]*"operation":"update","schemaId":""/,
+    correct: () => '{"items":[],"preview":[],"hasMore":false}',
+  },
+  {
+    // A promotion copied a temporary value, which then never expired. It now skips that config.
+    text: /"sourceUntil":/,
+    correct(text) {
+      const promotion = parseStored(text) as { changesets: { items: object[] }[] };
+      for (const changeset of promotion.changesets)
+        changeset.items = changeset.items.filter((item) => !('sourceUntil' in item));
+      return jsonText(promotion);
+    },
+  },
+];
+
+/** Running temporary changes, which had no actions, can now be expired. */
+const withoutNewActions = (text: string): string => text.replaceAll('"actions":["expire"]', '"actions":[]');
+
 /** Lists that gain items in later builds. Recorded items are matched by ID or code. */
 const growingLists = /^\/(problems|v1\/auth\/sessions|v1\/projects\/[^/]+\/permissions)(\?|$)/;
 
@@ -64,7 +87,11 @@ export function responseDifferences(released: RecordedExchange, current: Recorde
       (rule) => rule.path.test(path) && rule.fields.test(field) && (rule.text?.test(released.text) ?? true),
     );
   const read = type === 'application/yaml' ? (text: string): unknown => parse(text) : parseWithExactNumbers;
-  return differences(read(released.text), read(current.text), '', { isCompared, mayGrow: growingLists.test(path) });
+  const expected = corrections.find(({ text }) => text.test(released.text))?.correct(released.text) ?? released.text;
+  return differences(read(expected), read(withoutNewActions(current.text)), '', {
+    isCompared,
+    mayGrow: growingLists.test(path),
+  });
 }
 
 interface Rules {

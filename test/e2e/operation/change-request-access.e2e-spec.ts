@@ -186,6 +186,7 @@ describe('a change request that spans two projects', () => {
     const id = await openDue('until');
     await Promise.all([change(billing, 'ledger', 2), change(shop, 'cart', 2)]);
     await untilState(id, 'ended');
+    await eventually(async () => (await requests.get(id, author)).body.events.at(-1).type === 'ended');
     expect((await requests.get(id, author)).body.problem).toBe(
       'Modified after publishing, so not reverted: ledger, cart',
     );

@@ -35,7 +35,7 @@ const maxSingleValues = 50;
 
 /** Selects the configs in which a write took values over from the change, and was not undone. */
 const takenOverSql = `SELECT DISTINCT key FROM takeovers WHERE request_id = $1
-  AND NOT EXISTS (SELECT FROM changesets WHERE undoes_index = takeovers.index AND completes_undo) ORDER BY key`;
+  AND NOT EXISTS (SELECT FROM changesets WHERE undoes_index = takeovers.index AND completes_undo)`;
 
 interface ExpiryPlan {
   readonly undo: UndoneChange;
@@ -136,7 +136,8 @@ export class TemporaryChangeExpiry {
     const takenOver = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
       transaction.query<{ key: string }[]>(takenOverSql, [id]),
     );
-    const kept = [...plan.leftAlone, ...takenOver].map(({ key }) => key);
+    const keptKeys = new Set([...plan.leftAlone, ...takenOver].map(({ key }) => key));
+    const kept = items.flatMap(({ key }) => (keptKeys.has(key) ? key : []));
     return { undo: { index, changesetId: id, isComplete: kept.length === 0 }, steps, released, kept };
   }
 

@@ -1,5 +1,4 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { RevisionOperation } from '../../configs/config-revision.entity';
 import { safeInteger } from '../../database/columns';
 
 @Entity({ name: 'request_items', comment: 'The config changes that change requests propose; append-only.' })
@@ -17,7 +16,7 @@ export class RequestItemEntity {
   readonly key: string;
 
   @Column({ type: 'text', comment: 'create, update, rollback or delete.' })
-  readonly operation: RevisionOperation;
+  readonly operation: 'create' | 'update' | 'rollback' | 'delete';
 
   @Column({ type: 'text', nullable: true, comment: 'Canonical JSON text; null for a deletion.' })
   readonly content: string | null;
