@@ -104,7 +104,7 @@ it('rollback restores a deleted config', async () => {
     err: like(new RegExp(`would delete web \\(version 1\\) from ${project.name}`)),
   });
   const { err } = await shell.cg('delete', 'web', '--yes', ...flags);
-  expect(err).toBe(`Deleted web from ${project.name}. To restore it, run: cg rollback web -p ${project.name}\n`);
+  expect(err).toBe(`Deleted web from ${project.name}. To restore it, run: cg restore web -p ${project.name}\n`);
   for (const command of [
     ['get', 'web'],
     ['set', 'web', '{"port": 1}'],
@@ -112,7 +112,7 @@ it('rollback restores a deleted config', async () => {
   ])
     expect(await shell.cg(...command, ...flags)).toMatchObject({
       code: 2,
-      err: like(/It was deleted by .*\. To restore it, run: cg rollback web -p /),
+      err: like(/It was deleted by .*\. To restore it, run: cg restore web -p /),
     });
   expect(await cg('restore', 'web', ...flags)).toBe('Restored web from version 1. It is now at version 3.');
   expect(await cg('get', 'web#/port', ...flags)).toBe('7');

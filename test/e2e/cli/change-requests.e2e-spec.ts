@@ -92,8 +92,9 @@ describe('a protected project', () => {
     });
     expect(await bob.cg('approve', id, '--yes')).toMatchObject({
       code: 0,
-      err: `Approved. To publish it, run: cg publish ${id}\n`,
+      err: `Approved, not live yet. To publish it, run: cg publish ${id}\n`,
     });
+    expect((await ada.cg('requests', 'show', id)).out).toContain('\n  approved\n  Approved, not live yet. ');
     expect(await ada.cg('publish', id)).toMatchObject({ code: 0, err: 'Published Change web#/port.\n' });
     expect(await portOf('web')).toBe('2');
     expect((await ada.cg('requests')).out).toBe('');
@@ -116,7 +117,7 @@ describe('a protected project', () => {
     );
     expect(await ada.cg('withdraw', first)).toMatchObject({ code: 0, err: 'Withdrew Change web#/port.\n' });
     expect(await ada.cg('set', 'web#/port', '5', '--emergency', 'It is down.')).toMatchObject({ code: 0 });
-    const third = await openRequest('set', 'web', '{"port": 5, "host": "b"}', '--request');
+    const third = await openRequest('set', 'web', '{"port": 7, "host": "b"}', '--request');
     const [other, schemaFlags] = [unique('other'), ['-f', 'web.json', '--schema']];
     await world.aSchema({}, other);
     ada.write('web.json', '{"port": 5}');
@@ -129,10 +130,10 @@ describe('a protected project', () => {
       err: like(/^Acknowledged the emergency change/),
     });
     await ada.cg('set', 'web#/port', '6', '--emergency', 'Still down.');
-    expect((await ada.cg('requests', 'show', third)).out).toContain('changed since');
+    expect((await ada.cg('requests', 'show', third)).out).toContain('/port has changed since');
     expect(await ada.cg('requests', 'update', third)).toMatchObject({
       code: 0,
-      out: like(/~ web\n {4}\/host \+ "b"\n$/),
+      out: like(/~ web\n {4}\/port 6 → 7\n {4}\/host \+ "b"\n$/),
     });
     expect(await ada.cg('withdraw', '')).toMatchObject({ code: 2, err: like(/^Change request "" was not found/) });
     expect(await ada.cg('withdraw', second)).toMatchObject({ code: 0 });
@@ -189,7 +190,39 @@ describe('a protected project', () => {
     expect(await ada.cg('replace', '1', '0', '--request')).toEqual({
       code: 1,
       out: '~ web\n    /host "db1" → "db0"\n',
-      err: like(/^Opened change request .*\n~ mail\n    \/port must be .*\n1 config could not be changed/),
+      err: like(
+        /^Warning: .* also changes web\.\nOpened change request .*\n~ mail\n    \/port must be .*\n1 config could not be changed/,
+      ),
+    });
+  });
+
+  it('publishes on approval, and needs approval to make a temporary value permanent or to end it late', async () => {
+    const id = await openRequest('set', 'web#/port', '2', '--until', '+2h', '--publish-on-approval');
+    expect(await bob.cg('approve', id, '--yes')).toMatchObject({ code: 0, err: 'Approved and published.\n' });
+    expect(await ada.cg('set', 'web#/port', '2')).toMatchObject(approvalRequired);
+    await ada.cg('set', 'web#/host', 'b', '--emergency', 'It has no host.');
+    const refused = await ada.cg('requests', 'expire', id);
+    expect(refused).toMatchObject({ code: 2, err: like(/requires approval.* cg undo \d+ --request\n$/) });
+    const [change = ''] = /\d+(?= --request)/.exec(refused.err) ?? [];
+    await bob.cg('approve', await openRequest('undo', change, '--publish-on-approval'), '--yes');
+    const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/web`).expect(200);
+    expect(body).toMatchObject({ content: { port: 1, host: 'b' } });
+    expect(body).not.toHaveProperty('until');
+  });
+
+  it('does not approve a temporary change whose expiry time has passed', async () => {
+    const items = [
+      { projectId: project.id, key: 'web', operation: 'update', expectedVersion: 1, content: { port: 2 } },
+    ];
+    const { id, until } = await eventually(async () => {
+      const until = new Date(Date.now() + 1_000).toISOString();
+      const { status, body } = await world.asAdmin('post', '/v1/requests').send({ title: 'Pause', until, items });
+      return status === 201 && (body as { id: string; until: string });
+    });
+    await eventually(() => new Date().toISOString() > until);
+    expect(await bob.cg('approve', id, '--yes')).toMatchObject({
+      code: 1,
+      err: like(/^Not approved: its expiry time/),
     });
   });
 
@@ -248,7 +281,7 @@ describe('scheduled and temporary changes', () => {
     const sale = await ada.cg('set', 'web#/port', '2', '--until', '+2h');
     expect(sale).toMatchObject({
       code: 0,
-      err: like(/\nNo approval is required, so the change request was published immediately\.\n$/),
+      err: like(/\nNo approval is required, so the change request was published immediately\.\nTo end it early, run: /),
     });
     expect(await portOf('web')).toBe('2');
     const later = await ada.cg('set', 'mail#/port', '2', '--at', '+2h');
@@ -272,6 +305,13 @@ describe('scheduled and temporary changes', () => {
 });
 
 describeUnless(withoutTools('script'), 'on a terminal', () => {
+  it('asks before a rollback that reverses a rollback', async () => {
+    await ada.cg('set', 'web#/port', '2', '--emergency', 'It is down.');
+    await ada.cg('rollback', 'web');
+    const declined = await ada.onTerminal(['rollback', 'web'], [['Return to version 2? (y/n): ', 'n\r']]);
+    expect(declined).toMatchObject({ code: 2, out: like(/\nNothing was changed\.\n$/) });
+  });
+
   it('offers a change request for a rejected change, and confirms an approval', async () => {
     const question = 'Open a change request? (y/n): ';
     const no = await ada.onTerminal(['set', 'web#/port', '2'], [[question, 'n\r']]);
@@ -283,7 +323,7 @@ describeUnless(withoutTools('script'), 'on a terminal', () => {
     expect(declined).toMatchObject({ code: 0, out: like(/\/port 1 → 2\n.*\nNothing was changed\.\n$/s) });
     expect(await bob.onTerminal(['approve', id], [['Approve this change request? (y/n): ', 'y\r']])).toMatchObject({
       code: 0,
-      out: like(/\nApproved\. /),
+      out: like(/\nApproved, not live yet\. /),
     });
     // cg edit prompts after the file is saved.
     const edited = await ada.onTerminal(['edit', 'mail'], [[question, 'y\r']], { EDITOR: 'sed -i s/1/3/' });

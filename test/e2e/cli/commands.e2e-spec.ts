@@ -213,7 +213,7 @@ describe('changing', () => {
     expect(await shell.cg('delete', 'app')).toMatchObject({ code: 2, err: like(/Add --yes/) });
     expect(await shell.cg('delete', 'app', '--yes')).toMatchObject({ code: 0, out: '' });
     expect(await shell.cg('get', 'app')).toMatchObject({ code: 2 });
-    expect(await shell.cg('list', '--deleted')).toMatchObject({ out: like(/^app +5 /m), err: like(/cg rollback KEY/) });
+    expect(await shell.cg('list', '--deleted')).toMatchObject({ out: like(/^app +5 /m), err: like(/cg restore KEY/) });
     expect((await shell.cg('get', 'app', '--version', '2', '--raw')).out).toBe('{"port":2}\n');
   });
 

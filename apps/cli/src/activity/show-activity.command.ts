@@ -62,13 +62,13 @@ const operationLabels = { create: 'create ', update: '', rollback: '', delete: '
 function formatActivity(change: Activity): readonly string[] {
   // `places` are the projects and environments that the change affected, and `configs` is the number of changed
   // configs.
-  const { index, at, actorName, places, title, note, items, configs, hasMore, isUndone } = change;
+  const { index, at, actorName, places, title, note, items, configs, hasMore, isUndone, isPartlyUndone } = change;
   const descriptions = [title, note].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
   const moreLines = hasMore ? [`… and more (${formatCount(configs, 'config')} in total)`] : [];
   const entry = [
     `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
     ...descriptions,
-    ...(isUndone ? ['(undone)'] : []),
+    ...(isUndone ? ['(undone)'] : isPartlyUndone ? ['(partly undone)'] : []),
     ...items.flatMap(({ key, operation, changes }) => {
       const lines = changes.map((fieldChange) =>
         fieldChange.isCut ? `${fieldChange.pointer} (value too long to show)` : describeChanges([fieldChange]).join(''),

@@ -1,8 +1,15 @@
 import type { Command } from 'commander';
+import type { ApiSchemas, WithOptional } from '../api/api-schemas';
+import type { Context } from '../command-line/command';
+import { abortCommand } from '../command-line/command-error';
+import { loadProjectLabels } from '../projects/project-labels';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ConfirmableOptions, Proposal } from './proposal';
 import { applyProposal } from './proposal';
+
+/** The server's plan for an undo. Older servers send only the items. */
+type UndoPlan = WithOptional<ApiSchemas['ProposedUndoDto'], 'reverts' | 'leftAlone'>;
 
 export const undoCommand = (): Command =>
   withChangeOptions(
@@ -14,20 +21,43 @@ export const undoCommand = (): Command =>
     ]),
   )
     .argument('<change>', 'Number of the change, as shown by cg activity', parsePositiveInteger)
-    .option('--yes', 'Confirm an undo that deletes configs')
-    .action(
-      withContext(async (context, change: number, options: ConfirmableOptions) => {
-        const proposal = await context.api.check<Proposal>(`/v1/activity/${change}/undo`, {});
-        const needsYes = proposal.items.some(({ operation }) => operation === 'delete');
-        const emptyMessage = 'Nothing to undo: this change was already undone, or its values have changed since.';
-        await applyProposal(context, options, {
-          title: titleOf(proposal),
-          proposal,
-          needsConfirmation: needsYes,
-          emptyMessage,
-        });
-      }),
+    .option('--yes', 'Confirm an undo that deletes configs or needs several changesets')
+    .addHelpText(
+      'after',
+      '\nExits with 1 if part of the change stays. To return to a version or a point in time, use cg rollback.',
+    )
+    .action(withContext(undoChange));
+
+async function undoChange(context: Context, change: number, options: ConfirmableOptions): Promise<void> {
+  const propose = () => context.api.check<UndoPlan>(`/v1/activity/${change}/undo`, {});
+  const plan = await propose();
+  const { items, hasMore, leftAlone = [] } = plan;
+  const projectLabelOf = await loadProjectLabels(context.api, [...items, ...leftAlone]);
+  for (const { projectId, key, pointer, reason } of leftAlone) {
+    const project = projectLabelOf ? ` in ${projectLabelOf(projectId)}` : '';
+    context.out.message(`Leaving ${key}${pointer && `#${pointer}`}${project} alone: ${reasons[reason]}.`);
+  }
+  await applyProposal(context, options, {
+    title: titleOf(plan),
+    proposal: plan,
+    proposeRest: propose,
+    // The server treats an undo that expires as an ordinary temporary change.
+    reverts: options.until === undefined ? (plan.reverts ?? undefined) : undefined,
+    needsConfirmation: hasMore || items.some(({ operation }) => operation === 'delete'),
+    emptyMessage: leftAlone.length > 0 ? 'Nothing was changed.' : 'Nothing to undo: none of this change is left.',
+  });
+  if (leftAlone.length > 0)
+    abortCommand(
+      'differs',
+      `Change ${change} cannot be fully undone. To overwrite later changes, use cg set or cg rollback.`,
     );
+}
+
+const reasons: Readonly<Record<ApiSchemas['LeftAloneDto']['reason'], string>> = {
+  changed: 'it was changed later',
+  deleted: 'the config was deleted later',
+  'schema-changed': 'the config has another schema now',
+};
 
 /** Builds the same title as the console. It names the configs, because a change number means little to a reviewer. */
 const titleOf = ({ items: [first, ...others] }: Proposal): string =>

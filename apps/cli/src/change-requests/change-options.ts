@@ -8,6 +8,7 @@ import { parseFutureTime } from './time-arguments';
 export interface ChangeOptions {
   readonly note?: string;
   readonly request?: true;
+  readonly publishOnApproval?: true;
   readonly at?: string;
   readonly until?: string;
   readonly emergency?: string;
@@ -18,8 +19,9 @@ export function withChangeOptions(command: Command): Command {
   const heading = 'Approval and scheduling:';
   const requestOptions = [
     new Option('--request', 'Open a change request instead of applying the change'),
+    new Option('--publish-on-approval', 'Open a change request that its last approval publishes').conflicts('at'),
     new Option('--at <time>', 'Schedule the change for this time: 2026-12-24T18:00, "monday 9:00" or +2h'),
-    new Option('--until <time>', 'Make the change temporary: the previous values are restored at this time'),
+    new Option('--until <time>', 'Make the change temporary: it expires at this time, and the previous values return'),
   ];
   const emergencyOption = new Option(
     '--emergency <reason>',
@@ -36,16 +38,20 @@ export interface Schedule {
   readonly publishAt?: string;
   readonly until?: string;
   readonly timeZone?: string;
+  readonly publishOnApproval?: true;
 }
 
 /** Whether the options call for a change request instead of a direct change. */
-export const opensChangeRequest = ({ request, at, until }: ChangeOptions): boolean =>
-  request === true || at !== undefined || until !== undefined;
+export const opensChangeRequest = (options: ChangeOptions): boolean =>
+  options.request === true || options.publishOnApproval === true || hasTime(options);
+
+/** Whether the change is scheduled or temporary. Such a change matters even if it sets the current value. */
+export const hasTime = ({ at, until }: ChangeOptions): boolean => at !== undefined || until !== undefined;
 
 /** Parses when the change request is published and when it expires. Returns undefined for a direct change. */
 export function parseSchedule(options: ChangeOptions): Schedule | undefined {
   if (!opensChangeRequest(options)) return undefined;
-  const { at, until } = options;
+  const { at, until, publishOnApproval } = options;
   const now = new Date();
   const publishAt = at === undefined ? undefined : parseFutureTime(at, { option: '--at', now, start: now });
   const expiresAt =
@@ -55,5 +61,6 @@ export function parseSchedule(options: ChangeOptions): Schedule | undefined {
     ...(publishAt && { publishAt: publishAt.toISOString() }),
     ...(expiresAt && { until: expiresAt.toISOString() }),
     ...(timeZone !== undefined && { timeZone }),
+    ...(publishOnApproval && { publishOnApproval }),
   };
 }

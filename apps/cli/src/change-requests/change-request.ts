@@ -1,3 +1,4 @@
+import { jsonText } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import type { Output } from '../command-line/output';
@@ -24,7 +25,10 @@ export const shortId = ({ id }: Pick<ChangeRequest, 'id'>): string => id.slice(0
 const diffMarkers = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
 
 /** The fields that the items of a change request and of a dry run have in common. */
-type ReviewedItem = Pick<ApiSchemas['RequestItemDto'], 'projectId' | 'key' | 'operation' | 'changes' | 'errors'> &
+type ReviewedItem = Pick<
+  ApiSchemas['RequestItemDto'],
+  'projectId' | 'key' | 'operation' | 'changes' | 'errors' | 'patch'
+> &
   SchemaChange;
 
 /** Formats changes like `cg diff`, but never truncates a changed part, because reviewers approve what they see here. */
@@ -34,25 +38,63 @@ export const describeItems = (
 ): readonly string[] =>
   items
     .toSorted((a, b) => (a.key < b.key ? -1 : 1))
-    .flatMap(({ projectId, key, operation, changes, errors, ...item }) =>
+    .flatMap(({ projectId, key, operation, changes, errors, patch = [], ...item }) =>
       hangingIndent(
         [
           `${diffMarkers[operation]} ${key}${projectLabelOf ? `  (${projectLabelOf(projectId)})` : ''}`,
           ...describeSchemas(item),
           ...describeChanges(changes, { isComplete: true }),
+          ...describeHiddenSteps(patch, changes),
           ...errors.map(
-            ({ pointer = '', message }) => `${pointer.replace(/^\/items\/\d+(?:\/content)?/, '')} ${message}`,
+            ({ pointer = '', message }) =>
+              `${pointer.replace(/^\/items\/\d+(?:\/content|\/patch\/\d+\/path)?/, '')} ${message}`,
           ),
         ],
         4,
       ),
     );
 
+/**
+ * Describes the operations of a patch that its diff does not show. Setting the current value has no diff, but it still
+ * matters when it is scheduled or takes over a temporary value.
+ */
+function describeHiddenSteps(
+  patch: NonNullable<ReviewedItem['patch']>,
+  changes: ReviewedItem['changes'],
+): readonly string[] {
+  const isInside = (pointer: string, parent: string): boolean => `${pointer}/`.startsWith(`${parent}/`);
+  return patch.flatMap(({ op, path, value = null }) => {
+    const target = path.replace(/\/-$/, '');
+    const isShown = changes.some(({ pointer }) => isInside(pointer, target) || isInside(target, pointer));
+    if (isShown && op !== 'test') return [];
+    const action = op === 'remove' ? 'is removed' : `${op === 'test' ? 'must be' : 'is set to'} ${jsonText(value)}`;
+    return `${path || 'The content'} ${action}`;
+  });
+}
+
+/** The state of a change request. A running temporary change is `published`, or `failed` if it cannot expire. */
+export const describeState = ({ state, isLive }: ChangeRequest): string =>
+  isLive ? (state === 'failed' ? 'failed to expire' : 'running') : state;
+
+function describeNextAction(request: ChangeRequest): readonly string[] {
+  const { state, problem, isLive, isBehind, publishAt, publishOnApproval } = request;
+  const id = shortId(request);
+  if (isBehind) return [describeUpdateHint(request)];
+  if (isLive && state === 'failed') return ['The server retries the expiry until the cause is fixed.'];
+  if (isLive) return [`To end it early, run: cg requests expire ${id}`];
+  if (state === 'open' && publishOnApproval) return ['The last approval publishes it.'];
+  if (problem !== null) return [];
+  if (state === 'failed') return [`To publish it now, run: cg publish ${id}`];
+  return state === 'approved' && publishAt === null
+    ? [`Approved, not live yet. To publish it, run: cg publish ${id}`]
+    : [];
+}
+
 export async function describeRequest(api: Api, request: ChangeRequestDetails): Promise<readonly string[]> {
   const projectLabels = new Map<string, string>();
   for (const id of request.projectIds)
     projectLabels.set(id, await qualifiedName(api, await api.get<Project>(`/v1/projects/${id}`)));
-  const { title, state, problem, isBehind, emergency, note, events } = request;
+  const { title, state, problem, emergency, note, events } = request;
   const { publishAt, until, timeZone } = request;
   // The server starts the reason for a rejection with "Rejected: ", which would repeat the state.
   const reason = state === 'rejected' ? problem?.replace(/^Rejected: /, '') : problem;
@@ -62,10 +104,9 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     ...(note ? [`  ${note}`] : []),
     ...(publishAt === null ? [] : [`  from ${formatTime(publishAt, timeZone)}`]),
     ...(until === null ? [] : [`  until ${formatTime(until, timeZone)}`]),
-    `  ${state}${reason ? `: ${reason}` : ''}`,
+    `  ${describeState(request)}${reason ? `: ${reason}` : ''}`,
     ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
-    ...(isBehind ? [`  ${describeUpdateHint(request)}`] : []),
-    ...(state === 'failed' && problem === null ? [`  To publish it now, run: cg publish ${shortId(request)}`] : []),
+    ...describeNextAction(request).map((line) => `  ${line}`),
     // Expiry events have no actor. Edit events repeat the change request's note, so omit it.
     ...events.slice(1).map(({ type, actorName, at, ...event }) => {
       const noteSuffix = event.note === null || event.note === note ? '' : `: ${event.note}`;

@@ -1,17 +1,21 @@
 import type { Command } from 'commander';
+import { ApiError } from '../api/api-error';
 import { confirm } from '../auth/prompt';
 import type { Context } from '../command-line/command';
 import { defineCommand, noteOption, withContext } from '../command-line/command';
 import type { Examples } from '../command-line/examples';
 import { abortCommand } from '../command-line/command-error';
+import { previewItems, warnAboutAffectedRequests } from './affected-requests';
 import { findRequest } from './find-request';
 import type { ChangeRequestDetails } from './change-request';
 import { describeRequest, describeUpdateHint, shortId, showItems } from './change-request';
+import type { ChangesetItem } from './open-request';
 import { formatTime } from './time-arguments';
 
 interface Options {
   readonly note?: string;
   readonly yes?: true;
+  readonly emergency?: string;
 }
 
 /** The last path segment of the API call. `seen` acknowledges an emergency change. */
@@ -34,6 +38,27 @@ const decide = (
 
 function requireUpToDate(request: ChangeRequestDetails): void {
   if (request.isBehind) abortCommand('differs', `${request.problem ?? ''} ${describeUpdateHint(request)}`);
+}
+
+/** An approval would be useless, because the server never publishes a temporary change after its expiry time. */
+function requireNotExpired(request: ChangeRequestDetails): void {
+  const { until, timeZone, actions } = request;
+  if (until !== null && Date.parse(until) <= Date.now() && actions.includes('approve'))
+    abortCommand(
+      'differs',
+      `Not approved: its expiry time, ${formatTime(until, timeZone)}, has passed, so it can no longer be published. ` +
+        `Its author can open a new change request, and withdraw this one with: cg withdraw ${shortId(request)}`,
+    );
+}
+
+/** Warns about the other pending change requests that publishing this one would touch. */
+async function warnAboutOtherRequests(context: Context, { id, items }: ChangeRequestDetails): Promise<void> {
+  const writes = items.flatMap(({ projectId, key, operation, content, currentVersion }): readonly ChangesetItem[] => {
+    const config = { projectId, key, expectedVersion: currentVersion };
+    if (operation === 'create') return [];
+    return [operation === 'delete' ? { ...config, operation } : { ...config, operation: 'update', content }];
+  });
+  if (writes.length > 0) warnAboutAffectedRequests(context, await previewItems(context, writes), id);
 }
 
 const defineDecisionCommand = (name: string, summary: string, examples: Examples): Command =>
@@ -59,7 +84,9 @@ export const approveCommand = (): Command =>
         const request = await findRequest(api, id);
         const isEmergency = request.emergency !== null;
         const description = await describeRequest(api, request);
+        requireNotExpired(request);
         requireUpToDate(request);
+        if (request.publishOnApproval && request.state === 'open') await warnAboutOtherRequests(context, request);
         // Skip the prompt if the user cannot approve, so that the server's error appears immediately.
         if (!yes && request.actions.includes(isEmergency ? 'seen' : 'approve')) {
           out.differences(request, description);
@@ -69,14 +96,25 @@ export const approveCommand = (): Command =>
         }
         const decided = await decide(context, isEmergency ? 'seen' : 'approve', request, note);
         if (yes) out.differences(decided, description);
-        out.message(isEmergency ? 'Acknowledged the emergency change.' : `Approved. ${describeNextStep(decided)}`);
+        out.message(isEmergency ? 'Acknowledged the emergency change.' : describeApproval(decided));
       }),
     );
 
-function describeNextStep(request: ChangeRequestDetails): string {
-  const { state, problem, publishAt, timeZone } = request;
-  if (state === 'approved' && publishAt !== null) return `It will be published on ${formatTime(publishAt, timeZone)}.`;
-  return problem ?? `To publish it, run: cg publish ${shortId(request)}`;
+/** Fails if the change request has all its approvals but will not be published. */
+function describeApproval(request: ChangeRequestDetails): string {
+  const { state, problem, publishAt, timeZone, approvals, approvalsNeeded, publishOnApproval } = request;
+  if (state === 'published' || state === 'ended') return 'Approved and published.';
+  if (approvals.length < approvalsNeeded) return `Approved. ${problem ?? ''}`;
+  // If the scheduled time is all that it waits for, `problem` names that time.
+  if (state === 'approved' && publishAt !== null && (problem === null || problem.includes(publishAt)))
+    return `Approved. It will be published on ${formatTime(publishAt, timeZone)}.`;
+  if (problem !== null) abortCommand('differs', `Approved, but it cannot be published. ${problem}`);
+  if (publishOnApproval)
+    abortCommand(
+      'differs',
+      `Approved, but publishing failed. For the reason, run: cg requests show ${shortId(request)}`,
+    );
+  return `Approved, not live yet. To publish it, run: cg publish ${shortId(request)}`;
 }
 
 export const rejectCommand = (): Command =>
@@ -97,6 +135,7 @@ export const publishCommand = (): Command =>
     withContext(async (context, id: string) => {
       const request = await findRequest(context.api, id);
       requireUpToDate(request);
+      if (request.actions.includes('publish')) await warnAboutOtherRequests(context, request);
       const published = await decide(context, 'publish', request);
       showItems(context.out, published);
       context.out.message(`Published ${published.title}.`);
@@ -115,8 +154,35 @@ export const withdrawCommand = (): Command =>
     );
 
 /** A subcommand of `cg requests`. */
+export const expireCommand = (): Command =>
+  defineDecisionCommand('expire', 'End a temporary change now. Values that were written since are kept', [
+    'cg requests expire 3f2a9c1e --note "The incident is over"',
+  ])
+    .addOption(noteOption())
+    .option('--emergency <reason>', 'Bypass approval. The reason is shown to reviewers')
+    .action(
+      withContext(async ({ api, out }, id: string, { note, emergency }: Options) => {
+        const request = await findRequest(api, id);
+        const expired = await api
+          .change<ChangeRequestDetails>('POST', `/v1/requests/${request.id}/expire`, { note, emergency })
+          .catch((error: unknown) => {
+            if (!(error instanceof ApiError) || error.code !== 'approval-required' || emergency !== undefined)
+              throw error;
+            const change = request.events.find(({ type }) => type === 'published')?.index ?? 'NUMBER';
+            return abortCommand(
+              'failed',
+              'Nothing was changed: ending this temporary change early requires approval. Add --emergency "REASON" ' +
+                `to bypass approval, or open a change request with: cg undo ${change} --request`,
+            );
+          });
+        out.object(expired, '');
+        out.message(`Expired ${expired.title}.`);
+      }),
+    );
+
+/** A subcommand of `cg requests`. */
 export const updateCommand = (): Command =>
-  defineDecisionCommand('update', 'Update an outdated change request after one of its configs has changed', [
+  defineDecisionCommand('update', 'Update an outdated change request after a value that it touches has changed', [
     'cg requests update 3f2a9c1e',
   ]).action(
     withContext(async (context, id: string) => {

@@ -1,13 +1,30 @@
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
+import { ApiError } from '../api/api-error';
 import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { ChangeRequest, ChangeRequestDetails } from './change-request';
 
-const pendingStates = ['open', 'approved', 'rejected', 'failed'] as const;
+const pendingStates: readonly ChangeRequest['state'][] = ['open', 'approved', 'rejected', 'failed'];
 
-/** Lists pending change requests and emergency changes that the user has not acknowledged, newest first. */
+/**
+ * Lists pending change requests, running temporary changes, and emergency changes that the user can acknowledge, newest
+ * first.
+ */
 export async function listPending(api: Api, projectId?: string): Promise<readonly ChangeRequest[]> {
+  try {
+    const active = await api.list<ChangeRequest>('/v1/requests', { projectId, only: 'active' });
+    return active.filter(
+      ({ state, isLive, actions }) => pendingStates.includes(state) || isLive || actions.includes('seen'),
+    );
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'validation-failed') return listByState(api, projectId);
+    throw error;
+  }
+}
+
+/** Older servers do not know `only`. */
+async function listByState(api: Api, projectId?: string): Promise<readonly ChangeRequest[]> {
   const queries = [...pendingStates.map((state) => ({ state })), { waitingFor: 'me' }];
   const lists = queries.map((query) => api.list<ChangeRequest>('/v1/requests', { projectId, ...query }));
   const requestsById = new Map((await Promise.all(lists)).flat().map((request) => [request.id, request]));

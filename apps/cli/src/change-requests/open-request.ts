@@ -7,6 +7,7 @@ import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
 import { missingSecretHints } from '../secrets/missing-secrets';
+import { checkPendingRequests } from './affected-requests';
 import type { ChangeOptions, Schedule } from './change-options';
 import { parseSchedule } from './change-options';
 import { formatTime } from './time-arguments';
@@ -20,11 +21,17 @@ interface RequestSummary {
   /** A short summary for lists of change requests. */
   readonly title: string;
   readonly note?: string | undefined;
+  /** Returns further lines to print once the change request is open. */
+  readonly describeOutcome?: (request: ChangeRequestDetails) => readonly string[];
 }
 
 /** The content of a new change request: either config changes or a promotion. */
 export interface RequestDraft extends RequestSummary {
   readonly items?: readonly ChangesetItem[];
+  /** For each item, the patch that is sent in its place if there is one and the cluster accepts patches. */
+  readonly patches?: readonly (ChangesetItem | undefined)[];
+  /** The change that the items undo, as planned by the server. */
+  readonly reverts?: number | undefined;
   readonly promotion?: ApiSchemas['RequestedPromotionDto'];
   /** The email addresses of co-authors. */
   readonly authors?: readonly string[];
@@ -84,47 +91,72 @@ export const approvalHint = (items: readonly { readonly errors?: readonly InputE
     ? ' Approval is required: use --request to open a change request.'
     : '';
 
-/** Like `applyOrOpenRequest`, for a single config. Content errors are thrown as `FormatError`. */
-export function applyOneOrOpenRequest<Result>(
+interface ConfigChange extends RequestSummary {
+  readonly config: Pick<ChangesetItem, 'projectId' | 'key'>;
+  readonly item: () => ChangesetItem | Promise<ChangesetItem>;
+  readonly patch?: ChangesetItem | undefined;
+}
+
+/**
+ * Like `applyOrOpenRequest`, for a single config. Warns about pending change requests first. Content errors are thrown
+ * as `FormatError`.
+ */
+export async function applyOneOrOpenRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
-  { item, ...summary }: RequestSummary & { readonly item: () => ChangesetItem | Promise<ChangesetItem> },
+  { config, item, patch, ...summary }: ConfigChange,
   applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
-  return applyOrOpenRequest(context, options, async () => ({ ...summary, items: [await item()] }), applyDirectly).catch(
-    (error: unknown) => {
-      if (!(error instanceof ApiError)) throw error;
-      error.advice = missingSecretHints(error.errors, context.targetFlags);
-      if (error.errors.some(({ pointer }) => pointer?.startsWith(contentPointer)))
-        throw new FormatError([
-          ...error.errors.map(({ pointer = '', message }) =>
-            `${pointer.replace(contentPointer, '')} ${message}`.trim(),
-          ),
-          ...error.advice,
-        ]);
-      // Drop the item index, which means nothing to a user who changed one config.
-      const [first] = error.errors;
-      if (first?.pointer === '/items/0') error.message = first.message;
-      throw error;
-    },
-  );
+  await checkPendingRequests(context, config, async () => [await item()]);
+  const buildDraft = async () => ({ ...summary, items: [await item()], patches: [patch] });
+  return applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
+    if (!(error instanceof ApiError)) throw error;
+    error.advice = missingSecretHints(error.errors, context.targetFlags);
+    if (error.errors.some(({ pointer }) => pointer?.startsWith(contentPointer)))
+      throw new FormatError([
+        ...error.errors.map(({ pointer = '', message }) => `${pointer.replace(contentPointer, '')} ${message}`.trim()),
+        ...error.advice,
+      ]);
+    // Drop the item index, which means nothing to a user who changed one config.
+    const [first] = error.errors;
+    if (first?.pointer === '/items/0') error.message = first.message;
+    throw error;
+  });
 }
 
 const contentPointer = '/items/0/content';
 
 async function openChangeRequest(
   { api, out, targetFlags }: ChangeRequestContext,
-  buildDraft: RequestDraft,
+  { patches = [], describeOutcome, ...draft }: RequestDraft,
   schedule: Schedule,
 ): Promise<void> {
   const { timeZone, publishAt, until } = schedule;
   if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
   if (until !== undefined) out.message(`Expires on ${formatTime(until, timeZone)}.`);
-  const body = { ...buildDraft, title: shorten(buildDraft.title, maxTitleLength), ...schedule };
-  const changeRequest = await api.change<ChangeRequestDetails>('POST', '/v1/requests', body);
+  const body = { ...draft, title: shorten(draft.title, maxTitleLength), ...schedule };
+  const send = (items = draft.items) => api.change<ChangeRequestDetails>('POST', '/v1/requests', { ...body, items });
+  const changeRequest = await send(draft.items?.map((item, position) => patches[position] ?? item)).catch(
+    async (error: unknown) => {
+      if (!patches.some(Boolean) || !rejectsPatches(error)) throw error;
+      const opened = await send();
+      if (publishAt !== undefined)
+        out.message(
+          'This cluster does not accept patches yet, so this change fails if the config changes before then.',
+        );
+      return opened;
+    },
+  );
   showItems(out, changeRequest);
-  for (const line of describeOpened(changeRequest, targetFlags)) out.message(line);
+  out.message([...describeOpened(changeRequest, targetFlags), ...(describeOutcome?.(changeRequest) ?? [])]);
 }
+
+/** A cluster that is being upgraded reports that. An older server does not know the operation. */
+const rejectsPatches = (error: unknown): boolean =>
+  error instanceof ApiError &&
+  (error.code === 'cluster-upgrading' ||
+    (error.status === 400 &&
+      error.errors.some(({ pointer = '' }) => /^\/items\/\d+\/(?:operation|patch)$/.test(pointer))));
 
 function describeOpened(request: ChangeRequestDetails, targetFlags: string): readonly string[] {
   // `others` holds the IDs of the other change requests if the server had to split the change.
@@ -133,8 +165,12 @@ function describeOpened(request: ChangeRequestDetails, targetFlags: string): rea
   const splitNotes = others.map(
     (other) => `The change was split into several change requests. Another part is in ${other.slice(0, 8)}.`,
   );
-  if (state === 'published')
-    return ['No approval is required, so the change request was published immediately.', ...splitNotes];
+  if (state === 'published' || state === 'ended')
+    return [
+      'No approval is required, so the change request was published immediately.',
+      ...(request.isLive ? [`To end it early, run: cg requests expire ${id}${targetFlags}`] : []),
+      ...splitNotes,
+    ];
   const approvals = approvalsNeeded === 1 ? '1 approval' : `${approvalsNeeded} approvals`;
   const nextStep =
     approvalsNeeded > 0

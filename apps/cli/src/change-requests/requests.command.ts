@@ -4,11 +4,11 @@ import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
-import { updateCommand } from './decide-request.commands';
+import { expireCommand, updateCommand } from './decide-request.commands';
 import { findRequest, listPending } from './find-request';
 import { formatTime } from './time-arguments';
 import type { ChangeRequest } from './change-request';
-import { describeRequest, shortId } from './change-request';
+import { describeRequest, describeState, shortId } from './change-request';
 
 interface Options {
   readonly state?: ChangeRequest['state'] | 'all';
@@ -18,7 +18,7 @@ interface Options {
 
 const states = ['open', 'approved', 'rejected', 'failed', 'published', 'ended', 'withdrawn', 'all'];
 
-const summary = 'List pending and scheduled change requests in all your projects';
+const summary = 'List pending change requests and running temporary changes in all your projects';
 const examples = [
   'cg requests',
   '# Show what needs your approval',
@@ -32,7 +32,8 @@ export const requestsCommand = (): Command =>
     // A hidden alias, for consistency with the other command groups.
     .addCommand(withListAction(defineCommand('list', summary, examples)), { hidden: true })
     .addCommand(showCommand())
-    .addCommand(updateCommand());
+    .addCommand(updateCommand())
+    .addCommand(expireCommand());
 
 const withListAction = (command: Command): Command =>
   command
@@ -59,8 +60,10 @@ const withListAction = (command: Command): Command =>
         const projectLabels = await fetchProjectLabels(api);
         out.list(items, {
           ID: shortId,
-          STATE: ({ actions, state: current, isBehind }) =>
-            actions.includes('seen') ? 'emergency' : isBehind ? `${current}, outdated` : current,
+          STATE: (request) =>
+            request.actions.includes('seen')
+              ? 'emergency'
+              : `${describeState(request)}${request.isBehind ? ', outdated' : ''}`,
           APPROVALS: ({ approvals, approvalsNeeded, emergency }) =>
             approvalsNeeded === 0 || emergency !== null ? null : `${approvals.length} of ${approvalsNeeded}`,
           PROJECT: ({ projectIds }) => projectIds.map((id) => projectLabels.get(id) ?? id).join(' '),

@@ -41,7 +41,7 @@ const sources: readonly (readonly [CandidateSource, readonly string[]])[] = [
     (context) => fetchFirstPage(context, '/v1/projects'),
     ['project rename', 'project new-key', 'project delete', 'protect'],
   ],
-  [requests, ['approve', 'reject', 'publish', 'withdraw', 'requests show', 'requests update']],
+  [requests, ['approve', 'reject', 'publish', 'withdraw', 'requests show', 'requests update', 'requests expire']],
   [(context) => fetchFirstPage(context, '/v1/schemas'), ['schema get', 'schema change', 'schema delete']],
   [projectResources('secrets'), ['secret set', 'secret delete']],
   [projectResources('webhooks'), ['webhook new-secret', 'webhook delete']],

@@ -4,6 +4,7 @@ import { confirmDeletion } from '../deletions/deletion-preview';
 import { qualifiedName } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
+import { checkPendingRequests } from '../change-requests/affected-requests';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireKey } from './config-path';
 import { configUrlPath, requireConfig } from './stored-config';
@@ -14,7 +15,7 @@ interface Options extends ChangeOptions {
 
 export const deleteCommand = (): Command =>
   withChangeOptions(
-    defineCommand('delete', 'Delete a config. Its history is kept, and cg rollback restores it', [
+    defineCommand('delete', 'Delete a config. Its history is kept, so you can restore it', [
       '# See which instances use the config',
       'cg delete legacy-banner',
       'cg delete legacy-banner --yes --note "No longer used"',
@@ -32,23 +33,25 @@ export const deleteCommand = (): Command =>
         const path = configUrlPath(project, key);
         // A change request needs no --yes, because a reviewer confirms it.
         const yes = options.yes ?? (opensChangeRequest(options) || undefined);
+        const config = { projectId: project.id, key };
+        const item = () => ({ ...config, operation: 'delete', expectedVersion: version }) as const;
+        if (!yes) await checkPendingRequests(context, config, () => [item()]);
         await confirmDeletion(api, {
           path,
           description: `${key} (version ${version}) from ${projectLabel}`,
           kind: 'config',
           yes,
         });
-        const item = () => ({ projectId: project.id, key, operation: 'delete', expectedVersion: version }) as const;
         const isDeleted = await applyOneOrOpenRequest(
           context,
           options,
-          { title: `Delete ${key}`, note, item },
+          { title: `Delete ${key}`, note, config, item },
           async () => {
             await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency });
             return true;
           },
         );
         if (!isDeleted) return;
-        out.message(`Deleted ${key} from ${projectLabel}. To restore it, run: cg rollback ${key}${targetFlags}`);
+        out.message(`Deleted ${key} from ${projectLabel}. To restore it, run: cg restore ${key}${targetFlags}`);
       }),
     );

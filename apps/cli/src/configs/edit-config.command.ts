@@ -24,6 +24,7 @@ import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
+import { patchForEdit } from './config-patch';
 import { requireKey } from './config-path';
 import type { StoredConfig } from './stored-config';
 import { configUrlPath, requireConfig } from './stored-config';
@@ -110,8 +111,11 @@ async function saveEdit(
     if (isSameJsonValue(current.content, content)) return out.message('Nothing was changed.');
     try {
       const [{ key }, changes] = [original, { content, expectedVersion: current.version }];
-      const item = () => ({ projectId: project.id, key, operation: 'update', ...changes }) as const;
-      const updatedConfig = await applyOneOrOpenRequest(context, options, { title: `Change ${key}`, note, item }, () =>
+      const config = { projectId: project.id, key };
+      const update = { ...config, operation: 'update', ...changes } as const;
+      const patch = patchForEdit(current.content, update);
+      const change = { title: `Change ${key}`, note, config, item: () => update, patch };
+      const updatedConfig = await applyOneOrOpenRequest(context, options, change, () =>
         api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
       );
       if (!updatedConfig) return;

@@ -55,5 +55,5 @@ async function listDeleted(
     DELETED: ({ deletedAt = null }) => deletedAt,
     BY: ({ deletedByName = null }) => deletedByName,
   });
-  if (items.length > 0) out.message(`To restore a config, run: cg rollback KEY${targetFlags}`);
+  if (items.length > 0) out.message(`To restore a config, run: cg restore KEY${targetFlags}`);
 }

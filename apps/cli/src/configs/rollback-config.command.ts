@@ -4,6 +4,7 @@ import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import type { ConfirmableOptions, Proposal } from '../activity/proposal';
 import { applyProposal } from '../activity/proposal';
+import { confirm } from '../auth/prompt';
 import type { Context } from '../command-line/command';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
@@ -27,12 +28,14 @@ interface Options extends ConfirmableOptions {
 export const rollbackCommand = (): Command =>
   withChangeOptions(
     defineCommand('rollback', 'Roll back to an earlier version or point in time, or restore a deleted config', [
-      '# Go back to the previous content, or restore a deleted config',
+      '# Roll back to the previous content',
       'cg rollback checkout',
-      '# Go back to version 3',
+      '# Roll back to version 3',
       'cg rollback checkout 3',
       '# Roll back the whole project to two hours ago',
       'cg rollback --as-of 2h --yes',
+      '# Restore a deleted config',
+      'cg restore legacy-banner',
     ]),
   )
     .alias('restore')
@@ -44,7 +47,11 @@ export const rollbackCommand = (): Command =>
     )
     .option('--with-schema', 'Also roll back to the schema of that version')
     .addOption(asOfOption().conflicts('withSchema'))
-    .option('--yes', 'Confirm an --as-of rollback that deletes configs or covers the whole project')
+    .option('--yes', 'Confirm a rollback that deletes configs, covers the whole project or reverses a rollback')
+    .addHelpText(
+      'after',
+      '\nA rollback also discards all later changes. To undo one change and keep the others, use cg undo.',
+    )
     .action(
       withContext(async (context, key: string | undefined, requestedVersion: number | undefined, options: Options) => {
         if (options.asOf !== undefined && requestedVersion !== undefined)
@@ -59,28 +66,30 @@ export const rollbackCommand = (): Command =>
         const { note, withSchema, emergency } = options;
         const project = await currentProject();
         const current = await findConfig(api, project, requireKey(key));
+        const config = { projectId: project.id, key };
         if (!current) {
           const { version, content, schemaId } = await findVersionToRestore(api, project, key, requestedVersion);
           const path = `/v1/projects/${project.id}/configs`;
-          const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content }) as const;
-          const created = await applyOneOrOpenRequest(context, options, { title: `Restore ${key}`, note, item }, () =>
+          const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
+          const change = { title: `Restore ${key}`, note, config, item };
+          const created = await applyOneOrOpenRequest(context, options, change, () =>
             api.change<StoredConfig>('POST', path, { key, schemaId, content, note, emergency }),
           );
           if (!created) return;
           out.object(created, `Restored ${key} from version ${version}. It is now at version ${created.version}.`);
           return remindToPromote({ api, out }, project, [key]);
         }
-        const targetVersion = requestedVersion ?? (await findPreviousVersion(api, project, current, withSchema));
+        const targetVersion = requestedVersion ?? (await choosePreviousVersion(context, project, current, options));
         const { version: expectedVersion } = current;
         const item = async (): Promise<ChangesetItem> => {
           const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
             `${configUrlPath(project, key)}/revisions/${targetVersion}`,
           );
-          const change = { projectId: project.id, key, operation: 'update', expectedVersion, content } as const;
+          const change = { ...config, operation: 'update', expectedVersion, content } as const;
           return withSchema ? { ...change, schemaId } : change;
         };
         const title = `Roll back ${key} to version ${targetVersion}`;
-        const updatedConfig = await applyOneOrOpenRequest(context, options, { title, note, item }, () => {
+        const updatedConfig = await applyOneOrOpenRequest(context, options, { title, note, config, item }, () => {
           const body = { targetVersion, expectedVersion, note, withSchema, emergency };
           return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
         });
@@ -100,29 +109,51 @@ export const rollbackCommand = (): Command =>
 async function rollBackToTime(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {
   const { id, name } = await context.currentProject();
   const keys = key === undefined ? undefined : [requireKey(key)];
-  const proposal = await context.api.check<Proposal>(`/v1/projects/${id}/restorations`, { at, keys });
+  const propose = () => context.api.check<Proposal>(`/v1/projects/${id}/restorations`, { at, keys });
+  const proposal = await propose();
   const needsYes = key === undefined || proposal.items.some(({ operation }) => operation === 'delete');
   const title = `Roll back ${key ?? name} to ${at}`;
   const emptyMessage = `${key ?? name} has not changed since then.`;
-  await applyProposal(context, options, { title, proposal, needsConfirmation: needsYes, emptyMessage });
+  await applyProposal(context, options, {
+    title,
+    proposal,
+    proposeRest: propose,
+    needsConfirmation: needsYes,
+    emptyMessage,
+  });
 }
 
-/**
- * Finds the latest version whose content differs from the current one. Some versions, such as most promotions, leave
- * the content unchanged.
- */
-async function findPreviousVersion(
-  api: Api,
+/** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this warns. */
+async function choosePreviousVersion(
+  { api, out, targetFlags }: Context,
   project: Project,
-  { key, version, content, schemaId }: StoredConfig,
-  withSchema = false,
+  current: StoredConfig,
+  { withSchema, yes }: Options,
 ): Promise<number> {
-  for await (const revision of listRevisions(api, project, key, { pageSize: 20, content: true })) {
-    if (revision.version >= version || revision.operation === 'delete') continue;
-    const hasOtherSchema = withSchema && revision.schemaId !== schemaId;
-    if (hasOtherSchema || !isSameJsonValue(revision.content ?? null, content)) return revision.version;
-  }
-  return abortCommand('failed', `Cannot roll back ${key}: it has never had a different value.`);
+  const { key } = current;
+  const isCurrent = ({ content = null, schemaId }: Revision): boolean =>
+    isSameJsonValue(content, current.content) && (!withSchema || schemaId === current.schemaId);
+  const revisions = listRevisions(api, project, key, { pageSize: 20, content: true });
+  const findNext = async (matches: (revision: Revision) => boolean): Promise<Revision | undefined> => {
+    for (let next = await revisions.next(); !next.done; next = await revisions.next())
+      if (next.value.version <= current.version && next.value.operation !== 'delete' && matches(next.value))
+        return next.value;
+    return undefined;
+  };
+  // Some versions, such as most promotions, leave the content unchanged. The oldest of them made the last change.
+  const unchanged: Revision[] = [];
+  const previous = await findNext((revision) => !(isCurrent(revision) && unchanged.push(revision)));
+  if (!previous) return abortCommand('failed', `Cannot roll back ${key}: it has never had a different value.`);
+  if (unchanged.at(-1)?.operation !== 'rollback') return previous.version;
+
+  const older = (await findNext(isCurrent)) && (await findNext((revision) => !isCurrent(revision)));
+  out.message([
+    `The last change to ${key} was a rollback from version ${previous.version}. Rolling back again returns to that version.`,
+    ...(older ? [`To go further back instead, run: cg rollback ${key} ${older.version}${targetFlags}`] : []),
+  ]);
+  if (!yes && process.stdin.isTTY === true && !(await confirm(`Return to version ${previous.version}?`)))
+    abortCommand('failed', 'Nothing was changed.');
+  return previous.version;
 }
 
 async function findVersionToRestore(

@@ -1,9 +1,17 @@
 import type { Command } from 'commander';
-import { isSameJsonValue, valueAt } from '@config-guardian/values';
+import { isSameJsonValue, shorten, valueAt } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import type { ChangeOptions } from '../change-requests/change-options';
-import { withChangeOptions } from '../change-requests/change-options';
+import { hasTime, withChangeOptions } from '../change-requests/change-options';
+import { previewItems } from '../change-requests/affected-requests';
+import type { ChangeRequestDetails } from '../change-requests/change-request';
+import type { ChangesetItem } from '../change-requests/open-request';
+import { formatTime } from '../change-requests/time-arguments';
+import type { Project } from '../projects/find-project';
+import { patchForSet } from './config-patch';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireSecret } from '../secrets/missing-secrets';
 import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
@@ -13,7 +21,7 @@ import { remindToPromote } from '../environments/sibling-environments';
 import { findSchema, describeAvailableSchemas } from './find-schema';
 import { readValue } from './read-value';
 import type { StoredConfig } from './stored-config';
-import { describeDeletion, findConfig, configUrlPath } from './stored-config';
+import { describeDeletion, findConfig, configUrlPath, requireConfig } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
 import type { ValueDestination } from './infer-types';
 import { inferTypes, wholeContent } from './infer-types';
@@ -36,6 +44,8 @@ export const setCommand = (): Command =>
       "cg set 'checkout#/password' --secret db-password",
       '# Turn on a feature flag for two hours',
       "cg set 'flags#/newCart' true --until +2h",
+      '# Keep it on permanently',
+      "cg set 'flags#/newCart' true",
     ]),
   )
     .argument('<key>', "Config key, such as checkout, or a path inside it, such as 'checkout#/port'")
@@ -76,40 +86,99 @@ export const setCommand = (): Command =>
             );
           const path = `/v1/projects/${project.id}/configs`;
           const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content: value }) as const;
-          const created = await applyOneOrOpenRequest(context, options, { title: `Create ${key}`, note, item }, () =>
+          const change = { title: `Create ${key}`, note, config: { projectId: project.id, key }, item };
+          const created = await applyOneOrOpenRequest(context, options, change, () =>
             api.change<StoredConfig>('POST', path, { key, schemaId, content: value, note, emergency }),
           );
           if (!created) return;
           out.object(created, `Created ${key} at version ${created.version}.`);
           return remindToPromote({ api, out }, project, [key]);
         }
-        const content = withValue(current.content, configPath, value);
-        if (!options.plain) await requireReferencesKept(context, project, current, content);
-        const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
-        const isUnchanged =
-          !changesSchema &&
-          isSameJsonValue(current.content, content) &&
-          !(await hasUnresolvedReferences(context, project, current));
-        if (isUnchanged) {
-          out.message(`${key} already has this value (version ${current.version}).`);
-          return out.object(current, '');
-        }
-        const changes = { content, expectedVersion: current.version, ...(changesSchema && { schemaId }) };
-        const item = () => ({ projectId: project.id, key, operation: 'update', ...changes }) as const;
-        const updatedConfig = await applyOneOrOpenRequest(
-          context,
-          options,
-          { title: `Change ${target}`, note, item },
-          () => api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
-        );
-        if (!updatedConfig) return;
-        const appliedChanges = changesBetween(current.content, content);
-        const lines = describeChanges(appliedChanges).map((line) => `  ${line}`);
-        out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
-        warnAboutExposedValues(context, key, appliedChanges);
-        await remindToPromote({ api, out }, project, [key]);
+        await updateConfig(context, { project, current, target, configPath, value, schemaId }, options);
       }),
     );
+
+interface Assignment {
+  readonly project: Project;
+  readonly current: StoredConfig;
+  /** The config or path, as the user typed it. */
+  readonly target: string;
+  readonly configPath: ConfigPath;
+  readonly value: JsonValue;
+  readonly schemaId: string | undefined;
+}
+
+async function updateConfig(context: Context, assignment: Assignment, options: Options): Promise<void> {
+  const { api, out } = context;
+  const { project, current, target, configPath, value, schemaId } = assignment;
+  const { key, tokens } = configPath;
+  const { note, emergency } = options;
+  const content = withValue(current.content, configPath, value);
+  if (!options.plain) await requireReferencesKept(context, project, current, content);
+  const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
+  const isEqual = !changesSchema && isSameJsonValue(current.content, content);
+  const activatesReferences = isEqual && (await hasUnresolvedReferences(context, project, current));
+  const config = { projectId: project.id, key };
+  const changes = { content, expectedVersion: current.version, ...(changesSchema && { schemaId }) };
+  const update = { ...config, operation: 'update', ...changes } as const;
+  const patch =
+    changesSchema || activatesReferences
+      ? undefined
+      : patchForSet(current.content, update, { tokens, value, includesUnchanged: isEqual || hasTime(options) });
+  const change = { title: `Change ${target}`, note, config, item: () => update, patch };
+  const keepsValue = isEqual && !activatesReferences;
+
+  if (keepsValue && !hasTime(options)) {
+    if (!patch || !(await takesOverTemporaryValue(context, current, patch))) return reportUnchanged(context, current);
+    const title = shorten(`Make ${target} permanent`, 200);
+    const isApplied = await applyOneOrOpenRequest(context, options, { ...change, title }, () =>
+      api.change<object>('POST', '/v1/changesets', { title, note, emergency, items: [patch] }),
+    );
+    if (!isApplied) return;
+    const permanent = await requireConfig(api, project, key);
+    return out.object(permanent, `Made the temporary value of ${target} permanent (version ${permanent.version}).`);
+  }
+
+  const describeOutcome = (request: ChangeRequestDetails) =>
+    keepsValue ? describeEqualValue(assignment, request) : [];
+  const updatedConfig = await applyOneOrOpenRequest(context, options, { ...change, describeOutcome }, () =>
+    api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
+  );
+  if (!updatedConfig) return;
+  const appliedChanges = changesBetween(current.content, content);
+  const lines = describeChanges(appliedChanges).map((line) => `  ${line}`);
+  out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
+  warnAboutExposedValues(context, key, appliedChanges);
+  await remindToPromote({ api, out }, project, [key]);
+}
+
+/** A patch that sets the current value creates a version only if a temporary change owns that value. */
+async function takesOverTemporaryValue(
+  context: Context,
+  current: StoredConfig,
+  patch: ChangesetItem,
+): Promise<boolean> {
+  if (current.until === undefined) return false;
+  const [preview] = await previewItems(context, [patch]);
+  return preview !== undefined && preview.version !== null && preview.version !== preview.previousVersion;
+}
+
+function reportUnchanged({ out }: Context, current: StoredConfig): void {
+  const { key, version, until } = current;
+  out.message(`${key} already has this value (version ${version}).`);
+  if (until !== undefined) out.message(`A temporary change of ${key} still expires on ${formatTime(until)}.`);
+  out.object(current, '');
+}
+
+/** Explains the effect of a scheduled or temporary change that sets the current value. */
+function describeEqualValue({ target, current }: Assignment, request: ChangeRequestDetails): readonly string[] {
+  const { state, until, publishAt, isLive } = request;
+  if (publishAt !== null) return [`${target} has this value now, and is set to it again at the scheduled time.`];
+  if (state !== 'published' && state !== 'ended') return [];
+  if (!isLive || until === null) return [`${target} already has this value, so there is nothing to expire.`];
+  const verb = current.until !== undefined && until < current.until ? 'Shortened' : 'Extended';
+  return [`${verb} the temporary value of ${target}. It still returns to its original value.`];
+}
 
 function readInput(text: string | undefined, { file, secret }: Options): ReturnType<typeof readValue> {
   if (secret === undefined) return readValue(text, file);

@@ -45,7 +45,7 @@ export async function describeDeletion(api: Api, project: Project, key: string):
     const projectLabel = quoteForShell(await qualifiedName(api, project));
     return (
       items[0] &&
-      `It was deleted by ${items[0].createdByName ?? 'an unknown user'}. To restore it, run: cg rollback ${key} -p ${projectLabel}`
+      `It was deleted by ${items[0].createdByName ?? 'an unknown user'}. To restore it, run: cg restore ${key} -p ${projectLabel}`
     );
   } catch (error) {
     if (error instanceof ApiError && error.code === 'config-not-found') return undefined;

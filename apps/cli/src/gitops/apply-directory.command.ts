@@ -10,6 +10,8 @@ import { remindToPromote } from '../environments/sibling-environments';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import type { ChangesetItem, RequestDraft } from '../change-requests/open-request';
+import { checkPendingRequests, warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { patchForEdit } from '../configs/config-patch';
 import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { formatCommitNote } from './applied-commits';
@@ -130,6 +132,7 @@ async function previewApply({ api, out, targetFlags }: Context, plan: ApplyPlan,
   const body = toChangesetBody(plan, options);
   const result = await withFileLocations(plan.steps, targetFlags, () => sendChangeset(api, body));
   out.differences(plan.differences, describeDifferences(plan.differences));
+  warnAboutAffectedRequests({ out }, result.items);
   out.message(`Dry run: the changes are valid for ${plan.comparison.project.name}.${approvalHint(result.items)}`);
 }
 
@@ -140,9 +143,13 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
   const { note, emergency } = options;
   const body = toChangesetBody(plan, options);
   if (opensChangeRequest(options) && (await isAlreadyRequested(context, merge, options))) return undefined;
+  // A change request replaces the earlier one from the same directory, which needs no warning.
+  if (!opensChangeRequest(options))
+    await checkPendingRequests(context, { projectId: comparison.project.id }, () => items);
   const buildDraft = async (): Promise<RequestDraft> => ({
     title: body.title,
     items,
+    patches: steps.map((step) => toPatch(comparison.project.id, step)),
     note: merge ? formatMergeNote(merge, note) : note,
     ...(await describeOrigin(comparison, directory, keys)),
   });
@@ -154,6 +161,12 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
   );
 }
 
+function toPatch(projectId: string, step: Step): ChangesetItem | undefined {
+  if (step.kind !== 'update') return undefined;
+  const { key, content, version: expectedVersion } = step.stored;
+  return patchForEdit(content, { projectId, key, content: step.local.value, expectedVersion });
+}
+
 async function reportApplied(
   context: Context,
   { comparison: { project }, steps, items, differences }: ApplyPlan,
@@ -162,7 +175,7 @@ async function reportApplied(
   for (const { key, changes } of differences) warnAboutExposedValues(context, key, changes);
   out.message(`Changed ${formatCount(items.length, 'config')} in ${project.name}.`);
   for (const key of deletedKeys(steps))
-    out.message(`Deleted ${key} from ${project.name}. To restore it, run: cg rollback ${key}${targetFlags}`);
+    out.message(`Deleted ${key} from ${project.name}. To restore it, run: cg restore ${key}${targetFlags}`);
   const changedKeys = items.map(({ key }) => key);
   await remindToPromote(context, project, changedKeys);
 }

@@ -83,7 +83,9 @@ export async function findUnpublished(
         );
       continue;
     }
-    return request.state === 'published' || request.state === 'ended' ? undefined : { request, base, head };
+    // A temporary change whose expiry has failed is `failed`, although it was published.
+    const wasPublished = request.state === 'published' || request.state === 'ended' || request.isLive;
+    return wasPublished ? undefined : { request, base, head };
   }
   return undefined;
 }
@@ -97,11 +99,12 @@ type MergeContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 export async function isAlreadyRequested(
   { out }: MergeContext,
   merge: MergeRange | undefined,
-  { at, until }: ChangeOptions,
+  { at, until, publishOnApproval }: ChangeOptions,
 ): Promise<boolean> {
   const { request, head } = merge?.earlierRequest ?? {};
   if (!request || head !== merge?.folder.head || at !== undefined || until !== undefined) return false;
   if (request.isBehind || !['open', 'approved'].includes(request.state)) return false;
+  if (publishOnApproval && !request.publishOnApproval) return false;
   showItems(out, request);
   out.message(`Change request ${shortId(request)} already contains these changes.`);
   return true;

@@ -19,7 +19,8 @@ export interface Changeset {
   readonly items: readonly ChangesetResultItem[];
 }
 
-type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] & Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors'>>;
+type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] &
+  Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors' | 'affectedRequests'>>;
 
 /** The server's limits for one changeset (docs/guides/changesets.md). */
 const limits = { items: 200, bytes: 4_500_000 };

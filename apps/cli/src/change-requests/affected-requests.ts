@@ -1,0 +1,56 @@
+import { ApiError } from '../api/api-error';
+import type { ApiSchemas } from '../api/api-schemas';
+import type { Context } from '../command-line/command';
+import { shortId } from './change-request';
+import { formatTime } from './time-arguments';
+
+type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
+type WarningContext = Pick<Context, 'api' | 'out'>;
+type PreviewedItem = Pick<ApiSchemas['DryRunItemDto'], 'key' | 'affectedRequests'>;
+
+/** Prints a warning for each pending change request that a dry run or preview reports. */
+export function warnAboutAffectedRequests(
+  { out }: Pick<Context, 'out'>,
+  items: readonly PreviewedItem[],
+  ignoredId?: string,
+): void {
+  for (const { key, affectedRequests = [] } of items)
+    for (const { id, title, publishAt, pointer } of affectedRequests) {
+      if (id === ignoredId) continue;
+      const status = publishAt === null ? 'is pending' : `is scheduled for ${formatTime(publishAt)}`;
+      out.message(
+        `Warning: change request ${shortId({ id })} (${title}) ${status} and also changes ${key}${pointer && `#${pointer}`}.`,
+      );
+    }
+}
+
+/** Returns the server's preview of the items, or nothing if it rejects the dry run. */
+export async function previewItems(
+  { api }: Pick<Context, 'api'>,
+  items: readonly ChangesetItem[],
+): Promise<readonly ApiSchemas['DryRunItemDto'][]> {
+  const body = { title: 'Preview', dryRun: true, items };
+  const result = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body).catch(ignoreRejection);
+  return result?.items ?? [];
+}
+
+/**
+ * Warns about the pending change requests that a write would touch. The dry run validates everything a second time, so
+ * it only runs if the project, or the config with `key`, has an active change request.
+ */
+export async function checkPendingRequests(
+  context: WarningContext,
+  scope: { readonly projectId: string; readonly key?: string },
+  buildItems: () => readonly ChangesetItem[] | Promise<readonly ChangesetItem[]>,
+): Promise<void> {
+  const active = await context.api
+    .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...scope, only: 'active', limit: 1 })
+    .catch(ignoreRejection);
+  if (active?.items.length) warnAboutAffectedRequests(context, await previewItems(context, await buildItems()));
+}
+
+/** Older servers reject these queries. Any other rejection is reported by the write that follows. */
+function ignoreRejection(error: unknown): undefined {
+  if (error instanceof ApiError && !error.isTemporary) return undefined;
+  throw error;
+}

@@ -1,0 +1,195 @@
+import type { JsonValue } from '@config-guardian/values';
+import type { CommandOutput } from '../../support/command-line';
+import { CommandLine, like } from '../../support/command-line';
+import { eventually } from '../../support/eventually';
+import { sharedWorld } from '../../support/shared-node';
+import type { TestProject, World } from '../../support/world';
+import { unique } from '../../support/world';
+
+let world: World;
+let project: TestProject;
+let schema: Awaited<ReturnType<World['aSchema']>>;
+let shell: CommandLine;
+const schemaName = unique('any');
+
+interface Config {
+  readonly content: JsonValue;
+  readonly version: number;
+  readonly until?: string;
+  readonly untilBy?: string;
+}
+
+const pathOf = (key: string): string => `/v1/projects/${project.id}/configs/${key}`;
+const create = (key: string, content: JsonValue) => world.aConfig(project, schema, key, content);
+const read = async (key: string): Promise<Config> =>
+  (await world.asAdmin('get', pathOf(key)).expect(200)).body as Config;
+
+/** Writes a config over HTTP, as a colleague would. */
+async function write(key: string, content: JsonValue): Promise<void> {
+  const expectedVersion = (await read(key)).version;
+  await world.asAdmin('put', pathOf(key)).send({ content, expectedVersion }).expect(200);
+}
+
+const waitForContent = (key: string, content: JsonValue, version: number): Promise<void> =>
+  eventually(async (seen) => seen(await read(key)).version >= version).then(async () =>
+    expect(await read(key)).toMatchObject({ content, version }),
+  );
+
+async function lastChangeOf(key: string): Promise<string> {
+  const { body } = await world.asAdmin('get', `/v1/activity?projectId=${project.id}&limit=200`).expect(200);
+  const { items } = body as { items: readonly { index: number; items: readonly { key: string }[] }[] };
+  return String(items.find((change) => change.items.some((item) => item.key === key))?.index);
+}
+
+async function cg(...args: readonly string[]): Promise<CommandOutput> {
+  const result = await shell.cg(...args);
+  expect(result).toMatchObject({ code: 0, err: expect.any(String) as string });
+  return result;
+}
+
+/** Runs `cg` with a time a few seconds from now, and with a later one if the machine was too slow for that. */
+async function cgSoon(...args: readonly string[]): Promise<CommandOutput> {
+  for (let seconds = 3; ; seconds *= 2) {
+    const result = await shell.cg(...args, `+${seconds}s`);
+    if (result.code === 0) return result;
+    expect(result.err).toMatch(/must be (?:after now|in the future)|has passed/);
+  }
+}
+
+/** Each scenario has its own config. They run concurrently, because several wait for a scheduled time. */
+const scenarios: Readonly<Record<string, () => Promise<void>>> = {
+  async 'publishes two scheduled changes of one value in order'() {
+    await create('ramp', { pct: 0 });
+    await cgSoon('set', 'ramp#/pct', '10', '--at');
+    await cgSoon('set', 'ramp#/pct', '50', '--at');
+    await waitForContent('ramp', { pct: 50 }, 3);
+  },
+
+  async 'keeps a scheduled change when another value is edited, and warns about an edit of the same value'() {
+    await create('sale', { on: false, title: 'a', note: 1 });
+    await cg('set', 'sale#/note', '2', '--at', '+1h');
+    await cgSoon('set', 'sale#/on', 'true', '--at');
+    const warning = /^Warning: change request \w{8} \(Change sale#\/note\) is scheduled for .* also changes sale/m;
+    await eventually(async () => {
+      // The scheduled change may be published between the read and the write of `cg set`.
+      const { code, err } = await shell.cg('set', 'sale#/title', 'b');
+      expect(err).not.toContain('Warning');
+      return code === 0;
+    });
+    await waitForContent('sale', { on: true, title: 'b' }, 3);
+    expect((await cg('set', 'sale#/note', '3')).err).toMatch(warning);
+    expect(await shell.cg('delete', 'sale')).toMatchObject({ code: 2, err: like(warning) });
+  },
+
+  async 'schedules a value that the config has now'() {
+    await create('flag', { on: false });
+    expect(await cg('set', 'flag#/on', 'false', '--at', '+1h')).toMatchObject({
+      out: '~ flag\n    /on is set to false\n',
+      err: like(/\nflag#\/on has this value now, and is set to it again at the scheduled time\.\n$/),
+    });
+    await cgSoon('set', 'flag#/on', 'true', '--at');
+    await cgSoon('set', 'flag', '{"on": false}', '--at');
+    await waitForContent('flag', { on: false }, 3);
+  },
+
+  async 'extends and shortens a temporary value, which still returns to its original'() {
+    await create('log', { level: 'info' });
+    await cg('set', 'log#/level', 'debug', '--until', '+1h');
+    expect((await cg('set', 'log#/level', 'debug', '--until', '+3h')).err).toContain('Extended the temporary value');
+    expect(Date.parse((await read('log')).until ?? '')).toBeGreaterThan(Date.now() + 2 * 3_600_000);
+    await cgSoon('set', 'log#/level', 'debug', '--until');
+    await waitForContent('log', { level: 'info' }, 5);
+  },
+
+  async 'makes a temporary value permanent, but not by setting another value'() {
+    await create('cart', { on: false, size: 1 });
+    await cg('set', 'cart#/on', 'true', '--until', '+1h');
+    expect((await cg('set', 'cart#/size', '1')).err).toMatch(/already has this value .*\n.* still expires on /);
+    const { out } = await cg('set', 'cart#/on', 'true', '-o', 'json');
+    expect(JSON.parse(out)).toMatchObject({ key: 'cart', version: 3, content: { on: true } });
+    expect(await read('cart')).not.toHaveProperty('until');
+    await cg('undo', await lastChangeOf('cart'));
+    expect(await read('cart')).toHaveProperty('until');
+  },
+
+  async 'ends a temporary change that is rolled back or undone'() {
+    await create('rate', { max: 1 });
+    await cg('set', 'rate#/max', '2', '--until', '+1h');
+    await cg('rollback', 'rate');
+    expect(await read('rate')).not.toHaveProperty('until');
+    await cg('set', 'rate#/max', '3', '--until', '+1h');
+    await cg('undo', await lastChangeOf('rate'));
+    const config = await read('rate');
+    expect(config.content).toEqual({ max: 1 });
+    expect(config).not.toHaveProperty('until');
+  },
+
+  async 'lists a running temporary change, whose expiry removes only its own list entry'() {
+    await create('allow', { hosts: ['a'] });
+    await cg('set', 'allow#/hosts/-', 'mine', '--until', '+1h');
+    await write('allow', { hosts: ['a', 'mine', 'theirs'] });
+    const [, id = ''] = /^(\w{8}) +running .* Change allow#/m.exec((await cg('requests')).out) ?? [];
+    expect((await cg('requests', 'expire', id)).err).toBe('Expired Change allow#/hosts/-.\n');
+    expect((await read('allow')).content).toEqual({ hosts: ['a', 'theirs'] });
+  },
+
+  async 'keeps a temporary config that was deleted and created again'() {
+    await cg('set', 'banner', '{"on": true}', '--schema', schemaName, '--until', '+1h');
+    const { untilBy = '' } = await read('banner');
+    await world.asAdmin('delete', pathOf('banner')).expect(204);
+    await create('banner', { on: true });
+    expect(await shell.cg('requests', 'expire', untilBy)).toMatchObject({ code: 2, err: like(/nothing is left/) });
+    expect(await read('banner')).not.toHaveProperty('until');
+  },
+
+  async 'names the values that an undo leaves alone, and exits with 1'() {
+    await create('pool', { min: 1, max: 1 });
+    await write('pool', { min: 2, max: 2 });
+    const change = await lastChangeOf('pool');
+    await write('pool', { min: 2, max: 3 });
+    expect(await shell.cg('undo', change)).toEqual({
+      code: 1,
+      out: '~ pool\n    /min 2 → 1\n',
+      err: like(/^Leaving pool#\/max alone: it was changed later\.\nChanged 1 config\.\n.* cannot be fully undone/),
+    });
+    expect((await cg('activity', '-n', '200')).out).toMatch(new RegExp(`^${change} .*\\n +\\(partly undone\\)$`, 'm'));
+  },
+
+  async 'warns that a second rollback returns to the version that was rolled back'() {
+    await create('menu', { n: 1 });
+    for (const n of [2, 3]) await write('menu', { n });
+    expect((await cg('rollback', 'menu')).err).toBe('');
+    expect((await cg('rollback', 'menu')).err).toMatch(/rollback from version 3\..*\n.* run: cg rollback menu 1\n$/);
+  },
+
+  async 'rolls back more configs than fit in one changeset'() {
+    const large = await world.aProject();
+    const at = new Date().toISOString();
+    await eventually('the clock has advanced', () => new Date().toISOString() > at);
+    const items = Array.from({ length: 201 }, (_, n) => ({
+      projectId: large.id,
+      key: `c${n}`,
+      operation: 'create',
+      schemaId: schema.id,
+      content: n,
+    }));
+    for (const batch of [items.slice(0, 200), items.slice(200)])
+      await world.asAdmin('post', '/v1/changesets').send({ title: 'Fill', items: batch }).expect(201);
+    const { out, err } = await cg('rollback', '--as-of', at, '--yes', '-p', large.name, '-o', 'json');
+    expect(err).toBe('Changed 201 configs.\n');
+    expect(JSON.parse(out)).toMatchObject({ items: { length: 201 }, hasMore: false });
+  },
+};
+
+const outcomes = new Map<string, Promise<void>>();
+
+beforeAll(async () => {
+  world = await sharedWorld();
+  [project, schema] = [await world.aProject(), await world.aSchema({}, schemaName)];
+  shell = CommandLine.in(world, project);
+  for (const [name, run] of Object.entries(scenarios)) outcomes.set(name, run());
+  await Promise.allSettled(outcomes.values());
+});
+afterAll(() => shell.remove());
+
+it.each(Object.keys(scenarios))('%s', (name) => outcomes.get(name));
