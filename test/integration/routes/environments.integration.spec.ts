@@ -129,7 +129,14 @@ describe('a promotion', () => {
     });
     const { content } = (await shop.get(shop.live, 'app')).body;
     expect(content).toEqual({ db: { host: 'live', pool: 9 }, list: [1, 2], log: 'warn', new: true });
-    expect((await shop.promote(shop.live)).body).toEqual({ changesets: [], kept: [], ended: [], skipped: [] });
+    expect((await shop.promote(shop.live)).body).toEqual({
+      changesets: [],
+      kept: [],
+      ended: [],
+      skipped: [],
+      leftBehind: [],
+      isSourceEmpty: false,
+    });
     expect((await shop.overrides(shop.live, 'app')).body).toEqual([
       { pointer: '/db/host', value: 'live', parentValue: 'test2' },
       { pointer: '/list', value: [1, 2], parentValue: [1] },

@@ -17,6 +17,7 @@ import { ChangesetItemRequestDto, RevertsProperty } from '../changesets/changese
 import { IsName, nameSchema } from '../common/http/is-name';
 import { NoteProperty } from '../common/http/note';
 import { PageQuery } from '../common/http/page';
+import { includeProperty } from '../environments/promotions.dto';
 import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
 import type { PublicChangeRequestState } from './change-request.dto';
 import { EmergencyProperty } from './core/emergency.dto';
@@ -35,6 +36,9 @@ export class RequestedPromotionDto {
 
   @ApiPropertyOptional({ type: [String], description: 'The keys to promote. Defaults to all configs.' })
   readonly keys?: readonly string[];
+
+  @ApiPropertyOptional(includeProperty)
+  readonly include?: readonly unknown[];
 }
 
 export class RequestTimesDto {

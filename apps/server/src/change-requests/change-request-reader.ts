@@ -117,7 +117,7 @@ export class ChangeRequestReader {
   }
 
   async #toItemViews(
-    { replacedRevisions }: StoredHistory,
+    { replacedRevisions, items: allItems }: StoredHistory,
     items: readonly RequestItemEntity[],
     pending: ChangeRequestEntity | undefined,
     outdatedReasons: readonly (string | undefined)[],
@@ -130,7 +130,8 @@ export class ChangeRequestReader {
       const { state } = this.consensus;
       // Missing approvals do not count as item errors.
       const input = pending && toChangeInput(item, pending);
-      const dryRun = input && (await this.writer.dryRunOne(input, `/items/${position}`, budget, context));
+      const simulation = input && this.writer.simulate(input, context, undefined, allItems);
+      const dryRun = input && (await this.writer.dryRunOne(input, `/items/${position}`, budget, context, simulation));
       // A patch that still holds is shown against the current version.
       const current = state.of(configs).get(projectId, key);
       const preview =

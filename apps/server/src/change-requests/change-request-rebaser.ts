@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { JsonText, shorten } from '@config-guardian/values';
 import type { ChangeInput } from '../changesets/change-input';
-import { isUnchangedSince } from '../changesets/changeset.rules';
+import { findBaseItem, isUnchangedSince } from '../changesets/changeset.rules';
 import type { RequestContext } from '../common/http/request-context';
 import { ErrorList } from '../common/problems/input-errors';
 import { reject } from '../common/problems/rejected';
@@ -31,9 +31,15 @@ export class ChangeRequestRebaser {
   ): Promise<readonly ChangeInput[]> {
     const errors = new ErrorList();
     const rebasedItems: ChangeInput[] = [];
+    const baseItems = new Set(items.map((item) => findBaseItem(this.consensus.state, item, items)));
     for (const [position, item] of items.entries()) {
       // A patch applies to any version. Opening it again records new guards.
       const isBehind = !item.patch && !isUnchangedSince(this.consensus.state, item, item.expectedVersion);
+      if (isBehind && baseItems.has(item)) {
+        const message = `${item.key} has changed in the base project; withdraw the change request and open a new one`;
+        errors.add({ pointer: `/items/${position}`, message });
+        continue;
+      }
       const change = isBehind ? await this.#rebaseItem(item, context) : toChangeInput(item, changeRequest);
       if (Array.isArray(change)) errors.addAll(change.map((error) => ({ ...error, pointer: `/items/${position}` })));
       else if (change) rebasedItems.push(change as ChangeInput);

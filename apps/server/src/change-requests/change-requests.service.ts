@@ -59,8 +59,8 @@ export class ChangeRequestsService {
       return this.#toResponse(await this.openAll({ ...metadata, ...undo }, [items], context), context);
     }
     const promotion = await parsePromotion(dto);
-    const { items, skipped } = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
-    const batches = this.series.toBatches({ title: metadata.title, note: metadata.note, items }, context);
+    const { skipped, ...changes } = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
+    const batches = this.series.toBatches({ title: metadata.title, note: metadata.note, ...changes }, context);
     const ids = await this.openAll(metadata, batches, context);
     if (ids.length === 0 && skipped[0])
       reject(

@@ -3,6 +3,7 @@ import { StrictValidationPipe } from '../common/http/strict-validation.pipe';
 import { Rejected, reject } from '../common/problems/rejected';
 import type { StateView } from '../consensus/state/state';
 import { PromoteDto } from '../environments/promotions.dto';
+import type { PromotionScope } from '../environments/promotions.service';
 import { users } from '../users/users.table';
 import type { CreateRequestDto } from './change-request-input.dto';
 import type { ChangeRequestInput } from './write-change-request.rules';
@@ -58,12 +59,18 @@ const pipe = new StrictValidationPipe();
 /** Validates `promotion` with the same rules as the body of a direct promotion. */
 export async function parsePromotion({
   promotion,
-}: CreateRequestDto): Promise<Pick<PromoteDto, 'from' | 'keys' | 'expected'> & { readonly projectId: string }> {
+}: CreateRequestDto): Promise<PromotionScope & { readonly projectId: string }> {
   const { projectId, ...dto } = (promotion ?? {}) as { readonly projectId?: unknown };
   if (typeof projectId !== 'string') return rejectField('promotion/projectId', 'must be the ID of an environment');
   try {
-    const { from, keys, expected } = pipe.transform(dto, { type: 'body', metatype: PromoteDto }) as PromoteDto;
-    return { projectId, ...(from && { from }), ...(keys && { keys }), ...(expected && { expected }) };
+    const { from, keys, expected, include } = pipe.transform(dto, { type: 'body', metatype: PromoteDto }) as PromoteDto;
+    return {
+      projectId,
+      ...(from && { from }),
+      ...(keys && { keys }),
+      ...(expected && { expected }),
+      ...(include && { include }),
+    };
   } catch (error) {
     if (!(error instanceof Rejected)) throw error;
     const errors = error.detail.errors?.map((fieldError) => ({

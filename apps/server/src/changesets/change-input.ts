@@ -36,6 +36,8 @@ export type ChangeInput = ConfigName &
         readonly schemaId?: string;
         readonly content: ContentInput;
         readonly expectedVersion: number;
+        /** The base project's ID. `parseChangeInputs` replaces it with a `baseVersion`, or drops it. */
+        readonly follows?: string;
       }
     | {
         readonly operation: 'patch';
@@ -54,13 +56,13 @@ export type ItemOperation = ChangeInput['operation'];
 export const storedOperationOf = ({ operation }: Pick<ChangeInput, 'operation'>): RevisionOperation =>
   operation === 'patch' ? 'update' : operation;
 
-type ItemField = 'content' | 'patch' | 'schemaId' | 'targetVersion' | 'expectedVersion' | 'baseVersion';
+type ItemField = 'content' | 'patch' | 'schemaId' | 'targetVersion' | 'expectedVersion' | 'baseVersion' | 'follows';
 
 const fieldsByOperation: Readonly<
   Record<ItemOperation, { readonly required: readonly ItemField[]; readonly optional: readonly ItemField[] }>
 > = {
   create: { required: ['schemaId', 'content'], optional: ['expectedVersion', 'baseVersion'] },
-  update: { required: ['content', 'expectedVersion'], optional: ['schemaId', 'baseVersion'] },
+  update: { required: ['content', 'expectedVersion'], optional: ['schemaId', 'baseVersion', 'follows'] },
   patch: { required: ['patch'], optional: ['expectedVersion'] },
   rollback: { required: ['targetVersion', 'expectedVersion'], optional: [] },
   delete: { required: [], optional: ['expectedVersion', 'baseVersion'] },
@@ -73,6 +75,7 @@ const allFields: readonly ItemField[] = [
   'targetVersion',
   'expectedVersion',
   'baseVersion',
+  'follows',
 ];
 
 const pipe = new StrictValidationPipe();
@@ -104,7 +107,16 @@ export async function parseChangeInputs(items: readonly unknown[]): Promise<read
     ({ pointer, keyword }) => keyword === 'required' && pointer?.endsWith('/expectedVersion'),
   );
   if (errors.length > 0) reject(isVersionMissing ? 'version-required' : 'validation-failed', { errors });
-  return items as readonly ChangeInput[];
+  const inputs = items as readonly ChangeInput[];
+  return inputs.map((item) => resolveFollows(item, inputs));
+}
+
+/** Clients may send any subset of a proposal, so the base version is known only once the items are. */
+function resolveFollows(input: ChangeInput, items: readonly ChangeInput[]): ChangeInput {
+  if (input.operation !== 'update' || input.follows === undefined) return input;
+  const { follows, ...item } = input;
+  const baseItem = items.find(({ projectId, key }) => projectId === follows && key === item.key);
+  return baseItem?.operation === 'update' ? { ...item, baseVersion: baseItem.expectedVersion + 1 } : item;
 }
 
 const duplicateMessage = (one: number, other: number): string => `items ${one} and ${other} refer to the same config`;

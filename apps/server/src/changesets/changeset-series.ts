@@ -28,6 +28,8 @@ import { SeriesCommands } from './series-commands';
 export interface SeriesInput extends Pick<ChangesetInput, 'title' | 'note' | 'emergency' | 'reads'> {
   /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */
   readonly items: ChangeInputs;
+  /** The leading items, if some of them create the base versions of others. They must fit in one changeset. */
+  readonly linkedItems?: readonly ChangeInput[];
   /** Returns the JSON Pointer of an item in the request body. Defaults to `/items/N`. */
   readonly pointerOf?: (item: ChangeInput, position: number) => string;
   /**
@@ -159,7 +161,10 @@ export class ChangesetSeries {
   }
 
   #simulate(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
-    return input.attempt?.(item) ?? this.writer.simulate(item, this.#withFreshDeadline(context), input.emergency);
+    return (
+      input.attempt?.(item) ??
+      this.writer.simulate(item, this.#withFreshDeadline(context), input.emergency, input.linkedItems)
+    );
   }
 
   async #writeOne(

@@ -21,8 +21,8 @@ import { storedOperationOf } from './change-input';
 import type { ChangeInput } from './change-input';
 import type { AppliedChangeset, UndoneChange } from './changeset-payload';
 import { itemSizeBytes, enforceChangesetLimits } from './changeset-size';
-import { isNoOpItem, commandByOperation, lastVersionOf } from './changeset.rules';
-import type { ChangesetItem } from './changeset.rules';
+import { isNoOpItem, commandByOperation, lastVersionOf, requirePinnedBaseVersion } from './changeset.rules';
+import type { ChangesetItem, PinnedItem } from './changeset.rules';
 import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
 import { targetSchema } from './dry-run-item';
 import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
@@ -143,7 +143,7 @@ export class ChangesetWriter {
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const [position, item] of items.entries()) {
       if (context.deadline.isExpired) reject('timeout');
-      const simulation = this.simulate(item, context, emergency);
+      const simulation = this.simulate(item, context, emergency, items);
       const result = await this.dryRunOne(item, `/items/${position}`, budget, context, simulation);
       budget.spend(result.item.changes);
       enforceChangesetLimits(items.length, (bytes += result.bytes));
@@ -168,19 +168,25 @@ export class ChangesetWriter {
   ): Promise<readonly ChangesetItem[]> {
     let bytes = 0;
     const validated = await mapItems(items, context, async (item, position) => {
-      const result = await this.validator.validate(item, contents[position], context);
+      const result = await this.validator.validate(item, contents[position], context, items);
       bytes += itemSizeBytes(this.consensus.state, result);
       return result;
     });
     enforceChangesetLimits(items.length, bytes);
+    tryEach(validated, (item) => requirePinnedBaseVersion(this.consensus.state, item, validated));
     return validated;
   }
 
   /**
    * Simulates the item against the current state. Rejects with its errors, or with `schema-changed` if its schema keeps
-   * changing.
+   * changing. `items` are those of the same changeset, one of which may create the item's base version.
    */
-  async simulate(item: ChangeInput, context: RequestContext, emergency?: string): Promise<SimulatedItem> {
+  async simulate(
+    item: ChangeInput,
+    context: RequestContext,
+    emergency?: string,
+    items: readonly PinnedItem[] = [],
+  ): Promise<SimulatedItem> {
     const { projectId, key } = item;
     const operation = storedOperationOf(item);
     // Check the role first. Validation sees resolved secrets, so its errors would let a viewer guess their values.
@@ -190,7 +196,7 @@ export class ChangesetWriter {
       const current = state.of(configs).get(projectId, key);
       try {
         this.validator.requireExpectedVersion(item);
-        const validated = await this.validator.validate(item, this.validator.serializeContent(item), context);
+        const validated = await this.validator.validate(item, this.validator.serializeContent(item), context, items);
         if (current !== state.of(configs).get(projectId, key) && item.operation === 'patch') reject('schema-changed');
         // The command runs the write policy, so the preview cannot disagree with the write.
         const payload = Object.assign({}, validated, toEmergencyFields(state, projectId, { emergency }));

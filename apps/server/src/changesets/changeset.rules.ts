@@ -74,18 +74,58 @@ export function isUnchangedSince(state: StateView, item: ConfigName, version: nu
   return current ? hasSameContentAs(current, version) : lastVersionOf(state, item) === version;
 }
 
-/** Rejects a `baseVersion` that does not exist in the base project, because a later promotion would try to load it. */
-export function requireValidBaseVersion(
+/** The fields that tell which version an item creates. */
+export type PinnedItem = ConfigName & { readonly operation: string; readonly expectedVersion?: number | null };
+
+/** Finds the item that writes the base project's config, and so creates the version that `item` is based on. */
+export function findBaseItem<Item extends PinnedItem>(
   state: StateView,
   { projectId, key, baseVersion }: ConfigName & BaseVersionField,
+  items: readonly Item[],
+): Item | undefined {
+  const parentId = baseVersion ? environmentOf(state, projectId)?.parentId : undefined;
+  if (parentId === undefined) return undefined;
+  return items.find(
+    (other) =>
+      other.projectId === parentId &&
+      other.key === key &&
+      (other.operation === 'update' || other.operation === 'create') &&
+      (other.expectedVersion ?? 0) + 1 === baseVersion,
+  );
+}
+
+/**
+ * Rejects a `baseVersion` that neither exists in the base project nor is created by one of the changeset's `items`,
+ * because a later promotion would try to load it.
+ */
+export function requireValidBaseVersion(
+  state: StateView,
+  item: ConfigName & BaseVersionField,
+  items: readonly PinnedItem[],
 ): void {
+  const { projectId, key, baseVersion } = item;
   if (baseVersion === undefined || baseVersion === null) return;
   const parentId = environmentOf(state, projectId)?.parentId;
   const fail = (message: string): never =>
     reject('validation-failed', { errors: [{ pointer: '/baseVersion', message }] });
-  if (parentId === undefined) fail('is only taken in an environment');
-  else if (baseVersion > lastVersionOf(state, { projectId: parentId, key }))
+  if (parentId === undefined) return fail('is only taken in an environment');
+  const lastVersion = lastVersionOf(state, { projectId: parentId, key });
+  if (baseVersion > lastVersion + (findBaseItem(state, item, items) ? 1 : 0))
     fail("is no version of the parent's config");
+}
+
+/**
+ * Rejects if the item that should create `baseVersion` would create another version or none. Its `expectedVersion` is
+ * not enough, because that tolerates versions created by secret rotations.
+ */
+export function requirePinnedBaseVersion(state: StateView, item: ChangesetItem, items: readonly ChangesetItem[]): void {
+  const baseItem = findBaseItem(state, item, items);
+  if (baseItem?.operation !== 'update') return;
+  if (lastVersionOf(state, baseItem) !== baseItem.expectedVersion || isNoOpItem(state, baseItem))
+    reject(
+      'version-conflict',
+      `This change would not create version ${item.baseVersion} of ${item.key} in the base project. Prepare it again.`,
+    );
 }
 
 /** Rejects unless the key's latest version, counting deletions, is the expected one. */

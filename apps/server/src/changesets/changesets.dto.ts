@@ -127,6 +127,16 @@ export class ChangesetItemRequestDto {
   @Min(1, positiveIntegerError)
   @Max(maxVersion)
   readonly baseVersion?: number | null;
+
+  @ApiPropertyOptional({
+    example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22',
+    description:
+      "For an update in an environment, the ID of its base project. If another item updates the base project's " +
+      'config, the version that it creates becomes the `baseVersion` of this item. Otherwise this has no effect.',
+  })
+  @IsOptional()
+  @IsString()
+  readonly follows?: string;
 }
 
 const dryRunProperty = {

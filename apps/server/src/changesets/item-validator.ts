@@ -13,7 +13,7 @@ import { requireConfig } from '../configs/config.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { ChangeInput } from './change-input';
 import { requireExpectedVersion, requireValidBaseVersion } from './changeset.rules';
-import type { ChangesetItem } from './changeset.rules';
+import type { ChangesetItem, PinnedItem } from './changeset.rules';
 import { ContentWorker } from './content-worker';
 
 /** Validates one requested change against the current state, and turns it into an item of a command. */
@@ -40,14 +40,15 @@ export class ItemValidator {
     });
   }
 
-  /** `content` is the result of `serializeContent`. */
+  /** `content` is the result of `serializeContent`. `items` are those of the same changeset. */
   async validate(
     item: ChangeInput,
     content: SerializedContent | undefined,
     context: RequestContext,
+    items: readonly PinnedItem[],
   ): Promise<ChangesetItem> {
     const { operation, planned } = item;
-    requireValidBaseVersion(this.consensus.state, item);
+    requireValidBaseVersion(this.consensus.state, item, items);
     const precondition = { expectedVersion: item.expectedVersion ?? null, ifMatch: null };
     const options = { ...baseVersionField(item), ...planned };
     switch (operation) {

@@ -5,7 +5,7 @@ import type { ChangeInput } from './change-input';
 export type ChangeInputs = Iterable<ChangeInput> | AsyncIterable<ChangeInput>;
 
 /** Leaves headroom below the size limit, because a config can grow between validation and the write. */
-const fillFactor = 0.95;
+export const fillFactor = 0.95;
 
 /** Splits items of the given sizes into changesets and returns the number of items in each. */
 export function batchLengths(sizes: readonly number[]): readonly number[] {

@@ -7,6 +7,26 @@ const replaceIn = (content: unknown, find: string, replace: string, maxLength = 
   replaceInJson(JSON.stringify(content), { find, replace }, maxLength);
 
 describe('replaceInJson', () => {
+  it.each<[string, string, boolean]>([
+    ['10.0.0.1', 'http://10.0.0.1:80/', true],
+    ['10.0.0.1', '10.0.0.12', false],
+    ['10.0.0.1', '110.0.0.1', false],
+    ['1.2', '1.2.3', false],
+    ['2.3', '1.2.3', false],
+    ['db.example', 'eu.db.example.com', true],
+    ['db.example', 'new-db.example', false],
+    ['db', 'db-2', false],
+    ['caf', 'café', false],
+    ['db-', 'db-2', true],
+  ])('decides whether %s is a whole word in %s', async (find, text, isWhole) => {
+    const content = JSON.stringify(text);
+    const onPartialMatch = jest.fn();
+    await replaceInJson(content, { find, replace: 'x' }, 100, onPartialMatch);
+    expect(onPartialMatch.mock.calls).toEqual(isWhole ? [] : [[text]]);
+    const replaced = await replaceInJson(content, { find, replace: 'x', whole: true }, 100);
+    expect(replaced).toBe(isWhole ? content.replace(find, 'x') : undefined);
+  });
+
   it.each<[string, unknown, string, string, unknown]>([
     ['every occurrence in a string', { url: 'http://old/old' }, 'old', 'new', { url: 'http://new/new' }],
     ['inside arrays and objects', ['old', { a: ['old'] }], 'old', 'new', ['new', { a: ['new'] }]],

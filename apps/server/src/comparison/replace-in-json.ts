@@ -1,3 +1,4 @@
+import { sliceWellFormed } from '@config-guardian/values';
 import { TimeSlicer } from '../common/time-slicer';
 
 /** Matches the strings and numbers in canonical JSON. Everything else is punctuation, true, false or null. */
@@ -9,18 +10,55 @@ const secretRefPrefix = '{"$secret":';
 export interface Replacement {
   readonly find: string;
   readonly replace: string;
+  /** Skips matches inside a longer word or number. */
+  readonly whole?: boolean;
+}
+
+/** A hyphen continues a word, as in `new-db`, and a dot continues a number, as in `1.2.3`. */
+const insideWord =
+  /(?<=[\p{L}\p{M}\p{N}_])-?[\p{L}\p{M}\p{N}_]|(?<=[\p{L}\p{M}\p{N}_]-)[\p{L}\p{M}\p{N}_]|(?<=\d)\.\d|(?<=\d\.)\d/uy;
+const wordCharacter = /[\p{L}\p{M}\p{N}_]/u;
+const excerptMargin = 20;
+
+function splitsWord(text: string, position: number): boolean {
+  insideWord.lastIndex = position;
+  return insideWord.test(text);
+}
+
+/** Splits the text around the matches to replace. `excerpt` shows the first one inside a longer word or number. */
+function splitAtMatches(text: string, { find, whole }: Replacement) {
+  // Punctuation at an end of the search text is a boundary in itself.
+  const checksStart = wordCharacter.test([...find.slice(0, 2)].at(0) ?? '');
+  const checksEnd = wordCharacter.test([...find.slice(-2)].at(-1) ?? '');
+  const parts: string[] = [];
+  let excerpt: string | undefined;
+  let copiedUpTo = 0;
+  for (let start = text.indexOf(find); start >= 0; start = text.indexOf(find, Math.max(copiedUpTo, start + 1))) {
+    const end = start + find.length;
+    if (excerpt === undefined && ((checksStart && splitsWord(text, start)) || (checksEnd && splitsWord(text, end)))) {
+      if (whole) continue;
+      excerpt = sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);
+    }
+    parts.push(text.slice(copiedUpTo, start));
+    copiedUpTo = end;
+  }
+  parts.push(text.slice(copiedUpTo));
+  return { parts, excerpt };
 }
 
 /**
  * Replaces a substring in all string values of a canonical JSON text. A number is replaced only if it matches exactly
  * and the replacement is also a number. Field names and secret references are not changed. Returns undefined if nothing
- * changes, and null if the result would be longer than `maxLength`.
+ * changes, and null if the result would be longer than `maxLength`. Calls `onPartialMatch` for each string in which
+ * it replaces part of a longer word or number.
  */
 export async function replaceInJson(
   content: string,
-  { find, replace }: Replacement,
+  replacement: Replacement,
   maxLength: number,
+  onPartialMatch?: (excerpt: string) => void,
 ): Promise<string | null | undefined> {
+  const { find, replace } = replacement;
   const canReplaceNumbers = numberPattern.test(find) && numberPattern.test(replace);
   const escapedFind = JSON.stringify(find).slice(1, -1);
   const slicer = new TimeSlicer();
@@ -32,7 +70,8 @@ export async function replaceInJson(
     if (isString ? !token.includes(escapedFind) : !canReplaceNumbers || token !== find) continue;
     const isReference = isString && content[end] === '}' && content.endsWith(secretRefPrefix, start);
     if (content[end] === ':' || isReference) continue;
-    const parts = isString ? (JSON.parse(token) as string).split(find) : ['', ''];
+    const { parts, excerpt } = splitAtMatches(isString ? (JSON.parse(token) as string) : token, replacement);
+    if (excerpt !== undefined) onPartialMatch?.(excerpt);
     // Check the length before building the result, which can be a thousand times longer than the input.
     resultLength += (parts.length - 1) * (replace.length - find.length);
     if (resultLength > maxLength) return null;

@@ -1,13 +1,12 @@
 import { Body, Controller, HttpCode, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 import { Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
 import { AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { bodyProblems } from '../schemas/body-problems';
 import { anyUser } from '../users/users.permissions';
-import { ReplaceDto } from './replacements.dto';
+import { ProposedReplacementDto, ReplaceDto } from './replacements.dto';
 import { ReplacementsService } from './replacements.service';
 
 @ApiTags('Changesets')
@@ -29,7 +28,7 @@ export class ReplacementsController {
       'replaced only if it matches exactly and the replacement is also a number. Keys, field names and secret ' +
       'references are not changed.',
   })
-  @Reads(ProposedChangesDto, { problems: [...bodyProblems, 'project-not-found', 'cluster-upgrading'] })
+  @Reads(ProposedReplacementDto, { problems: [...bodyProblems, 'project-not-found', 'cluster-upgrading'] })
   propose(@Body() dto: ReplaceDto, @Ctx() context: RequestContext) {
     return this.replacements.propose(dto, context);
   }

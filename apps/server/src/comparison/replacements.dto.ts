@@ -1,5 +1,17 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsString, Length, MaxLength, ValidateIf } from 'class-validator';
+import {
+  ArrayMaxSize,
+  ArrayNotEmpty,
+  IsArray,
+  IsBoolean,
+  IsOptional,
+  IsString,
+  Length,
+  MaxLength,
+  ValidateIf,
+} from 'class-validator';
+import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
+import { keyProperty } from '../configs/configs.dto';
 
 const maxTextLength = 1_000;
 const maxProjects = 1_000;
@@ -30,4 +42,44 @@ export class ReplaceDto {
   @ArrayMaxSize(maxProjects)
   @IsString({ each: true })
   readonly projectIds?: readonly string[];
+
+  @ApiPropertyOptional({ default: false, description: 'If true, skips matches inside a longer word or number.' })
+  @IsOptional()
+  @IsBoolean()
+  readonly whole?: boolean;
+
+  @ApiPropertyOptional({ description: 'The `nextCursor` of the previous response.' })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsString()
+  @Length(1, 1_000)
+  readonly cursor?: string;
+}
+
+export class PartialMatchDto {
+  @ApiProperty({ example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22' })
+  readonly projectId: string;
+
+  @ApiProperty(keyProperty)
+  readonly key: string;
+
+  @ApiProperty({ example: '10.0.0.12', description: 'The first such match in the config, with the text around it.' })
+  readonly excerpt: string;
+}
+
+export class ProposedReplacementDto extends ProposedChangesDto {
+  @ApiProperty({
+    type: [PartialMatchDto],
+    description: 'The items that replace part of a longer word or number. Use `whole` to skip such matches.',
+  })
+  readonly partialMatches: readonly PartialMatchDto[];
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description:
+      'If `hasMore` is true, send this as `cursor` to get the next changes. Without it, a replacement that contains ' +
+      'the search text would be applied to the same configs again.',
+  })
+  readonly nextCursor: string | null;
 }

@@ -7,11 +7,12 @@ import { TextMerge } from './merge/text-merge';
 import { PromotedChanges } from './promoted-changes';
 import { PromotionsController } from './promotions.controller';
 import { PromotionsService } from './promotions.service';
+import { SourceOverrides } from './source-overrides';
 
 @Module({
   imports: [ConfigsModule, ChangesetsModule],
   controllers: [EnvironmentsController, PromotionsController],
-  providers: [EnvironmentsService, PromotedChanges, PromotionsService, TextMerge],
+  providers: [EnvironmentsService, PromotedChanges, PromotionsService, SourceOverrides, TextMerge],
   exports: [PromotionsService, TextMerge],
 })
 export class EnvironmentsModule {}

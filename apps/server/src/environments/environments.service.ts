@@ -9,7 +9,7 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
 import { generateApiKey } from '../projects/api-key';
 import type { ProjectView } from '../projects/project.rules';
-import { requireProject, toProjectView } from '../projects/project.rules';
+import { requireProject, toListedProject, toProjectView } from '../projects/project.rules';
 import type { CreatedProjectDto } from '../projects/projects.dto';
 import { environments } from '../projects/projects.table';
 import { createEnvironment } from './commands/create-environment.command';
@@ -29,7 +29,7 @@ export class EnvironmentsService {
     return toPage(
       state.of(environments).list('byParent', [projectId], { after }),
       { limit, maxBytes: this.settings.maxResponseBytes },
-      (row) => toProjectView(state, context, requireProject(state, row.projectId)),
+      (row) => toListedProject(state, context, requireProject(state, row.projectId)),
       ({ projectId: id }) => [id],
     );
   }

@@ -9,28 +9,31 @@ import type { StateView } from '../consensus/state/state';
 import { ErrorList } from '../common/problems/input-errors';
 import type { PlannedConfig, PromotionInput } from './promotion-plan';
 import { planPromotion, sourceVersionOf } from './promotion-plan';
-import { ExpectedConfigDto } from './promotions.dto';
+import { ExpectedConfigDto, IncludedOverrideDto } from './promotions.dto';
 
 const pipe = new StrictValidationPipe();
 
-/**
- * Parses the `expected` items that a client copied from a dry run. Rejects with all errors, including duplicate keys.
- */
-export async function parseExpectedConfigs(items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> {
+/** Parses a list in the request body. Rejects with all errors, including items that have the same `identify`. */
+async function parseList<Item extends object>(
+  field: string,
+  items: readonly unknown[],
+  metatype: new () => Item,
+  { noun, identify }: { readonly noun: string; readonly identify: (item: Item) => string },
+): Promise<readonly Item[]> {
   const errors = new ErrorList();
-  const expected: ExpectedConfigDto[] = [];
-  const positionByKey = new Map<string, number>();
+  const parsed: Item[] = [];
+  const positionById = new Map<string, number>();
   const slicer = new TimeSlicer();
-  for (const [position, item] of items.entries()) {
+  for (const [position, input] of items.entries()) {
     if (errors.isFull) reject('validation-failed', { errors: errors.toTruncatedArray() });
-    const pointer = `/expected/${position}`;
+    const pointer = `/${field}/${position}`;
     try {
-      const config = pipe.transform(item, { type: 'body', metatype: ExpectedConfigDto }) as ExpectedConfigDto;
-      const earlierPosition = positionByKey.get(config.key);
+      const item = pipe.transform(input, { type: 'body', metatype }) as Item;
+      const earlierPosition = positionById.get(identify(item));
       if (earlierPosition !== undefined)
-        errors.add({ pointer, message: `refers to the same config as /expected/${earlierPosition}` });
-      positionByKey.set(config.key, position);
-      expected.push(config);
+        errors.add({ pointer, message: `refers to the same ${noun} as /${field}/${earlierPosition}` });
+      positionById.set(identify(item), position);
+      parsed.push(item);
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
       errors.addAll(
@@ -40,8 +43,15 @@ export async function parseExpectedConfigs(items: readonly unknown[]): Promise<r
     await slicer.next();
   }
   if (!errors.isEmpty) reject('validation-failed', { errors: errors.toArray() });
-  return expected;
+  return parsed;
 }
+
+/** Parses the `expected` items that a client copied from a dry run. */
+export const parseExpectedConfigs = (items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> =>
+  parseList('expected', items, ExpectedConfigDto, { noun: 'config', identify: ({ key }) => key });
+
+export const parseIncludedOverrides = (items: readonly unknown[]): Promise<readonly IncludedOverrideDto[]> =>
+  parseList('include', items, IncludedOverrideDto, { noun: 'value', identify: ({ key, pointer }) => key + pointer });
 
 /**
  * Plans exactly the changes that a dry run showed. Rejects with `version-conflict` if a source or target version has
@@ -59,6 +69,8 @@ export async function planExpected(
   const selectedConfigs: PlannedConfig[] = [];
   for (const [position, config] of expected.entries()) {
     const { key, baseVersion, previousVersion } = config;
+    // `SourceOverrides` plans and checks these.
+    if (promotion.include?.some((override) => override.key === key)) continue;
     const planned = plan.get(key);
     if (planned?.sourceVersion === baseVersion && isTargetUnchanged(planned.current, previousVersion))
       selectedConfigs.push(planned);
@@ -74,7 +86,7 @@ export async function planExpected(
  * Returns whether the environment's config is unchanged since the dry run. Secret rotations are ignored, because
  * promotions do not affect secrets.
  */
-const isTargetUnchanged = (current: ConfigEntity | undefined, expectedVersion: number | null): boolean =>
+export const isTargetUnchanged = (current: ConfigEntity | undefined, expectedVersion: number | null): boolean =>
   current ? expectedVersion !== null && hasSameContentAs(current, expectedVersion) : expectedVersion === null;
 
 function describeConflict(

@@ -43,12 +43,13 @@ export class PromotedChanges {
         ...(baseVersion === null ? [] : [[key, baseVersion] as const]),
       ]);
       const versions = await this.versions.read(parentId, neededVersions);
-      for (const planned of batch) yield await this.#promote(planned, environmentId, versions, maxOverrideBytes);
+      for (const planned of batch) yield await this.promote(planned, environmentId, versions, maxOverrideBytes);
       await setImmediate();
     }
   }
 
-  async #promote(
+  /** Promotes one config. `versions` must know its source and base versions. */
+  async promote(
     planned: PlannedConfig,
     projectId: string,
     versions: ProjectVersionLookup,

@@ -5,6 +5,7 @@ import { configBases, configs, configTombstones } from '../configs/configs.table
 import type { ConfigEntity } from '../configs/config.entity';
 import type { StateView } from '../consensus/state/state';
 import type { TableDefinition, VersionedRow } from '../consensus/state/table-definition';
+import type { IncludedOverrideDto } from './promotions.dto';
 
 export interface PromotionInput {
   readonly environmentId: string;
@@ -16,6 +17,8 @@ export interface PromotionInput {
   readonly fromId: string;
   /** The keys to promote, or null for all. */
   readonly keys: readonly string[] | null;
+  /** The overrides of the source to take along. */
+  readonly include?: readonly IncludedOverrideDto[];
 }
 
 /** A config that a promotion may change. The versions refer to the base project's config and are immutable. */

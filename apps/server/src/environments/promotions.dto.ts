@@ -1,5 +1,6 @@
 import { ApiExtraModels, ApiProperty, ApiPropertyOptional, getSchemaPath } from '@nestjs/swagger';
 import {
+  ArrayMaxSize,
   ArrayNotEmpty,
   IsArray,
   IsBoolean,
@@ -49,6 +50,41 @@ export class ExpectedConfigDto {
   readonly previousVersion: number | null;
 }
 
+export class IncludedOverrideDto {
+  @ApiProperty(keyProperty)
+  @IsString()
+  @Matches(keyPattern, { message: 'must be a valid config key' })
+  readonly key: string;
+
+  @ApiProperty({ example: '/newCheckout', description: 'Includes the overrides at or below this JSON Pointer.' })
+  @IsString()
+  @Matches(/^(?:\/|$)/, { message: 'must be a JSON Pointer such as /limits/max' })
+  readonly pointer: string;
+
+  @ApiPropertyOptional({
+    ...versionProperty,
+    description: "The source's version of the config. Fails with `version-conflict` if it has changed since.",
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsInt(positiveIntegerError)
+  @Min(1, positiveIntegerError)
+  @Max(maxVersion)
+  readonly expectedVersion?: number;
+}
+
+/** Each included config takes three items, and all of them must fit in one changeset. */
+const maxIncluded = 60;
+
+export const includeProperty = {
+  type: [IncludedOverrideDto] as [typeof IncludedOverrideDto],
+  minItems: 1,
+  maxItems: maxIncluded,
+  description:
+    'Overrides of the `from` environment to take along. In one changeset, each moves into the base project, stops ' +
+    'being an override, and is promoted. The source must be on the newest base version of the config. Requires the ' +
+    'role and the approval of all three projects.',
+};
+
 export class PromoteDto {
   @ApiPropertyOptional({
     example: 'staging',
@@ -85,6 +121,13 @@ export class PromoteDto {
   @IsArray()
   @ArrayNotEmpty({ message: 'must not be empty; omit it to promote all configs' })
   readonly expected?: readonly unknown[];
+
+  @ApiPropertyOptional(includeProperty)
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsArray()
+  @ArrayNotEmpty({ message: 'must not be empty; omit it to include no overrides' })
+  @ArrayMaxSize(maxIncluded)
+  readonly include?: readonly unknown[];
 
   @NoteProperty()
   readonly note?: string | null;
@@ -188,4 +231,13 @@ export class PromotionDto {
 
   @ApiProperty(skippedProperty)
   readonly skipped: readonly SkippedConfigDto[];
+
+  @ApiProperty({
+    type: [OverrideOfConfigDto],
+    description: 'Overrides of the `from` environment that are not promoted. Use `include` to take one along.',
+  })
+  readonly leftBehind: readonly OverrideOfConfigDto[];
+
+  @ApiProperty({ example: false, description: 'True if the source has no configs from the base project.' })
+  readonly isSourceEmpty: boolean;
 }

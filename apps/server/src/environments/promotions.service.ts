@@ -4,6 +4,7 @@ import { expiriesIn } from '../change-requests/core/temporary-values.rules';
 import type { ChangeInput } from '../changesets/change-input';
 import type { ChangesetResponse } from '../changesets/changeset-history';
 import { ChangesetSeries } from '../changesets/changeset-series';
+import type { SeriesInput } from '../changesets/changeset-series';
 import type { DryRunResponse } from '../changesets/changesets.service';
 import type { RequestContext } from '../common/http/request-context';
 import { ResponseBudget } from '../common/http/response-budget';
@@ -15,13 +16,14 @@ import { mapInSlices, TimeSlicer } from '../common/time-slicer';
 import { baseVersionOf } from '../configs/config-base.rules';
 import { ConfigVersions } from '../configs/config-versions';
 import { requireConfig } from '../configs/config.rules';
+import { configBases, configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { EnvironmentEntity } from '../projects/environment.entity';
 import { environmentOf } from '../projects/environment.rules';
 import { environments } from '../projects/projects.table';
 import { projectRole } from '../roles/roles.permissions';
 import { createEnvironment } from './commands/create-environment.command';
-import { parseExpectedConfigs, planExpected } from './expected-configs';
+import { parseExpectedConfigs, parseIncludedOverrides, planExpected } from './expected-configs';
 import { toOverrideView } from './merge/merge-texts';
 import type { OverrideView } from './merge/merge-texts';
 import { TextMerge } from './merge/text-merge';
@@ -30,12 +32,26 @@ import type { ConfigOverride } from './override-report';
 import { PromotedChanges } from './promoted-changes';
 import { planPromotion, sourceVersionOf } from './promotion-plan';
 import type { PlannedConfig, PromotionInput } from './promotion-plan';
-import type { PromoteDto, ExpectedConfigDto, SkippedConfigDto } from './promotions.dto';
+import type { PromoteDto, SkippedConfigDto } from './promotions.dto';
+import { SourceOverrides } from './source-overrides';
+import type { IncludedConfig } from './source-overrides';
 
 export interface PromotionResponse {
   readonly changesets: readonly (ChangesetResponse | DryRunResponse)[];
   readonly kept: readonly ConfigOverride[];
   readonly ended: readonly ConfigOverride[];
+  readonly skipped: readonly SkippedConfigDto[];
+  readonly leftBehind: readonly ConfigOverride[];
+  readonly isSourceEmpty: boolean;
+}
+
+/** The fields that select what is promoted. */
+export type PromotionScope = Pick<PromoteDto, 'from' | 'keys' | 'expected' | 'include'>;
+
+interface Plan {
+  readonly promotion: PromotionInput;
+  readonly included: readonly IncludedConfig[];
+  readonly configs: readonly PlannedConfig[];
   readonly skipped: readonly SkippedConfigDto[];
 }
 
@@ -46,6 +62,7 @@ export class PromotionsService {
     private readonly consensus: ConsensusService,
     private readonly series: ChangesetSeries,
     private readonly promotedChanges: PromotedChanges,
+    private readonly sourceOverrides: SourceOverrides,
     private readonly versions: ConfigVersions,
     private readonly textMerge: TextMerge,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
@@ -54,17 +71,20 @@ export class PromotionsService {
   async promote(projectId: string, dto: PromoteDto, context: RequestContext): Promise<PromotionResponse> {
     this.consensus.requireSupported(createEnvironment);
     const earlierChangesets = await this.series.findFinished(context);
-    if (earlierChangesets) return { changesets: earlierChangesets, kept: [], ended: [], skipped: [] };
-    const expected = dto.expected && (await parseExpectedConfigs(dto.expected));
-    const promotion = await this.#resolvePromotion(projectId, dto, context);
-    const { plan, skipped } = await this.#plan(promotion, expected);
+    if (earlierChangesets)
+      return { changesets: earlierChangesets, kept: [], ended: [], skipped: [], leftBehind: [], isSourceEmpty: false };
+    const plan = await this.#plan(projectId, dto, context);
+    const { promotion, skipped } = plan;
     // In a dry run, overrides and diffs share this budget. A real promotion iterates the plan twice, with a new budget
     // each time.
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    // The overrides left behind get only a share, because the diffs matter more.
+    const leftBehind = await this.sourceOverrides.listLeftBehind(promotion, new ResponseBudget(budget.remaining / 4));
+    if (leftBehind.length > 0) budget.trySpend(leftBehind);
     let report = new OverrideReport(budget);
     const iterateChanges = (): AsyncGenerator<ChangeInput> => {
       report = new OverrideReport(dto.dryRun ? budget : new ResponseBudget(this.settings.maxResponseBytes));
-      return this.#generateChanges(plan, promotion, report);
+      return this.#generateChanges(plan, report);
     };
     const series = {
       title: 'Promotion',
@@ -72,35 +92,53 @@ export class PromotionsService {
       emergency: dto.emergency,
       reads: [...new Set([promotion.parentId, promotion.fromId])],
       items: { [Symbol.asyncIterator]: iterateChanges },
-      pointerOf: ({ key }: ChangeInput) => `/configs/${escapeToken(key)}`,
+      linkedItems: plan.included.flatMap(({ items }) => items),
+      pointerOf: (item: ChangeInput) => {
+        const prefix = item.projectId === projectId ? '' : item.projectId === promotion.parentId ? '/base' : '/from';
+        return `${prefix}/configs/${escapeToken(item.key)}`;
+      },
     };
     const changesets = await (dto.dryRun
       ? this.series.dryRun(series, context, budget)
       : this.series.write(series, context));
-    return { changesets, kept: report.kept, ended: report.ended, skipped };
+    const isSourceEmpty = this.#isSourceEmpty(promotion);
+    return { changesets, kept: report.kept, ended: report.ended, skipped, leftBehind, isSourceEmpty };
+  }
+
+  #isSourceEmpty({ parentId, fromId }: PromotionInput): boolean {
+    const { state } = this.consensus;
+    const [first] = (fromId === parentId ? state.of(configs) : state.of(configBases)).list('byProject', [fromId]);
+    return first === undefined;
   }
 
   /** Skips configs that hold a temporary value in the source, because the promoted copy would never expire. */
-  async #plan(promotion: PromotionInput, expected: readonly ExpectedConfigDto[] | undefined) {
+  async #plan(projectId: string, scope: PromotionScope, context: RequestContext): Promise<Plan> {
+    const expected = scope.expected && (await parseExpectedConfigs(scope.expected));
+    const promotion = await this.#resolvePromotion(projectId, scope, context);
+    const included = await this.sourceOverrides.planIncluded(promotion, expected);
     const { state } = this.consensus;
     // Both read the state in the same tick, so no expiry can happen in between.
     const expiries = expiriesIn(state, promotion.fromId);
     const plan = await (expected ? planExpected(state, promotion, expected) : planPromotion(state, promotion));
     const planned = new Set(expiries.size === 0 ? [] : plan.map(({ key }) => key));
     const skipped = Array.from(expiries, ([key, expiry]) => ({ key, ...expiry })).filter(({ key }) => planned.has(key));
-    return { plan: plan.filter(({ key }) => !expiries.has(key)), skipped };
+    const includedKeys = new Set(included.map(({ promoted }) => promoted.key));
+    const others = plan.filter(({ key }) => !expiries.has(key) && !includedKeys.has(key));
+    return { promotion, included, configs: others, skipped };
   }
 
   /** Returns the changes of a promotion, for use in a change request. */
   async plannedChanges(
     projectId: string,
-    { expected, ...dto }: Pick<PromoteDto, 'from' | 'keys' | 'expected'>,
+    scope: PromotionScope,
     context: RequestContext,
-  ): Promise<{ readonly items: AsyncIterable<ChangeInput>; readonly skipped: readonly SkippedConfigDto[] }> {
-    const expectedItems = expected && (await parseExpectedConfigs(expected));
-    const promotion = await this.#resolvePromotion(projectId, dto, context);
-    const { plan, skipped } = await this.#plan(promotion, expectedItems);
-    return { items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan, promotion) }, skipped };
+  ): Promise<Pick<SeriesInput, 'items' | 'linkedItems'> & Pick<Plan, 'skipped'>> {
+    const plan = await this.#plan(projectId, scope, context);
+    return {
+      items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan) },
+      linkedItems: plan.included.flatMap(({ items }) => items),
+      skipped: plan.skipped,
+    };
   }
 
   /** Lists the differences between the config and its base version. */
@@ -124,10 +162,13 @@ export class PromotionsService {
   }
 
   async *#generateChanges(
-    plan: readonly PlannedConfig[],
-    promotion: PromotionInput,
+    { promotion, included, configs: plan }: Plan,
     report?: OverrideReport,
   ): AsyncGenerator<ChangeInput, void> {
+    for (const { items, promoted } of included) {
+      await report?.add(promoted.key, promoted.kept, promoted.ended);
+      yield* items;
+    }
     for await (const { key, change, kept, ended } of this.promotedChanges.compute(
       plan,
       promotion,
@@ -140,7 +181,7 @@ export class PromotionsService {
 
   async #resolvePromotion(
     environmentId: string,
-    { from, keys }: PromoteDto,
+    { from, keys, include: includeInput }: PromotionScope,
     context: RequestContext,
   ): Promise<PromotionInput> {
     const environment = this.#requireEnvironment(environmentId);
@@ -148,11 +189,19 @@ export class PromotionsService {
     this.#requireViewer(parentId, context);
     const fromId =
       from === undefined || from === parentId ? parentId : this.#resolveSibling(environment, from, context);
-    const promotion = { environmentId, parentId, fromId, keys: keys ? [...new Set(keys)] : null };
+    const include = includeInput && (await parseIncludedOverrides(includeInput));
+    const promotion = {
+      environmentId,
+      parentId,
+      fromId,
+      keys: keys ? [...new Set(keys)] : null,
+      ...(include && { include }),
+    };
     const errors = new ErrorList();
     const slicer = new TimeSlicer();
     for (const [position, key] of (keys ?? []).entries()) {
-      if (sourceVersionOf(this.consensus.state, promotion, key) === null)
+      const isIncluded = include?.some((override) => override.key === key);
+      if (!isIncluded && sourceVersionOf(this.consensus.state, promotion, key) === null)
         errors.add({ pointer: `/keys/${position}`, message: `there is no config ${key} to promote` });
       await slicer.next();
     }

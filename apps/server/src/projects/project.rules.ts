@@ -10,7 +10,7 @@ import type { ApiKeyEntity } from './api-key.entity';
 import type { ProjectIdentity } from './environment.rules';
 import { parseProjectName } from './environment.rules';
 import type { ProjectEntity } from './project.entity';
-import { apiKeys, projects } from './projects.table';
+import { apiKeys, projects, protections } from './projects.table';
 
 /** A project row. It contains no API key, so it is safe to return, store and publish. */
 export type ProjectRow = Pick<ProjectEntity, keyof ProjectEntity>;
@@ -44,6 +44,19 @@ export const toProjectView = (state: StateView, caller: Caller, project: Project
   ...parseProjectName(project),
   myRole: roleOf(state, caller, project.id),
 });
+
+/** Only lists have these fields, because they change without changing the project's ETag. */
+export type ListedProject = ProjectView & { readonly parentName: string | null; readonly isProtected: boolean };
+
+export function toListedProject(state: StateView, caller: Caller, project: ProjectRow): ListedProject {
+  const isProtected = state.of(protections).get(project.id) !== undefined;
+  return { ...toProjectView(state, caller, project), parentName: parentNameOf(state, project), isProtected };
+}
+
+export function parentNameOf(state: StateView, project: ProjectRow): string | null {
+  const { parentId } = parseProjectName(project);
+  return parentId === null ? null : requireProject(state, parentId).name;
+}
 
 /** Includes the caller's role, which can change independently of the project. */
 export const projectEtag = ({ modIndex, myRole }: Pick<ProjectView, 'modIndex' | 'myRole'>): string =>

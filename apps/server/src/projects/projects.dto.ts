@@ -60,11 +60,18 @@ export class UpdateProjectDto {
   readonly description?: string | null;
 }
 
+const listedEnvironments = ['environments', 'environments-without-base'] as const;
+
 export class ListProjectsQuery extends SearchQuery {
-  @ApiPropertyOptional({ enum: ['environments'], description: 'Includes environments in the list.' })
+  @ApiPropertyOptional({
+    enum: listedEnvironments,
+    description:
+      'Includes all environments in the list, or only those whose base project you cannot see. The latter are ' +
+      'sorted and searched as `PROJECT/ENVIRONMENT`.',
+  })
   @IsOptional()
-  @IsIn(['environments'])
-  readonly include?: 'environments';
+  @IsIn(listedEnvironments)
+  readonly include?: (typeof listedEnvironments)[number];
 
   @DeletedFlag('Lists only the deleted projects and environments that you can restore.')
   readonly deleted?: boolean;
@@ -109,6 +116,17 @@ export class ProjectDto extends RestorableDto {
 
   @ApiProperty(myRoleProperty)
   readonly myRole: RoleName | null;
+
+  @ApiPropertyOptional({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'For an environment, the name of its base project. Present only in lists.',
+  })
+  readonly parentName?: string | null;
+
+  @ApiPropertyOptional({ example: false, description: 'Whether changes require approval. Present only in lists.' })
+  readonly isProtected?: boolean;
 }
 
 export class CreatedProjectDto extends ProjectDto {

@@ -10,7 +10,7 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { toDeletionView } from '../consensus/deletions/deletion.rules';
 import { actorName } from '../roles/actor-name.rules';
 import { highestRole } from '../roles/role.rules';
-import { requireMember } from '../roles/roles.permissions';
+import { requireMember, roleOf, visibleProjectIds } from '../roles/roles.permissions';
 import { generateApiKey } from './api-key';
 import { createProject } from './commands/create-project.command';
 import { deleteProject } from './commands/delete-project.command';
@@ -22,7 +22,7 @@ import { abilitiesOf, abilitiesOfApiToken } from './project-abilities';
 import { environmentOf, parseProjectName } from './environment.rules';
 import type { ProjectEntity } from './project.entity';
 import type { ProjectView } from './project.rules';
-import { projectEtag, requireProject, toProjectView } from './project.rules';
+import { parentNameOf, projectEtag, requireProject, toListedProject, toProjectView } from './project.rules';
 import type {
   CreatedProjectDto,
   CreateProjectDto,
@@ -46,11 +46,24 @@ export class ProjectsService {
   list(query: ListProjectsQuery, context: RequestContext): Page<ProjectView> {
     if (query.deleted) return this.#listDeleted(query, context);
     const { state } = this.consensus;
+    const seesAll = visibleProjectIds(state, context) === null;
+    const listsByBase = query.include === 'environments-without-base';
+    const isListed = (project: ProjectEntity): boolean => {
+      const { parentId } = parseProjectName(project);
+      if (parentId === null || query.include === 'environments') return true;
+      return listsByBase && !seesAll && roleOf(state, context, parentId) === null;
+    };
+    const nameOf = (project: ProjectEntity): string => {
+      const parentName = listsByBase ? parentNameOf(state, project) : null;
+      return `${parentName === null ? '' : `${parentName}/`}${parseProjectName(project).name}`;
+    };
     return namedPage(query, this.settings.maxResponseBytes, {
-      rowsAfter: (after) => filterEnvironments(visibleProjects(state, context, after), query.include),
-      nameOf: (project) => parseProjectName(project).name,
-      searchableTexts: (project) => [parseProjectName(project).name, project.description],
-      present: (project) => toProjectView(state, context, project),
+      *rowsAfter(after) {
+        for (const project of visibleProjects(state, context, after)) if (isListed(project)) yield project;
+      },
+      nameOf,
+      searchableTexts: (project: ProjectEntity) => [nameOf(project), project.description],
+      present: (project) => toListedProject(state, context, project),
     });
   }
 
@@ -157,13 +170,4 @@ export class ProjectsService {
     const project = state.of(projects).get(projectId);
     return project && projectEtag(toProjectView(state, context, project));
   }
-}
-
-/** Filters out environments unless they were requested. */
-function* filterEnvironments(
-  projects: Iterable<ProjectEntity>,
-  include: 'environments' | undefined,
-): Generator<ProjectEntity> {
-  for (const project of projects)
-    if (include === 'environments' || parseProjectName(project).parentId === null) yield project;
 }

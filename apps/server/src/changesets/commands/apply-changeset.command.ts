@@ -13,6 +13,7 @@ import {
   hashProjectIds,
   hashChangeset,
   requireExpectedVersion,
+  requirePinnedBaseVersion,
   lastVersionOf,
   projectsOf,
   appendSummaryHash,
@@ -92,6 +93,7 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   before: { command: applyChangesetV2, payload: withoutPlannedFields },
   apply(state, payload, context) {
     const authorization = authorizeChangeset(state, payload, context, { ownsValues: true });
+    tryEach(payload.items, (item) => requirePinnedBaseVersion(state, item, payload.items));
     const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
     authorization.afterWrite?.(applied.items ?? []);
     if (payload.undo) closeIfUndone(state, payload.undo, context);

@@ -1,5 +1,5 @@
-import { JsonText, jsonText, mergeDocuments, overridesIn, parseStored } from '@config-guardian/values';
-import type { MaybeJson, Override } from '@config-guardian/values';
+import { applyPatch, JsonText, jsonText, mergeDocuments, overridesIn, parseStored } from '@config-guardian/values';
+import type { MaybeJson, Override, PatchStep } from '@config-guardian/values';
 
 /** Inputs of a three-way merge as canonical JSON. Null means that the config does not exist on that side. */
 export interface MergeRequest {
@@ -10,6 +10,8 @@ export interface MergeRequest {
    */
   readonly parent?: string | null;
   readonly current: string | null;
+  /** If set, the result is `base` with the overrides of `current` at or below these pointers, listed in `kept`. */
+  readonly take?: readonly string[];
   /**
    * The size limit of each override list, excluding values. Defaults to 64 KiB, for callers that do not return the
    * lists.
@@ -40,7 +42,7 @@ export interface MergedTexts {
 /** The size of the field names and punctuation of one override. */
 const overheadBytes = 50;
 
-export function mergeTexts({ base, parent, current, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
+export function mergeTexts({ base, parent, current, take, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
   const limitOverrides = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
     serializeIfFits(overrides, maxBytes) ?? [
       {
@@ -50,6 +52,17 @@ export function mergeTexts({ base, parent, current, maxBytes = 64 * 1024 }: Merg
         combines: overrides.length,
       },
     ];
+  if (take) {
+    const baseValue = parse(base);
+    const taken = overridesIn(baseValue, parse(current)).filter(({ pointer }) =>
+      take.some((path) => isAtOrBelow(pointer, path)),
+    );
+    const kept = limitOverrides(taken, base);
+    const patch = taken.map(({ pointer: path, value }): PatchStep =>
+      value === undefined ? { op: 'remove', path } : { op: 'add', path, value },
+    );
+    return { content: jsonText(applyPatch(baseValue ?? null, patch).document), kept, ended: [] };
+  }
   if (parent === undefined)
     return { content: current, kept: limitOverrides(overridesIn(parse(base), parse(current)), base), ended: [] };
   const { content, kept, ended } = mergeDocuments(parse(base), parse(parent), parse(current));
@@ -73,6 +86,9 @@ function serializeIfFits(overrides: readonly Override[], maxBytes: number): read
   }
   return overrides.map(toText);
 }
+
+export const isAtOrBelow = (pointer: string, path: string): boolean =>
+  pointer === path || pointer.startsWith(`${path}/`);
 
 const parse = (text: string | null): MaybeJson => (text === null ? undefined : parseStored(text));
 
