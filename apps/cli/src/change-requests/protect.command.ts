@@ -1,8 +1,11 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
+import type { Api } from '../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
+import { allEnvironmentsOption, changeEach, environmentsBelow } from '../environments/sibling-environments';
+import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
 
 type Protection = ApiSchemas['ProtectionDto'];
@@ -12,6 +15,7 @@ interface Options {
   readonly undoHours?: number;
   readonly emergency?: string;
   readonly lift?: true;
+  readonly allEnvironments?: true;
 }
 
 const parseHours = (text: string): number => (text === '0' ? 0 : parsePositiveInteger(text));
@@ -20,6 +24,7 @@ export const protectCommand = (): Command =>
   defineCommand('protect', 'Require approval for every change to a project', [
     'cg protect shop/production',
     'cg protect shop/production --approvals 2 --emergency admin',
+    'cg protect shop --all-environments',
     'cg protect shop/production --lift',
   ])
     .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
@@ -33,24 +38,56 @@ export const protectCommand = (): Command =>
       ]),
     )
     .addOption(new Option('--lift', 'Remove the protection').conflicts(['approvals', 'undoHours', 'emergency']))
+    .addOption(allEnvironmentsOption("Do the same in each of the project's environments"))
     .addHelpText(
       'after',
       '\nOmitted settings keep their values. Only system administrators can remove or weaken protection.',
     )
     .action(
-      withContext(async ({ api, out }, projectName: string, { lift, ...requested }: Options) => {
-        const path = `/v1/projects/${(await findProject(api, projectName)).id}/protection`;
-        const current = await api.get<Protection>(path);
-        if (lift) {
-          await api.change('DELETE', path);
-          const protectAgain = `cg protect ${quoteForShell(projectName)} --approvals ${current.approvals || 1}`;
-          return out.message(`${projectName} is no longer protected. To protect it again, run: ${protectAgain}`);
+      withContext(async (context, projectName: string, { lift, allEnvironments, ...requested }: Options) => {
+        const { api, out } = context;
+        const project = await findProject(api, projectName);
+        const environments = await environmentsBelow(context, project, { allEnvironments });
+        const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+        if (lift) out.message(await removeProtection(api, project, projectName));
+        else {
+          const updated = await setProtection(api, project, requested);
+          out.object(updated, describeProtection(projectName, updated));
         }
-        const approvals = current.approvals || 1;
-        const updated = await api.change<Protection>('PUT', path, { ...current, approvals, ...requested });
-        out.object(updated, describeProtection(projectName, updated));
+        if (allEnvironments)
+          return changeEach(
+            lift ? environments.filter(({ isProtected }) => isProtected !== false) : environments,
+            async (environment) =>
+              out.message(
+                lift
+                  ? await removeProtection(api, environment, labelOf(environment))
+                  : describeProtection(labelOf(environment), await setProtection(api, environment, requested)),
+              ),
+          );
+        const untouched = environments.flatMap((environment) => {
+          if (environment.isProtected === undefined) return [];
+          if (!environment.isProtected) return lift ? [] : `${labelOf(environment)} is NOT protected.`;
+          return `${labelOf(environment)} ${lift ? 'is still protected' : 'keeps its own protection settings'}.`;
+        });
+        if (untouched.length > 0)
+          out.message([...untouched, 'To change the environments too, add --all-environments.']);
       }),
     );
+
+const protectionPath = ({ id }: Project): string => `/v1/projects/${id}/protection`;
+
+async function setProtection(api: Api, project: Project, requested: Options): Promise<Protection> {
+  const current = await api.get<Protection>(protectionPath(project));
+  return api.change('PUT', protectionPath(project), { ...current, approvals: current.approvals || 1, ...requested });
+}
+
+/** Returns the message to print. */
+async function removeProtection(api: Api, project: Project, projectLabel: string): Promise<string> {
+  const current = await api.get<Protection>(protectionPath(project));
+  await api.change('DELETE', protectionPath(project));
+  const protectAgain = `cg protect ${quoteForShell(projectLabel)} --approvals ${current.approvals || 1}`;
+  return `${projectLabel} is no longer protected. To protect it again, run: ${protectAgain}`;
+}
 
 function describeProtection(projectLabel: string, { approvals, undoHours, emergency }: Protection): string {
   const required = approvals === 1 ? '1 approval' : `${approvals} approvals`;

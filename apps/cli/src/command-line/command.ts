@@ -3,7 +3,7 @@ import { Option } from 'commander';
 import { resolveAccess } from '../auth/access';
 import { SessionStore } from '../auth/session-store';
 import { Api } from '../api/api';
-import type { Project } from '../projects/find-project';
+import type { LookupOptions, Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
 import { parsePastTime } from '../change-requests/time-arguments';
 import { defineCommand } from './define-command';
@@ -41,7 +41,7 @@ export interface Context {
    * Resolves the project from `--project`, `CG_PROJECT` or the session. Falls back to the only project that the user
    * can see.
    */
-  readonly currentProject: () => Promise<Project>;
+  readonly currentProject: (options?: LookupOptions) => Promise<Project>;
 }
 
 /** Defines a command with subcommands, such as `cg role`. Its help shows the first example of each subcommand. */
@@ -82,9 +82,9 @@ export function createContext({ output, profile: profileFlag, project }: GlobalO
     get api() {
       return api();
     },
-    currentProject() {
+    currentProject(options) {
       const sessionProject = env['CG_TOKEN'] ? undefined : sessions.get(profile)?.project;
-      return findProject(api(), project ?? (env['CG_PROJECT'] || sessionProject));
+      return findProject(api(), project ?? (env['CG_PROJECT'] || sessionProject), options);
     },
   };
 }

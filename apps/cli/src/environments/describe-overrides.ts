@@ -25,3 +25,13 @@ export function describeRemovedOverride({ key, pointer, value, combines, isCut }
   if (combines !== undefined) return `Overrides in ${key} now match the base project: ${describeCount(combines)}.`;
   return `Removed the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${formatShortValue(value)}`}.`;
 }
+
+/** Describes an override of the source environment that a promotion does not copy. */
+export function describeLeftBehind({ key, pointer, value, parentValue, combines, isCut }: Override): string {
+  if (combines !== undefined) return `${key}: ${describeCount(combines)}`;
+  const path = pointer === '' ? key : `${key}#${pointer}`;
+  if (isCut) return `${path} (values omitted)`;
+  if (value === undefined) return `${path} (${pointer === '' ? 'deleted' : 'removed'})`;
+  if (parentValue === undefined) return `${path} ${formatShortValue(value)} (not in the base project)`;
+  return `${path} ${formatShortValuePair(value, parentValue).join(', not ')}`;
+}

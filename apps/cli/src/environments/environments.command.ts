@@ -5,6 +5,7 @@ import { defineCommand, defineGroup, withContext } from '../command-line/command
 import { quoteForShell } from '../command-line/shell-quoting';
 import type { Project } from '../projects/find-project';
 import { showKey } from '../projects/show-key';
+import { formatProtected, listAllEnvironments } from './sibling-environments';
 
 export const environmentsCommand = (): Command =>
   defineGroup('env', "Manage a project's environments, such as staging", [listCommand(), createCommand()]);
@@ -12,13 +13,14 @@ export const environmentsCommand = (): Command =>
 const listCommand = (): Command =>
   defineCommand('list', 'List the environments of a project', ['cg env list -p shop']).action(
     withContext(async (context) => {
-      const { id, name } = await findBaseProject(context);
-      const items = await context.api.list<Project>(`/v1/projects/${id}/environments`);
-      if (items.length === 0) context.out.message(`${name} has no environments.`);
+      const { id, name, parentId } = await context.currentProject({ acceptsBaseName: true });
+      const items = await listAllEnvironments(context, { id: parentId ?? id });
+      if (items.length === 0) context.out.message(`${name} has no environments that you can see.`);
       context.out.list(items, {
         NAME: (environment) => environment.name,
         'MY ROLE': ({ myRole }) => myRole,
         'API KEY': ({ apiKeyHint }) => `…${apiKeyHint}`,
+        PROTECTED: formatProtected,
       });
     }),
   );

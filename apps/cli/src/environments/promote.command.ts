@@ -1,3 +1,4 @@
+import { pointerOf } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
@@ -6,7 +7,7 @@ import { defineCommand, withContext } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
-import { requireKey } from '../configs/config-path';
+import { parseConfigPath, requireKey } from '../configs/config-path';
 import { describeChanges, describeSchemas } from '../configs/describe-changes';
 import { describeInstances } from '../deletions/deletion-preview';
 import type { Project } from '../projects/find-project';
@@ -14,13 +15,16 @@ import { findEnvironment } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
 import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
+import { formatTime } from '../change-requests/time-arguments';
+import { localZone } from '../time-zones/local-zone';
 import { missingSecretHints } from '../secrets/missing-secrets';
-import { describeRemovedOverride, describeKeptOverride } from './describe-overrides';
+import { describeLeftBehind, describeRemovedOverride, describeKeptOverride } from './describe-overrides';
 import { findBaseProject } from './environments.command';
 import { listEnvironments } from './sibling-environments';
 
 interface Options extends ChangeOptions {
   readonly from?: string;
+  readonly include?: readonly string[];
   readonly dryRun?: true;
 }
 
@@ -28,7 +32,14 @@ interface Options extends ChangeOptions {
 type PromotedItem = WithOptional<ApiSchemas['DryRunItemDto'], 'changes' | 'errors' | 'schema' | 'previousSchema'>;
 
 /** `kept` lists the overrides that survive the promotion, and `ended` lists those that it removes. */
-type Promotion = ApiSchemas['PromotionDto'];
+type Promotion = WithOptional<ApiSchemas['PromotionDto'], 'skipped' | 'leftBehind' | 'isSourceEmpty'>;
+
+interface Names {
+  readonly target: string;
+  readonly base: string;
+  /** Undefined if the source is the base project. */
+  readonly source: string | undefined;
+}
 
 export const promoteCommand = (): Command =>
   withChangeOptions(
@@ -38,41 +49,62 @@ export const promoteCommand = (): Command =>
       'cg promote staging checkout',
       '# Preview promoting the versions in staging to production',
       'cg promote production --from staging --dry-run',
+      '# Take along a value that was changed only in staging',
+      "cg promote production --from staging --include 'flags#/newCheckout'",
     ]),
   )
     .argument('<environment>', 'Target environment')
     .argument('[keys...]', 'Config keys to promote; defaults to all')
     .option('--from <environment>', 'Promote the versions that this environment has, instead of the latest')
+    .option(
+      '--include <key#/path>',
+      'Move this override of the --from environment into the base project, and promote it too. Repeatable',
+      (path: string, earlier: readonly string[] = []) => [...earlier, path],
+    )
     .option('--dry-run', 'Show the changes without applying them')
     .action(
       withContext(async (context, name: string, keys: readonly string[], options: Options) => {
         const { api, out } = context;
         const { from, note, dryRun, emergency } = options;
         keys.forEach(requireKey);
+        const include = options.include
+          ?.map(parseConfigPath)
+          .map(({ key, tokens }) => ({ key, pointer: pointerOf(tokens) }));
+        if (include && from === undefined)
+          abortCommand('failed', '--include needs --from, the environment that has the override.');
         const baseProject = await findBaseProject(context);
         const environment = await findEnvironment(api, baseProject, name);
         const source = from === undefined ? undefined : await findEnvironment(api, baseProject, from);
         // Fetch the instances before promoting, so that a failed lookup cannot hide how many of them are affected.
         const instances = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${environment.id}/instances`);
         const hasInstances = instances.items.length > 0;
-        const selection = { from: source?.id, ...(keys.length > 0 && { keys }) };
-        const promote = (): Promise<Promotion> =>
-          api.change('POST', `/v1/projects/${environment.id}/promotions`, { ...selection, note, dryRun, emergency });
+        const names = { target: name, base: baseProject.name, source: source?.name };
+        const selection = { from: source?.id, ...(keys.length > 0 && { keys }), include };
+        const path = `/v1/projects/${environment.id}/promotions`;
+        const promote = (): Promise<Promotion> => api.change('POST', path, { ...selection, note, dryRun, emergency });
         const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
-        const buildDraft = () => ({ title, note, promotion: { projectId: environment.id, ...selection } });
+        // A change request does not report what it leaves out, so preview it.
+        let preview: Promotion | undefined;
+        const buildDraft = async () => {
+          preview = await api.change<Promotion>('POST', path, { ...selection, dryRun: true });
+          return { title, note, promotion: { projectId: environment.id, ...selection } };
+        };
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
         const promotion = await (dryRun ? promote() : applyOrOpenRequest(context, options, buildDraft, promote)).catch(
           (error: unknown) => {
-            if (error instanceof ApiError) error.advice = missingSecretHints(error.errors, ` -p ${projectArgument}`);
-            if (!(error instanceof ApiError) || error.code !== 'request-not-ready') throw error;
-            return out.message(`${name} is already up to date.`);
+            if (!(error instanceof ApiError)) throw error;
+            error.advice = missingSecretHints(error.errors, ` -p ${projectArgument}`);
+            if (error.code !== 'request-not-ready' || preview?.changesets.length !== 0) throw error;
           },
         );
-        if (!promotion) return;
+        if (!promotion) return preview && reportUnpromoted(context, preview, names);
         const items = promotion.changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
-        out.object(promotion, items.flatMap(describeItem));
-        for (const override of promotion.kept) out.message(describeKeptOverride(name, override));
-        for (const override of promotion.ended) out.message(describeRemovedOverride(override));
+        const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
+        out.object(
+          promotion,
+          items.flatMap((item) => describeItem(item, labels.get(item.projectId))),
+        );
+        reportUnpromoted(context, promotion, names);
         const errors = items.flatMap((item) =>
           (item.errors ?? []).flatMap((error) =>
             isApprovalError(error) ? [] : `${error.pointer ?? item.key} ${error.message}`,
@@ -83,7 +115,7 @@ export const promoteCommand = (): Command =>
           ` -p ${projectArgument}`,
         );
         if (errors.length > 0) abortCommand('differs', [...errors, ...hints]);
-        if (items.length === 0) return out.message(`${name} is already up to date.`);
+        if (items.length === 0) return;
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
             out.message(`Deleted ${key} from ${name}. To restore it, run: cg rollback ${key} -p ${projectArgument}`);
@@ -100,6 +132,43 @@ export const promoteCommand = (): Command =>
       }),
     );
 
+const maxListedOverrides = 20;
+
+/** Reports everything that does not reach the target, and why there is nothing to promote if that is so. */
+function reportUnpromoted({ out }: Context, promotion: Promotion, names: Names): void {
+  const { target, source, base } = names;
+  const { changesets, kept, ended, skipped = [], leftBehind = [] } = promotion;
+  for (const override of kept) out.message(describeKeptOverride(target, override));
+  for (const override of ended) out.message(describeRemovedOverride(override));
+  for (const { key, until } of skipped)
+    out.message(
+      `Skipped ${key}: it holds a temporary value in ${source ?? base} until ${formatTime(until, localZone()?.name)}.`,
+    );
+  if (leftBehind.length > 0) {
+    const lines = leftBehind.slice(0, maxListedOverrides).map(describeLeftBehind);
+    const more = leftBehind.length - lines.length;
+    out.message(
+      hangingIndent([`These overrides stay in ${source}:`, ...lines, ...(more > 0 ? [`and ${more} more`] : [])], 4),
+    );
+    out.message("To take one along, add --include 'KEY#/path'.");
+  }
+  if (changesets.length === 0) out.message(describeEmptyPromotion(promotion, names));
+}
+
+function describeEmptyPromotion(
+  { kept, skipped = [], leftBehind = [], isSourceEmpty }: Promotion,
+  { target, source, base }: Names,
+): string {
+  if (isSourceEmpty)
+    return source === undefined
+      ? `Nothing to promote: ${base} has no configs.`
+      : `Nothing to promote: ${source} has no configs from ${base} yet. Run first: cg promote ${quoteForShell(source)}`;
+  if (kept.length + skipped.length + leftBehind.length > 0) return `Nothing was promoted to ${target}.`;
+  return source === undefined
+    ? `${target} is already up to date.`
+    : `${target} already has the versions that ${source} has.`;
+}
+
 /** Points out --from, because versions from the base project may not have been tested in any environment. */
 async function suggestPromotingFrom(context: Context, baseProject: Project, environment: Project): Promise<void> {
   const [sibling] = (await listEnvironments(context, baseProject)).filter(({ id }) => id !== environment.id);
@@ -110,10 +179,11 @@ async function suggestPromotingFrom(context: Context, baseProject: Project, envi
   );
 }
 
-const describeItem = (item: PromotedItem): readonly string[] =>
+/** `label` names the project of an item that is not in the target environment. */
+const describeItem = (item: PromotedItem, label = ''): readonly string[] =>
   hangingIndent(
     [
-      `${item.operation} ${item.key}${item.version === null ? '' : ` ${item.version}`}`,
+      `${item.operation} ${item.key}${item.version === null ? '' : ` ${item.version}`}${label}`,
       ...describeSchemas(item),
       ...describeChanges(item.changes ?? []),
     ],

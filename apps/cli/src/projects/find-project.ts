@@ -6,11 +6,20 @@ import { abortCommand } from '../command-line/command-error';
 
 export type Project = ApiSchemas['ProjectDto'];
 
+export interface LookupOptions {
+  /** Lets the name of a base project that the user cannot see stand for any of its environments that they can. */
+  readonly acceptsBaseName?: true;
+}
+
 /**
  * Finds a project by name or ID, or an environment by `shop/production`. Without a name, returns the only project that
  * the user can see.
  */
-export async function findProject(api: Api, nameOrId: string | undefined): Promise<Project> {
+export async function findProject(
+  api: Api,
+  nameOrId: string | undefined,
+  options: LookupOptions = {},
+): Promise<Project> {
   if (nameOrId === undefined) return findOnlyProject(api);
   if (isId(nameOrId)) return api.get(`/v1/projects/${nameOrId}`);
   const match = await findByName(api, nameOrId);
@@ -20,16 +29,35 @@ export async function findProject(api: Api, nameOrId: string | undefined): Promi
     const parent = await findByName(api, nameOrId.slice(0, slash));
     if (parent) return findEnvironment(api, parent, nameOrId.slice(slash + 1));
   }
+  const environment = (await listOwnProjects(api)).find(
+    (project) => labelOf(project) === nameOrId || (options.acceptsBaseName && project.parentName === nameOrId),
+  );
+  if (environment) return environment;
   return abortCommand(
     'failed',
     `Project "${nameOrId}" was not found, or you have no role in it. ${await describeProjects(api)}`,
   );
 }
 
+/** Returns `shop`, or `shop/production` for an environment. Only projects from a list have `parentName`. */
+export const labelOf = ({ name, parentName }: Project): string => (parentName ? `${parentName}/${name}` : name);
+
+/** Keeps the base projects, and the environments whose base project the user cannot see. */
+export function withoutNestedEnvironments(projects: readonly Project[]): readonly Project[] {
+  const ids = new Set(projects.map(({ id }) => id));
+  return projects.filter(({ parentId }) => parentId === null || !ids.has(parentId));
+}
+
+export const listVisibleProjects = (api: Api): Promise<readonly Project[]> =>
+  api.list<Project>('/v1/projects', { include: 'environments' });
+
+const listOwnProjects = async (api: Api): Promise<readonly Project[]> =>
+  withoutNestedEnvironments(await listVisibleProjects(api));
+
 export async function findEnvironment(api: Api, parent: Project, name: string): Promise<Project> {
   // Only administrators may list a project's environments, so search the environments in which the user has a role
   // instead.
-  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const projects = await listVisibleProjects(api);
   const environments = projects.filter(({ parentId }) => parentId === parent.id);
   const match = environments.find((environment) => environment.name === name || environment.id === name);
   if (match) return match;
@@ -48,7 +76,7 @@ export async function findEnvironment(api: Api, parent: Project, name: string): 
 export async function findProjectOrEnvironment(api: Api, current: Project, nameOrId: string): Promise<Project> {
   const project = isId(nameOrId) ? undefined : await findByName(api, nameOrId);
   if (project) return project;
-  const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
+  const projects = await listVisibleProjects(api);
   const baseProjectId = current.parentId ?? current.id;
   return (
     projects.find(({ name, parentId }) => name === nameOrId && parentId === baseProjectId) ?? findProject(api, nameOrId)
@@ -60,7 +88,7 @@ const findByName = async (api: Api, name: string): Promise<Project | undefined> 
 
 async function findOnlyProject(api: Api): Promise<Project> {
   const { items } = await api.get<ApiSchemas['PageOfProjectDto']>('/v1/projects', { limit: 2 });
-  const [firstProject, secondProject] = items;
+  const [firstProject, secondProject] = items.length > 0 ? items : await listOwnProjects(api);
   if (firstProject && !secondProject) return firstProject;
   return abortCommand(
     'failed',
@@ -72,9 +100,8 @@ async function findOnlyProject(api: Api): Promise<Project> {
 
 async function describeProjects(api: Api): Promise<string> {
   const { items } = await api.get<ApiSchemas['PageOfProjectDto']>('/v1/projects', { limit: 20 });
-  return items.length === 0
-    ? describeNoProjects(api)
-    : `Available projects: ${items.map(({ name }) => name).join(', ')}.`;
+  const projects = items.length < 20 ? (await listOwnProjects(api)).slice(0, 20) : items;
+  return projects.length === 0 ? describeNoProjects(api) : `Available projects: ${projects.map(labelOf).join(', ')}.`;
 }
 
 const describeNoProjects = ({ url }: Api): string =>
@@ -82,12 +109,14 @@ const describeNoProjects = ({ url }: Api): string =>
   `project create, cg role give, or at ${url}`;
 
 /** Returns `shop`, or `shop/production` for an environment. */
-export async function qualifiedName(api: Api, { name, parentId }: Project): Promise<string> {
-  if (parentId === null) return name;
+export async function qualifiedName(api: Api, project: Project): Promise<string> {
+  const { id, name, parentId, parentName } = project;
+  if (parentId === null || parentName) return labelOf(project);
   // The user may have a role only in the environment, and not see its base project.
   const parent = await api.get<Project>(`/v1/projects/${parentId}`).catch((error: unknown) => {
     if (error instanceof ApiError) return undefined;
     throw error;
   });
-  return parent ? `${parent.name}/${name}` : name;
+  if (parent) return `${parent.name}/${name}`;
+  return labelOf((await listVisibleProjects(api)).find((listed) => listed.id === id) ?? project);
 }

@@ -10,8 +10,9 @@ export async function loadProjectLabels(
   const projectList = await api.list<Project>('/v1/projects', { include: 'environments' });
   const projects = new Map(projectList.map((project) => [project.id, project]));
   return (projectId) => {
-    const { name = projectId, parentId = null } = projects.get(projectId) ?? {};
-    const parent = parentId === null ? undefined : projects.get(parentId);
-    return parent ? `${parent.name}/${name}` : name;
+    const { name = projectId, parentId = null, parentName } = projects.get(projectId) ?? {};
+    // Older servers do not send `parentName`.
+    const prefix = parentName ?? (parentId === null ? undefined : projects.get(parentId)?.name);
+    return prefix === undefined ? name : `${prefix}/${name}`;
   };
 }

@@ -8,8 +8,9 @@ import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
 import { describeInstances, describeUnreachableNode, confirmDeletion } from '../deletions/deletion-preview';
 import type { Instances } from '../configs/wait-for-version.command';
+import { formatProtected } from '../environments/sibling-environments';
 import type { Project } from './find-project';
-import { qualifiedName, findProject } from './find-project';
+import { qualifiedName, findProject, labelOf, listVisibleProjects, withoutNestedEnvironments } from './find-project';
 import { showKey } from './show-key';
 
 const deletedProjects = (api: Api): DeletedResourceType<Project & DeletedResource> => ({
@@ -34,16 +35,28 @@ const listCommand = (): Command =>
     .action(
       withContext(async ({ api, out }, { deleted }: { readonly deleted?: true }) => {
         if (deleted) return listDeleted(api, out, deletedProjects(api));
-        const items = await api.list<Project>('/v1/projects');
+        const projects = await listVisibleProjects(api);
+        const items = withoutNestedEnvironments(projects);
         if (items.length === 0) out.message('You are not a member of any project.');
         out.list(items, {
-          NAME: ({ name }) => name,
+          NAME: labelOf,
           'MY ROLE': ({ myRole }) => myRole,
           'API KEY': ({ apiKeyHint }) => `…${apiKeyHint}`,
           DESCRIPTION: ({ description }) => description,
+          PROTECTED: (project) => describeProtection(project, projects),
         });
       }),
     );
+
+/** Names the environments whose protection differs from the project's: `yes (not staging)`, `no (only production)`. */
+function describeProtection(project: Project, projects: readonly Project[]): string | null {
+  const { id, isProtected } = project;
+  const names = projects
+    .filter((other) => other.parentId === id && other.isProtected !== isProtected)
+    .map(({ name }) => name);
+  if (names.length === 0) return formatProtected(project);
+  return `${formatProtected(project)} (${isProtected ? 'not' : 'only'} ${names.sort().join(', ')})`;
+}
 
 const createCommand = (): Command =>
   defineCommand('create', 'Create a project and print its API key, which is shown only once', [

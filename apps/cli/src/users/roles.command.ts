@@ -7,6 +7,7 @@ import type { Context } from '../command-line/command';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
+import { allEnvironmentsOption, changeEach, environmentsBelow } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 
 export const roleNames = ['viewer', 'editor', 'admin'] as const;
@@ -32,20 +33,66 @@ const giveCommand = (): Command =>
   defineCommand('give', 'Grant a user a role in a project, or change their role', [
     'cg role give ada@example.com editor -p shop',
     'cg role give ada@example.com viewer -p shop/production',
+    'cg role give ada@example.com viewer -p shop --all-environments',
   ])
     .argument('<email>', "User's email address")
     .addArgument(new Argument('<role>', 'Role to grant').choices(roleNames))
+    .addOption(allEnvironmentsOption("Grant the same role in each of the project's environments"))
     .action(
-      withContext(async ({ api, out, currentProject }: Context, email: string, role: string) => {
-        const project = await currentProject();
-        const current = await findRole(api, project, email);
-        const granted = current
-          ? await api.change<Role>('PATCH', `${rolesPath(project)}/${current.userId}`, { role })
-          : await api.change<Role>('POST', rolesPath(project), { email, role });
-        out.object(granted, '');
-        out.message(`${email} is now ${role} of ${project.name}${current ? ` (was ${current.role})` : ''}.`);
-      }),
+      withContext(
+        async (context: Context, email: string, role: string, options: { readonly allEnvironments?: true }) => {
+          const { api, out } = context;
+          const project = await context.currentProject();
+          const current = await findRole(api, project, email);
+          // List them first, because admins who demote themselves no longer can.
+          const environments = await environmentsBelow(context, project, options);
+          const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+          const grant = async (target: Project, label: string, previous: Role | undefined): Promise<Role> => {
+            const granted = previous
+              ? await api.change<Role>('PATCH', `${rolesPath(target)}/${previous.userId}`, { role })
+              : await api.change<Role>('POST', rolesPath(target), { email, role });
+            out.message(`${email} is now ${role} of ${label}${previous ? ` (was ${previous.role})` : ''}.`);
+            if (previous?.higher && roleNames.indexOf(previous.higher.role) > roleNames.indexOf(granted.role))
+              out.message(
+                `${email} is still ${previous.higher.role} of ${label} through the group ${previous.higher.group}.`,
+              );
+            return granted;
+          };
+          out.object(await grant(project, project.name, current), '');
+          if (options.allEnvironments)
+            return changeEach(environments, async (environment) => {
+              await grant(environment, labelOf(environment), await fetchRole(api, environment, email));
+            });
+          const untouched = await Promise.all(
+            environments.map((environment) =>
+              describeOtherRole(api, environment, { email, role, label: labelOf(environment) }),
+            ),
+          );
+          if (untouched.some(Boolean))
+            out.message([
+              ...untouched.filter((line) => line !== undefined),
+              'To change the environments too, add --all-environments.',
+            ]);
+        },
+      ),
     );
+
+/** Describes the user's role in an environment, unless it is `role`. */
+async function describeOtherRole(
+  api: Api,
+  environment: Project,
+  { email, role, label }: { readonly email: string; readonly role: string; readonly label: string },
+): Promise<string | undefined> {
+  try {
+    const current = await fetchRole(api, environment, email);
+    if (!current) return `${email} was not added to ${label}.`;
+    const effectiveRole = current.higher?.role ?? current.role;
+    return effectiveRole === role ? undefined : `${email} is still ${effectiveRole} of ${label}.`;
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    return `Any role of ${email} in ${label} is unchanged. You cannot see its members.`;
+  }
+}
 
 const takeCommand = (): Command =>
   defineCommand('take', 'Remove a user from a project', ['cg role take ada@example.com -p shop'])

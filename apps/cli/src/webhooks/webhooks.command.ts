@@ -10,6 +10,7 @@ import { abortCommand } from '../command-line/command-error';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted } from '../deletions/deleted-resources';
 import { confirmDeletion } from '../deletions/deletion-preview';
+import { allEnvironmentsOption, environmentsBelow } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 
 /** Older servers do not send `format`. */
@@ -51,6 +52,7 @@ interface CreateOptions {
   readonly events?: readonly string[];
   readonly format?: 'standard' | 'slack';
   readonly environments?: true;
+  readonly allEnvironments?: true;
   readonly description?: string;
 }
 
@@ -58,27 +60,38 @@ const createCommand = (): Command =>
   defineCommand('create', 'Create a webhook and print its signing secret, which is shown only once', [
     'cg webhook create https://ci.example.com/hooks/configs',
     '# Post changes in all environments to a chat channel',
-    'cg webhook create "$SLACK_WEBHOOK_URL" --format slack --environments',
+    'cg webhook create "$SLACK_WEBHOOK_URL" --format slack --all-environments',
   ])
     .argument('<url>', 'URL of the receiver')
     .option('--events <names...>', 'Send only these events')
     .addOption(
       new Option('--format <format>', 'Payload format. Use slack for chat messages').choices(['standard', 'slack']),
     )
-    .option('--environments', "Also send events from the project's environments")
+    .addOption(allEnvironmentsOption("Also send events from the project's environments"))
+    .option('--environments', 'Same as --all-environments')
     .option('--description <text>', 'Description of the webhook')
     .action(
       withContext(
         async (
           { api, out, currentProject, targetFlags },
           url: string,
-          { events, format, environments: includeEnvironments, description }: CreateOptions,
+          { events, format, environments, allEnvironments, description }: CreateOptions,
         ) => {
           const project = await currentProject();
+          const includeEnvironments = allEnvironments ?? environments;
+          const names = (await environmentsBelow({ api }, project, { allEnvironments }))
+            .map(({ name }) => name)
+            .join(', ');
           const body = { url, events, format, includeEnvironments, description };
           const created = await api.change<ApiSchemas['CreatedWebhookDto']>('POST', webhooksPath(project), body);
           await showSecret(out, created, targetFlags);
-          out.message(`${webhookLabel(created)} will be notified of changes in ${project.name}.`);
+          out.message(
+            `${webhookLabel(created)} will be notified of changes in ${project.name}${includeEnvironments ? ' and its environments' : ''}.`,
+          );
+          if (!includeEnvironments && names !== '')
+            out.message(
+              `It will NOT be notified of changes in ${names}. To include them, create it with --all-environments.`,
+            );
         },
       ),
     );
