@@ -243,20 +243,49 @@ describeConsole('publishing from the console', () => {
     await visitor.close();
   });
 
-  it('promotes from the current environment, and explains that overrides are not promoted', async () => {
+  it('promotes from the current environment, and takes a selected override along', async () => {
     const createEnvironment = async (name: string): Promise<string> => {
       const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201);
       const { id } = created.body as { id: string };
       await world.asAdmin('post', `/v1/projects/${id}/promotions`).send({}).expect(200);
       return id;
     };
-    const [staging] = [await createEnvironment('staging'), await createEnvironment('production')];
+    const [staging, production] = [await createEnvironment('staging'), await createEnvironment('production')];
     const override = { content: { port: 7001 }, expectedVersion: 1 };
     await world.asAdmin('put', `/v1/projects/${staging}/configs/${key}`).send(override).expect(200);
     await user.open(`/projects/${staging}/environments`);
     await page.getByText('port 7001').waitFor();
     await page.getByRole('button', { name: 'Promote to production' }).click();
-    await page.getByText('Overrides in staging are never promoted').waitFor();
+    await page.getByText('These overrides stay in staging').waitFor();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('checkbox', { name: /7001/ }).check();
+    await dialog.getByRole('button', { name: 'Promote 1 to production' }).click();
+    await page.getByText(`${key} promoted to production.`).waitFor();
+    const promoted = await world.asAdmin('get', `/v1/projects/${production}/configs/${key}`);
+    expect(promoted.body.content).toEqual({ port: 7001 });
+  });
+
+  it('names the environments that a role or protection change leaves untouched, and changes them too', async () => {
+    const member = await world.aMember(project, 'admin');
+    const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' });
+    const production = `/v1/projects/${created.body.id}`;
+    const { email } = (await world.asAdmin('get', `/v1/users/${member.userId}`)).body;
+    await user.open(`/projects/${project.id}/members`);
+    await page.getByLabel(`Role of ${email}`).first().click();
+    await page.getByRole('option', { name: /^viewer/i }).click();
+    await page.getByText(`${email} is still admin of production.`).waitFor();
+    await page.getByRole('button', { name: 'Make viewer in all environments' }).click();
+    await page.getByText('viewer role in all environments').waitFor();
+    expect((await world.as(member, 'get', production)).body.myRole).toBe('viewer');
+
+    await user.open(`/projects/${project.id}/protection`);
+    await page.getByText('production is NOT protected.').waitFor();
+    await page.getByLabel('Required approvals').first().click();
+    await page.getByRole('option', { name: '1 approval' }).click();
+    await page.getByLabel('Apply to all environments').check();
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByText('Protection updated.').waitFor();
+    expect((await world.asAdmin('get', `${production}/protection`)).body.approvals).toBe(1);
   });
 
   it('lets an editor roll back the values while keeping the current schema', async () => {

@@ -82,6 +82,13 @@ export const projectsQuery = (q = '') =>
     dataOf(api.GET('/v1/projects', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
 
+/** Like `projectsQuery`, plus the environments that the user cannot reach through their base project. */
+export const reachableProjectsQuery = (q = '') =>
+  filteredPagedQuery(['projects', 'reachable', q], (cursor, signal) => {
+    const query = { ...byName, include: 'environments-without-base', limit: 100, cursor, ...(q && { q }) } as const;
+    return dataOf(api.GET('/v1/projects', { params: { query }, signal }));
+  });
+
 export const projectQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId],

@@ -4,12 +4,12 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Link, useMatches, useParams } from '@tanstack/react-router';
 import { nodeUrl } from '../urls';
 import { login } from '../api/login';
-import { projectsQuery } from '../api/queries';
+import { reachableProjectsQuery } from '../api/queries';
 import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useSubject } from '../api/subject';
 import { hasDrafts } from '../document/drafts';
 import mark from '../icon.svg';
-import { EnvironmentBadge, environmentNameOf } from '../ui/environment';
+import { EnvironmentBadge, environmentNameOf, listedNameOf } from '../ui/environment';
 import { Icon } from '../ui/icons';
 import { MenuLink } from '../ui/links';
 import { notifyError } from '../ui/notices';
@@ -120,13 +120,13 @@ function ProjectSwitcher({ family }: { family: ProjectFamily | undefined }) {
 const maxProjects = 8;
 
 function OtherProjects() {
-  const { data: all = [] } = useInfiniteQuery(projectsQuery());
+  const { data: all = [] } = useInfiniteQuery(reachableProjectsQuery());
   return (
     <>
       <Menu.Label>Go to</Menu.Label>
-      {all.slice(0, maxProjects).map(({ id, name }) => (
+      {all.slice(0, maxProjects).map(({ id, ...project }) => (
         <MenuLink key={id} to="/projects/$projectId/configs" params={{ projectId: id }}>
-          <UserText>{name}</UserText>
+          <UserText>{listedNameOf(project)}</UserText>
         </MenuLink>
       ))}
       <Menu.Divider />

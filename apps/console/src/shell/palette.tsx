@@ -4,9 +4,10 @@ import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-qu
 import { useNavigate, useParams } from '@tanstack/react-router';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect, useState } from 'react';
-import { currentUserQuery, projectsQuery, schemasQuery, usersQuery } from '../api/queries';
+import { currentUserQuery, reachableProjectsQuery, schemasQuery, usersQuery } from '../api/queries';
 import { configSearchQuery } from '../api/search';
 import { Subject, useSubject } from '../api/subject';
+import { listedNameOf } from '../ui/environment';
 import type { IconName } from '../ui/icons';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
@@ -149,7 +150,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
   const { data: currentUser } = useQuery(currentUserQuery());
   const byKey = useQuery({ ...configSearchQuery(term, 'key'), enabled: hasQuery, placeholderData: keepPreviousData });
   const byText = useQuery({ ...configSearchQuery(term), enabled: hasQuery, placeholderData: keepPreviousData });
-  const projectResults = useInfiniteQuery(projectsQuery(term));
+  const projectResults = useInfiniteQuery(reachableProjectsQuery(term));
   const schemaResults = useInfiniteQuery({ ...schemasQuery(term), enabled: hasQuery });
   const userResults = useInfiniteQuery({ ...usersQuery(term), enabled: hasQuery && currentUser?.isAdmin === true });
   const { projectScreens, globalScreens } = useDestinations(currentProjectId);
@@ -196,10 +197,10 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
           open: () => navigate({ to: '/projects/$projectId/configs/$key', params: { projectId, key } }),
         };
       }),
-    ...(projectResults.data ?? []).slice(0, maxPerKind).map(({ id, name }): Result => ({
+    ...(projectResults.data ?? []).slice(0, maxPerKind).map(({ id, ...project }): Result => ({
       id,
       icon: 'projects',
-      text: <UserText>{name}</UserText>,
+      text: <UserText>{listedNameOf(project)}</UserText>,
       open: () => navigate({ to: '/projects/$projectId/configs', params: { projectId: id } }),
     })),
     ...((hasQuery && schemaResults.data) || []).slice(0, maxPerKind).map(({ id, name }): Result => ({

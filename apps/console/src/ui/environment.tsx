@@ -36,3 +36,7 @@ export const EnvironmentBadge = ({ project }: { project: Pick<Project, 'environm
     <UserText>{environmentNameOf(project)}</UserText>
   </span>
 );
+
+/** Returns `shop`, or `shop/production` for an environment. Only projects from a list have `parentName`. */
+export const listedNameOf = ({ name, parentName }: Pick<Project, 'name' | 'parentName'>): string =>
+  parentName ? `${parentName}/${name}` : name;

@@ -14,6 +14,7 @@ import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { ConfigGrid } from './config-grid';
 import { CreateEnvironment } from './create-environment';
 import { DeleteProject } from './delete-project';
+import { ProtectionOverview } from './protection-overview';
 
 /** With more environments than this, there is a single button and the dialog asks for the target. */
 const maxPromoteButtons = 3;
@@ -87,6 +88,7 @@ export function EnvironmentsScreen() {
               ))
             )}
           </Group>
+          <ProtectionOverview projects={all} />
           <ConfigGrid currentProjectId={projectId} parent={parent} environments={environments} />
           {inaccessibleNames && <p>You have no role in {inaccessibleNames}. Ask an administrator there to add you.</p>}
         </>

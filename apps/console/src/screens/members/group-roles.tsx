@@ -1,5 +1,5 @@
 import { Button, Group, Select, Stack, Text, TextInput, Title } from '@mantine/core';
-import { queryOptions, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
@@ -11,6 +11,8 @@ import { ConfirmButton } from '../../ui/confirm-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { EnvironmentRoles } from './environment-roles';
+import { groupRolesQuery } from './group-roles-query';
 import type { Role } from './roles';
 import { roleChoices } from './roles';
 
@@ -18,13 +20,6 @@ interface GroupRole {
   readonly group: string;
   readonly role: Role;
 }
-
-const groupRolesQuery = (projectId: string) =>
-  queryOptions({
-    queryKey: ['project', projectId, 'roles', 'groups'],
-    queryFn: ({ signal }) =>
-      dataOf(api.GET('/v1/projects/{projectId}/group-roles', { params: { path: { projectId } }, signal })),
-  });
 
 /**
  * Lists the SSO groups that have a role in this project. Renders nothing if there are no such groups and the user
@@ -34,6 +29,7 @@ export function GroupRoles({ projectId }: { projectId: string }) {
   const provider = useSubject(login.provider);
   const { data, error } = useQuery(groupRolesQuery(projectId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const [changed, setChanged] = useState<GroupRole>();
   const groups = data?.items ?? [];
   const canEdit = access?.permissions.includes('role.change') ?? false;
   if (groups.length === 0 && !error && (!provider || !canEdit)) return null;
@@ -45,8 +41,13 @@ export function GroupRoles({ projectId }: { projectId: string }) {
         is higher.
       </Text>
       {error && <ErrorAlert error={error} />}
-      {groups.length > 0 && <GroupRoleTable projectId={projectId} groups={groups} canEdit={canEdit} />}
-      {canEdit && provider && <AddGroup projectId={projectId} provider={provider.name} />}
+      {groups.length > 0 && (
+        <GroupRoleTable projectId={projectId} groups={groups} canEdit={canEdit} onChanged={setChanged} />
+      )}
+      {canEdit && provider && <AddGroup projectId={projectId} provider={provider.name} onAdded={setChanged} />}
+      {changed && groups.some(({ group }) => group === changed.group) && (
+        <EnvironmentRoles projectId={projectId} changed={changed} />
+      )}
     </Stack>
   );
 }
@@ -55,9 +56,10 @@ interface GroupRoleTableProps {
   readonly projectId: string;
   readonly groups: readonly GroupRole[];
   readonly canEdit: boolean;
+  readonly onChanged: (changed: GroupRole) => void;
 }
 
-function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
+function GroupRoleTable({ projectId, groups, canEdit, onChanged }: GroupRoleTableProps) {
   const { data: currentProject } = useQuery(projectQuery(projectId));
   const changeRole = useChange(
     ({ group, role }: GroupRole, header) =>
@@ -70,6 +72,7 @@ function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
     {
       invalidates: [['project', projectId]],
       successMessage: ({ group, role }) => `Group ${group} now has the ${role} role.`,
+      onDone: (_result, changed) => onChanged(changed),
     },
   );
   const remove = useChange(
@@ -118,7 +121,13 @@ function GroupRoleTable({ projectId, groups, canEdit }: GroupRoleTableProps) {
   );
 }
 
-function AddGroup({ projectId, provider }: { projectId: string; provider: string }) {
+interface AddGroupProps {
+  readonly projectId: string;
+  readonly provider: string;
+  readonly onAdded: (added: GroupRole) => void;
+}
+
+function AddGroup({ projectId, provider, onAdded }: AddGroupProps) {
   const [group, setGroup] = useState('');
   const [role, setRole] = useState<Role>('viewer');
   const add = useChange(
@@ -127,7 +136,10 @@ function AddGroup({ projectId, provider }: { projectId: string; provider: string
     {
       invalidates: [['project', projectId]],
       successMessage: (added) => `Group ${added.group} now has the ${added.role} role.`,
-      onDone: () => setGroup(''),
+      onDone: (_result, added) => {
+        setGroup('');
+        onAdded(added);
+      },
       showsErrorsInline: true,
     },
   );

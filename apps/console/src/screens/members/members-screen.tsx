@@ -1,6 +1,7 @@
 import { Select, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
+import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { allMembersQuery, projectPermissionsQuery } from '../../api/queries';
@@ -12,6 +13,7 @@ import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { AddMember } from './add-member';
+import { EnvironmentRoles } from './environment-roles';
 import { GroupRoles } from './group-roles';
 import { RemoveMember } from './remove-member';
 import type { Role } from './roles';
@@ -30,6 +32,7 @@ export function MembersScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/members' });
   const list = useQuery({ ...allMembersQuery(projectId), staleTime: 10_000 });
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const [changed, setChanged] = useState<ApiSchemas['RoleDto']>();
   const affectedQueryKeys = [['project', projectId, 'roles']];
   const changeRole = useChange(
     ({ userId, role }: MemberRole, header) =>
@@ -41,14 +44,17 @@ export function MembersScreen() {
       ),
     {
       invalidates: affectedQueryKeys,
-      onDone: ({ email, role }, { userId, previousRole }) =>
+      onDone: (updated, { userId, previousRole }) => {
+        const { email, role } = updated;
+        setChanged(updated);
         notifySuccess(
           `${email} now has the ${role} role.`,
           previousRole && {
             label: `Change ${email} back to ${previousRole}`,
             run: () => changeRole.mutate({ userId, role: previousRole }),
           },
-        ),
+        );
+      },
     },
   );
   const canEdit = access?.permissions.includes('role.change') ?? false;
@@ -63,6 +69,9 @@ export function MembersScreen() {
         </p>
       )}
       {access?.permissions.includes('role.grant') && <AddMember projectId={projectId} />}
+      {changed?.projectId === projectId && list.data?.some(({ userId }) => userId === changed.userId) && (
+        <EnvironmentRoles projectId={projectId} changed={changed} />
+      )}
       <QueryView query={list}>
         {(items) =>
           items.length === 0 ? (

@@ -4,11 +4,11 @@ import { useInfiniteQuery, useQueries, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { deletedProjectsQuery } from '../../api/deletion';
-import { lastChangesQuery, currentUserQuery, projectsQuery, projectQuery } from '../../api/queries';
+import { lastChangesQuery, currentUserQuery, reachableProjectsQuery, projectQuery } from '../../api/queries';
 import { DeletedList } from '../../shell/deleted-list';
 import { ClampedText } from '../../ui/clamped-text';
 import { Empty } from '../../ui/empty';
-import { EnvironmentBadge } from '../../ui/environment';
+import { EnvironmentBadge, listedNameOf } from '../../ui/environment';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
@@ -83,7 +83,7 @@ export function ProjectsScreen() {
   const navigate = useNavigate();
   const [isCreating, createDialog] = useDisclosure();
   const { data: currentUser } = useQuery(currentUserQuery());
-  const list = useInfiniteQuery(projectsQuery(q));
+  const list = useInfiniteQuery(reachableProjectsQuery(q));
   const count = list.data?.length;
   const lastChangeByProject = useLastChanges(list.data?.map(({ id }) => id) ?? []);
   const canCreate = currentUser?.isAdmin ?? false;
@@ -120,12 +120,19 @@ export function ProjectsScreen() {
               )}
             </Empty>
           ) : (
-            <Table columns={['Name', hasRoles(items) && 'Your role', 'Last change']}>
-              {items.map(({ id, name, description, myRole }) => (
+            <Table
+              columns={[
+                'Name',
+                hasRoles(items) && 'Your role',
+                'Last change',
+                items.some(({ isProtected }) => isProtected) && 'Protected',
+              ]}
+            >
+              {items.map(({ id, name, parentName, description, myRole, isProtected }) => (
                 <tr key={id}>
                   <td className="row-link">
                     <TextLink to="/projects/$projectId/configs" params={{ projectId: id }} fw={600}>
-                      <ClampedText text={name} />
+                      <ClampedText text={listedNameOf({ name, parentName })} />
                     </TextLink>
                     {description && (
                       <div className="aside">
@@ -139,6 +146,11 @@ export function ProjectsScreen() {
                     </td>
                   )}
                   <td data-label="Last change">{describeLastChange(lastChangeByProject.get(id))}</td>
+                  {items.some((project) => project.isProtected) && (
+                    <td className="col-narrow" data-label="Protected">
+                      {isProtected ? 'yes' : 'no'}
+                    </td>
+                  )}
                 </tr>
               ))}
             </Table>

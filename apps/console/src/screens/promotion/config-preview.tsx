@@ -4,7 +4,6 @@ import { formatContentError, formatErrorWithPath } from '../../form/format-error
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
 import { ChangeList, toChanges } from '../../ui/change-list';
-import { ScheduledTime } from '../../ui/scheduled-time';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
 
@@ -53,23 +52,17 @@ function toDisplayChanges({ operation, changes }: Pick<Item, 'operation' | 'chan
 }
 
 interface ItemChangesProps {
-  readonly item: Pick<Item, 'operation' | 'changes' | 'errors' | 'previousSchema' | 'schema' | 'sourceUntil'>;
+  readonly item: Pick<Item, 'operation' | 'changes' | 'errors' | 'previousSchema' | 'schema'>;
   readonly isSelected?: boolean;
 }
 
 /** The changes to one config, and any validation errors. */
 export function ItemChanges({ item, isSelected = true }: ItemChangesProps) {
-  const { operation, previousSchema, schema, sourceUntil } = item;
+  const { operation, previousSchema, schema } = item;
   const reasons = rejectionReasons(item);
   return (
     <>
       {operation !== 'delete' && <ChangeList schemas={[previousSchema, schema]} changes={toDisplayChanges(item)} />}
-      {sourceUntil !== undefined && (
-        <span className="error">
-          In the source, this change expires at <ScheduledTime time={sourceUntil} timeZone={null} />. Here it would be
-          permanent.
-        </span>
-      )}
       {isSelected && reasons.length > 0 && (
         <ErrorAlert title="This change would be rejected" error={new Error(reasons.join('. '))} />
       )}

@@ -1,4 +1,3 @@
-import { shorten } from '@config-guardian/values';
 import { Button, Checkbox, Modal, Select, Skeleton, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
@@ -6,22 +5,20 @@ import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { useChange } from '../../api/use-change';
-import { formatSecretReferences } from '../../json/secret-references';
 import { useDrafts } from '../../document/drafts';
 import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
 import { undoChangesets } from '../../publishing/undo-changesets';
 import type { ProjectFamily, Project } from '../../shell/project-family';
-import { formatPointer } from '../../ui/change-list';
 import { environmentNameOf } from '../../ui/environment';
 import { NoteInput } from '../../ui/note-input';
 import { notifySuccess } from '../../ui/notices';
 import { ErrorAlert } from '../../ui/error-alert';
-import { describeUnlistedOverrides } from '../../ui/unlisted-overrides';
-import { UserText } from '../../ui/user-text';
 import { buildUndoRequest } from '../drafts/undo-request';
 import { DeletionWarning } from './deletion-warning';
-import { wouldBeRejected, ConfigPreview } from './config-preview';
+import { needsApproval, wouldBeRejected, ConfigPreview } from './config-preview';
+import type { OverridePath } from './not-promoted';
+import { KeptOverrides, SkippedConfigs, SourceOverrides } from './not-promoted';
 import { defaultSourceFor } from './promotion-source';
 
 interface PromoteDialogProps {
@@ -49,6 +46,14 @@ const pageSize = 100;
 const describeKeys = (keys: readonly string[]): string =>
   keys.length === 1 ? String(keys[0]) : `${keys.length} configs`;
 
+function describeEmptyPromotion(promotion: ApiSchemas['PromotionDto'], from: string | null): string {
+  const { isSourceEmpty, kept, skipped, leftBehind } = promotion;
+  if (isSourceEmpty)
+    return `Nothing to promote. ${from ? `${from} has no configs from the base project yet.` : 'The base project has no configs.'}`;
+  if (kept.length + skipped.length + leftBehind.length > 0) return 'Nothing to promote.';
+  return `Nothing to promote. ${from ? `The target already has the versions that ${from} has.` : 'Everything is up to date.'}`;
+}
+
 const toSelectOptions = (projects: readonly Project[]) =>
   projects.map((project) => ({ value: project.id, label: environmentNameOf(project) }));
 
@@ -69,13 +74,26 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
   const [visibleCount, setVisibleCount] = useState(pageSize);
   const hasDrafts = useDrafts(source.id).some(({ key }) => keys?.includes(key) ?? true);
   const scope = { ...(from && { from }), ...(keys && { keys: [...keys] }) };
-  const preview = useQuery({
-    queryKey: ['project', targetId, 'promotion', scope],
+  const [included, setIncluded] = useState<readonly OverridePath[]>([]);
+  const previewQuery = (body: ApiSchemas['PromoteDto']) => ({
+    queryKey: ['project', targetId, 'promotion', body],
     staleTime: 0,
-    queryFn: () => promote(targetId, { ...scope, dryRun: true }),
+    queryFn: () => promote(targetId, { ...body, dryRun: true }),
   });
-  const items = preview.data?.changesets.filter(isDryRun).flatMap(({ items: changesetItems }) => changesetItems) ?? [];
-  const isKeySelected = (key: string): boolean => keys !== undefined || selectedKeys.has(key);
+  // This preview lists all overrides of the source, including the selected ones.
+  const plainPreview = useQuery(previewQuery(scope));
+  const preview = useQuery(previewQuery(included.length > 0 ? { ...scope, include: [...included] } : scope));
+  const allItems = preview.data?.changesets.filter(isDryRun).flatMap((changeset) => changeset.items) ?? [];
+  const items = allItems.filter(({ projectId }) => projectId === targetId);
+  /** Including an override also changes the base project and the source. */
+  const otherItems = allItems.filter(({ projectId }) => projectId !== targetId);
+  const include = included.map((path) => {
+    const sourceItem = otherItems.find(({ projectId, key }) => projectId === source.id && key === path.key);
+    return { ...path, ...(sourceItem?.previousVersion && { expectedVersion: sourceItem.previousVersion }) };
+  });
+  const selection = { ...scope, ...(include.length > 0 && { include }) };
+  const isKeyFixed = (key: string): boolean => keys !== undefined || included.some((path) => path.key === key);
+  const isKeySelected = (key: string): boolean => isKeyFixed(key) || selectedKeys.has(key);
   const selectedItems = items.filter(({ key }) => isKeySelected(key));
   // List invalid configs first, because they block the whole promotion.
   const sorted = [...items.filter(wouldBeRejected), ...items.filter((item) => !wouldBeRejected(item))];
@@ -91,7 +109,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
         baseVersion: Number(baseVersion),
         previousVersion,
       }));
-      const body = { ...scope, expected, ...(note && { note }), ...(emergency && { emergency }) };
+      const body = { ...selection, expected, ...(note && { note }), ...(emergency && { emergency }) };
       return promote(targetId, body, header);
     },
     {
@@ -142,6 +160,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
               setTargetId(next);
               // The selection applied to the previous preview.
               setSelectedKeys(new Set());
+              setIncluded([]);
             }}
           />
         )}
@@ -155,19 +174,13 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
               if (!next) return;
               setSelectedSourceId(next);
               setSelectedKeys(new Set());
+              setIncluded([]);
             }}
           />
         )}
         {preview.error && <ErrorAlert error={preview.error} />}
         {preview.isPending && <Skeleton h={120} role="status" aria-label="Loading" />}
-        {preview.data && items.length === 0 && (
-          <Text>
-            {from
-              ? `Nothing to promote. Overrides in ${from} are never promoted. To roll one out, change the value in ` +
-                'the base project and promote that.'
-              : 'Nothing to promote. Everything is up to date.'}
-          </Text>
-        )}
+        {preview.data && items.length === 0 && <Text>{describeEmptyPromotion(preview.data, from)}</Text>}
         {!keys && items.length > 1 && (
           <Checkbox
             label={`${selectedItems.length} of ${items.length} configs`}
@@ -186,7 +199,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
             key={item.key}
             item={item}
             isSelected={isKeySelected(item.key)}
-            onSelect={keys ? undefined : (isSelected) => updateSelection([item.key], isSelected)}
+            onSelect={isKeyFixed(item.key) ? undefined : (isSelected) => updateSelection([item.key], isSelected)}
           />
         ))}
         {visibleCount < items.length && (
@@ -194,27 +207,26 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
             Show more
           </Button>
         )}
-        {keptOverrides.length > 0 && (
-          <div>
-            <b>Not promoted, because overridden in {target?.environment}</b>
-            <ul className="changes">
-              {keptOverrides.slice(0, pageSize).map(({ key, pointer, value, combines, isCut }) => (
-                <li key={key + pointer}>
-                  <UserText isCode>{formatPointer(`/${key}${pointer}`)}</UserText>{' '}
-                  {combines ? describeUnlistedOverrides(combines) : isCut && '(values omitted)'}
-                  {value && !combines && <UserText isCode>{shorten(formatSecretReferences(value.text), 200)}</UserText>}
-                </li>
-              ))}
-              {keptOverrides.length > pageSize && <li>and {keptOverrides.length - pageSize} more</li>}
-            </ul>
+        <KeptOverrides target={target?.name ?? ''} overrides={keptOverrides} />
+        <SkippedConfigs skipped={preview.data?.skipped ?? []} />
+        <SourceOverrides
+          source={source.name}
+          overrides={plainPreview.data?.leftBehind ?? []}
+          included={included}
+          onChange={setIncluded}
+        />
+        {otherItems.filter(wouldBeRejected).map((item) => (
+          <div key={`${item.projectId} ${item.key}`}>
+            In {item.projectId === source.id ? source.name : 'the base project'}:
+            <ConfigPreview item={item} isSelected isLocked onSelect={undefined} />
           </div>
-        )}
+        ))}
         {hasDrafts && <Text>Your unpublished drafts are not included.</Text>}
         <DeletionWarning items={selectedItems} />
         {items.length > 0 && <NoteInput value={note} onChange={setNote} />}
         <PublishActions
           key={targetId}
-          projectId={targetId}
+          projectId={[...selectedItems, ...otherItems].find(needsApproval)?.projectId ?? targetId}
           label={`${!keys && selectedItems.length > 0 ? `Promote ${selectedItems.length}` : 'Promote'} to ${target?.environment}`}
           onPublish={(emergency) => promotion.mutate(emergency)}
           isPublishing={promotion.isPending}
@@ -226,11 +238,11 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
               : promotion.error
           }
           disabledReason={items.length > 0 && selectedItems.length === 0 ? 'Select at least one config' : undefined}
-          disabled={selectedItems.length === 0 || selectedItems.some(wouldBeRejected)}
+          disabled={selectedItems.length === 0 || [...selectedItems, ...otherItems].some(wouldBeRejected)}
           buildRequest={() => ({
             title: truncateTitle(`Promote ${subject} to ${target?.environment}`),
             note: note || null,
-            promotion: { projectId: targetId, ...(from && { from }), keys: selectedItems.map(({ key }) => key) },
+            promotion: { ...selection, projectId: targetId, keys: selectedItems.map(({ key }) => key) },
           })}
           onRequested={onClose}
           onBack={onClose}

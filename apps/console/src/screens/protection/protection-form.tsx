@@ -1,10 +1,13 @@
-import { Group, Radio, Select, Stack, Text, TextInput } from '@mantine/core';
+import { Checkbox, Group, Radio, Select, Stack, Text, TextInput } from '@mantine/core';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
+import { retryWrite } from '../../api/retry-write';
 import { useChange } from '../../api/use-change';
 import { CurrentEnvironment } from '../../shell/current-environment';
+import type { Project } from '../../shell/project-family';
+import { changeEach } from '../../shell/use-environments';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 
@@ -38,21 +41,28 @@ interface ProtectionFormProps {
   readonly current: Protection;
   /** Project admins can strengthen protection. Only system administrators can weaken it. */
   readonly access: 'strengthen' | 'weaken';
+  readonly environments?: readonly Project[];
 }
 
-export function ProtectionForm({ projectId, current, access }: ProtectionFormProps) {
+const saveProtection = (projectId: string, protection: Protection): Promise<unknown> =>
+  retryWrite(async (header) => {
+    const params = { path: { projectId }, header };
+    if (protection.approvals > 0)
+      await dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: protection }));
+    else await dataOf(api.DELETE('/v1/projects/{projectId}/protection', { params }));
+  });
+
+export function ProtectionForm({ projectId, current, access, environments = [] }: ProtectionFormProps) {
   const [formValues, setFormValues] = useState(current);
   const [hours, setHours] = useState(String(current.undoHours));
-  const params = { path: { projectId } };
+  const [includesEnvironments, setIncludesEnvironments] = useState(false);
   const save = useChange(
-    async (requested: Protection, header) => {
-      const options = { params: { ...params, header } };
-      if (requested.approvals > 0)
-        await dataOf(api.PUT('/v1/projects/{projectId}/protection', { ...options, body: requested }));
-      else await dataOf(api.DELETE('/v1/projects/{projectId}/protection', options));
+    async (requested: Protection) => {
+      await saveProtection(projectId, requested);
+      if (includesEnvironments) await changeEach(environments, ({ id }) => saveProtection(id, requested));
     },
     {
-      invalidates: [['project', projectId, 'protection'], ['requests']],
+      invalidates: [['project'], ['projects'], ['requests']],
       successMessage: (_result, { approvals }) => (approvals > 0 ? 'Protection updated.' : 'Protection removed.'),
       showsErrorsInline: true,
     },
@@ -65,7 +75,7 @@ export function ProtectionForm({ projectId, current, access }: ProtectionFormPro
   const disabledReason =
     isProtected && !isValidHours
       ? `The undo window must be a whole number from 0 to ${maxUndoHours}`
-      : isUnchanged
+      : isUnchanged && !includesEnvironments
         ? 'No changes'
         : access !== 'weaken' && isWeaker(current, requested)
           ? 'Only a system administrator can weaken protection'
@@ -109,6 +119,16 @@ export function ProtectionForm({ projectId, current, access }: ProtectionFormPro
               </Stack>
             </Radio.Group>
           </>
+        )}
+        {environments.length > 0 && (
+          <Checkbox
+            label="Apply to all environments"
+            description={environments
+              .map(({ name, isProtected: isOn }) => `${name} is ${isOn ? '' : 'NOT '}protected.`)
+              .join(' ')}
+            checked={includesEnvironments}
+            onChange={({ currentTarget }) => setIncludesEnvironments(currentTarget.checked)}
+          />
         )}
         <Text size="sm" c="dimmed">
           Project admins can turn on protection. Only system administrators can weaken or remove it.

@@ -4,6 +4,7 @@ import { useParams } from '@tanstack/react-router';
 import { projectProtectionQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
+import { useEnvironments } from '../../shell/use-environments';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { ProtectionForm, emergencyOptions, approvalOptions } from './protection-form';
@@ -42,6 +43,7 @@ export function ProtectionScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/protection' });
   const protectionQuery = useQuery(projectProtectionQuery(projectId));
   const permissionsQuery = useQuery(projectPermissionsQuery(projectId));
+  const environments = useEnvironments(projectId);
   return (
     <Screen
       title="Protection"
@@ -56,6 +58,7 @@ export function ProtectionScreen() {
                   key={`${projectId} ${JSON.stringify(current)}`}
                   projectId={projectId}
                   current={current}
+                  environments={environments}
                   access={isAdmin ? 'weaken' : 'strengthen'}
                 />
               ) : (

@@ -1,7 +1,9 @@
-import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, Modal, Stack, TextInput } from '@mantine/core';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
+import { UserText } from '../../ui/user-text';
 import { PublishItems } from '../drafts/publish-items';
 
 interface ReplaceDialogProps {
@@ -13,13 +15,53 @@ interface ReplaceDialogProps {
 interface Replacement {
   readonly find: string;
   readonly replace: string;
+  readonly whole?: boolean;
 }
+
+type PartialMatch = ApiSchemas['PartialMatchDto'];
+
+/** Fetches all pages before anything is changed, so that each config is replaced once. */
+async function fetchReplacement(replacement: Replacement) {
+  const pages: ApiSchemas['ProposedReplacementDto'][] = [];
+  let cursor: string | null | undefined;
+  do {
+    const page = await dataOf(api.POST('/v1/replacements', { body: { ...replacement, ...(cursor && { cursor }) } }));
+    pages.push(page);
+    cursor = page.nextCursor;
+  } while (cursor);
+  return {
+    items: pages.flatMap(({ items }) => items),
+    preview: pages.flatMap(({ preview }) => preview),
+    batches: pages.map(({ items }) => items),
+    partialMatches: pages.flatMap(({ partialMatches }) => partialMatches),
+    hasMore: false,
+  };
+}
+
+const maxListedMatches = 10;
+
+const PartialMatches = ({ matches }: { matches: readonly PartialMatch[] }) =>
+  matches.length > 0 && (
+    <Alert color="orange" role="status" title="Some matches are part of a longer word or number">
+      <ul className="changes">
+        {matches.slice(0, maxListedMatches).map(({ projectId, key, excerpt }) => (
+          <li key={`${projectId} ${key}`}>
+            <UserText isCode>{`${key}: ${excerpt}`}</UserText>
+          </li>
+        ))}
+        {matches.length > maxListedMatches && <li>and {matches.length - maxListedMatches} more</li>}
+      </ul>
+      Select "Whole words only" to skip them.
+    </Alert>
+  );
 
 /** Finds and replaces text in config values across all projects, with a preview. */
 export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
   const [input, setInput] = useState<Replacement>({ find, replace: '' });
   const [submitted, setSubmitted] = useState<Replacement>();
-  const isSubmitted = submitted?.find === input.find && submitted.replace === input.replace;
+  const [partialMatches, setPartialMatches] = useState<Readonly<Record<string, readonly PartialMatch[]>>>({});
+  const isSubmitted =
+    submitted?.find === input.find && submitted.replace === input.replace && submitted.whole === input.whole;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     setSubmitted(input);
@@ -50,12 +92,26 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
               Preview changes
             </Button>
           </Group>
+          <Checkbox
+            mt="sm"
+            label="Whole words only"
+            checked={input.whole ?? false}
+            onChange={({ currentTarget: { checked: whole } }) => {
+              setInput({ ...input, whole });
+              if (isSubmitted) setSubmitted({ ...input, whole });
+            }}
+          />
         </form>
         {isSubmitted ? (
           <PublishItems
             key={JSON.stringify(submitted)}
             queryKey={['replacement', submitted]}
-            fetchProposal={() => dataOf(api.POST('/v1/replacements', { body: submitted }))}
+            fetchProposal={async () => {
+              const proposal = await fetchReplacement(submitted);
+              setPartialMatches((earlier) => ({ ...earlier, [JSON.stringify(submitted)]: proposal.partialMatches }));
+              return proposal;
+            }}
+            intro={<PartialMatches matches={partialMatches[JSON.stringify(submitted)] ?? []} />}
             title={`Replace ${submitted.find} with ${submitted.replace || 'nothing'}`}
             submitLabel="Replace in"
             undoLabel="replacement"

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { projectQuery } from '../../api/queries';
+import { useEnvironments } from '../../shell/use-environments';
 import { DialogForm } from '../../ui/form-dialog';
 import type { EventType } from './event-labels';
 import { eventLabels } from './event-labels';
@@ -39,6 +40,9 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
   const [format, setFormat] = useState<string>(initial.format);
   const [includeEnvironments, setIncludeEnvironments] = useState(initial.includeEnvironments);
   const { data: currentProject } = useQuery(projectQuery(projectId));
+  const environmentNames = useEnvironments(projectId)
+    .map(({ name }) => name)
+    .join(', ');
   return (
     <DialogForm
       submitLabel={label}
@@ -81,6 +85,9 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
       {currentProject?.parentId === null && (
         <Checkbox
           label="Include events from this project's environments"
+          description={
+            !includeEnvironments && environmentNames !== '' && `Changes in ${environmentNames} are NOT sent.`
+          }
           checked={includeEnvironments}
           onChange={(event) => setIncludeEnvironments(event.currentTarget.checked)}
         />
