@@ -16616,11 +16616,12 @@ paths:
         - name: include
           required: false
           in: query
-          description: Includes environments in the list.
+          description: Includes all environments in the list, or only those whose base project you cannot see. The latter are sorted and searched as `PROJECT/ENVIRONMENT`.
           schema:
             type: string
             enum:
               - environments
+              - environments-without-base
         - name: deleted
           required: false
           in: query
@@ -22376,7 +22377,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/ProposedChangesDto"
+                $ref: "#/components/schemas/ProposedReplacementDto"
         "400":
           description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
           content:
@@ -25973,10 +25974,34 @@ components:
           example: 2
           nullable: true
           description: Environments only. The version of the base project's config that this value is based on, as returned by a restore preview, or null for none. If omitted, the base version is unchanged.
+        follows:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+          description: For an update in an environment, the ID of its base project. If another item updates the base project's config, the version that it creates becomes the `baseVersion` of this item. Otherwise this has no effect.
       required:
         - projectId
         - key
         - operation
+    IncludedOverrideDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        pointer:
+          type: string
+          example: /newCheckout
+          description: Includes the overrides at or below this JSON Pointer.
+        expectedVersion:
+          type: integer
+          minimum: 1
+          example: 3
+          description: The source's version of the config. Fails with `version-conflict` if it has changed since.
+      required:
+        - key
+        - pointer
     RequestedPromotionDto:
       type: object
       properties:
@@ -25993,6 +26018,13 @@ components:
           type: array
           items:
             type: string
+        include:
+          minItems: 1
+          maxItems: 60
+          description: Overrides of the `from` environment to take along. In one changeset, each moves into the base project, stops being an override, and is promoted. The source must be on the newest base version of the config. Requires the role and the approval of all three projects.
+          type: array
+          items:
+            $ref: "#/components/schemas/IncludedOverrideDto"
       required:
         - projectId
     CreateRequestDto:
@@ -26653,6 +26685,15 @@ components:
           nullable: true
           example: admin
           description: Your role in the project. Null for a system administrator without one.
+        parentName:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, the name of its base project. Present only in lists.
+        isProtected:
+          type: boolean
+          example: false
+          description: Whether changes require approval. Present only in lists.
       required:
         - modIndex
         - createdAt
@@ -26774,6 +26815,15 @@ components:
           nullable: true
           example: admin
           description: Your role in the project. Null for a system administrator without one.
+        parentName:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, the name of its base project. Present only in lists.
+        isProtected:
+          type: boolean
+          example: false
+          description: Whether changes require approval. Present only in lists.
         apiKey:
           type: string
           pattern: ^cfg_[A-Za-z0-9_-]{43}$
@@ -26836,6 +26886,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ExpectedConfigDto"
+        include:
+          minItems: 1
+          maxItems: 60
+          description: Overrides of the `from` environment to take along. In one changeset, each moves into the base project, stops being an override, and is promoted. The source must be on the newest base version of the config. Requires the role and the approval of all three projects.
+          type: array
+          items:
+            $ref: "#/components/schemas/IncludedOverrideDto"
         note:
           type: string
           nullable: true
@@ -27169,11 +27226,22 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/SkippedConfigDto"
+        leftBehind:
+          description: Overrides of the `from` environment that are not promoted. Use `include` to take one along.
+          type: array
+          items:
+            $ref: "#/components/schemas/OverrideOfConfigDto"
+        isSourceEmpty:
+          type: boolean
+          example: false
+          description: True if the source has no configs from the base project.
       required:
         - changesets
         - kept
         - ended
         - skipped
+        - leftBehind
+        - isSourceEmpty
     OverrideDto:
       type: object
       properties:
@@ -30056,10 +30124,36 @@ components:
           type: array
           items:
             type: string
+        whole:
+          type: boolean
+          default: false
+          description: If true, skips matches inside a longer word or number.
+        cursor:
+          type: string
+          description: The `nextCursor` of the previous response.
       required:
         - find
         - replace
-    ProposedChangesDto:
+    PartialMatchDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        excerpt:
+          type: string
+          example: 10.0.0.12
+          description: The first such match in the config, with the text around it.
+      required:
+        - projectId
+        - key
+        - excerpt
+    ProposedReplacementDto:
       type: object
       properties:
         items:
@@ -30078,10 +30172,22 @@ components:
           type: boolean
           example: false
           description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
+        partialMatches:
+          description: The items that replace part of a longer word or number. Use `whole` to skip such matches.
+          type: array
+          items:
+            $ref: "#/components/schemas/PartialMatchDto"
+        nextCursor:
+          type: string
+          nullable: true
+          example: null
+          description: If `hasMore` is true, send this as `cursor` to get the next changes. Without it, a replacement that contains the search text would be applied to the same configs again.
       required:
         - items
         - preview
         - hasMore
+        - partialMatches
+        - nextCursor
     AuditPlaceDto:
       type: object
       properties:
@@ -30344,6 +30450,29 @@ components:
             type: string
       required:
         - at
+    ProposedChangesDto:
+      type: object
+      properties:
+        items:
+          maxItems: 200
+          description: The proposed changes. Send all or some of them as `items` to `POST /v1/changesets` or `POST /v1/requests`.
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangesetItemRequestDto"
+        preview:
+          maxItems: 200
+          description: The diff or errors of each item, in the same order as `items`.
+          type: array
+          items:
+            $ref: "#/components/schemas/DryRunItemDto"
+        hasMore:
+          type: boolean
+          example: false
+          description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
+      required:
+        - items
+        - preview
+        - hasMore
     AppliedDto:
       type: object
       properties:

@@ -1,18 +1,19 @@
 import { shorten } from '@config-guardian/values';
 import type { Command } from 'commander';
-import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
-import type { Context } from '../command-line/command';
-import { abortCommand } from '../command-line/command-error';
-import { defineCommand, withContext } from '../command-line/command';
-import { formatCount, formatShortValue } from '../command-line/output';
-import { hangingIndent } from '../command-line/terminal-text';
+import type { ApiSchemas, WithOptional } from '../api/api-schemas';
+import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import { describeItems } from '../change-requests/change-request';
 import { applyOrOpenRequest, approvalHint, isApprovalError } from '../change-requests/open-request';
+import { defineCommand, withContext } from '../command-line/command';
+import type { Context } from '../command-line/command';
+import { abortCommand } from '../command-line/command-error';
+import { formatCount, formatShortValue } from '../command-line/output';
+import { hangingIndent } from '../command-line/terminal-text';
 import { loadProjectLabels } from '../projects/project-labels';
-import type { ConfirmableOptions } from './proposal';
 import { applyProposal } from './proposal';
+import type { ConfirmableOptions } from './proposal';
 
 interface Options extends ConfirmableOptions {
   readonly everywhere?: true;
@@ -96,6 +97,7 @@ async function applyPages(context: Context, options: Options, title: string, pag
   // Opening a change request prints its changes, so do not print them twice.
   if (!opensChangeRequest(options)) out.differences(all, describeItems(previews, labelOf));
   else if (invalid.length > 0) out.message(describeItems(invalid, labelOf));
+  warnAboutAffectedRequests(context, previews);
   // Start with the pages that need approval, so that a refusal comes before anything is changed.
   const rankOf = ({ preview }: Page): number => (approvalHint(preview) === '' ? 1 : 0);
   let changedCount = 0;

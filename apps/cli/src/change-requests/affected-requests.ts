@@ -5,6 +5,7 @@ import { shortId } from './change-request';
 import { formatTime } from './time-arguments';
 
 type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
+type Scope = { readonly projectId: string; readonly key?: string };
 type WarningContext = Pick<Context, 'api' | 'out'>;
 type PreviewedItem = Pick<ApiSchemas['DryRunItemDto'], 'key' | 'affectedRequests'>;
 
@@ -40,13 +41,18 @@ export async function previewItems(
  */
 export async function checkPendingRequests(
   context: WarningContext,
-  scope: { readonly projectId: string; readonly key?: string },
+  scope: Scope,
   buildItems: () => readonly ChangesetItem[] | Promise<readonly ChangesetItem[]>,
 ): Promise<void> {
-  const active = await context.api
+  if (await hasActiveRequests(context, scope))
+    warnAboutAffectedRequests(context, await previewItems(context, await buildItems()));
+}
+
+export async function hasActiveRequests({ api }: Pick<Context, 'api'>, scope: Scope): Promise<boolean> {
+  const active = await api
     .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...scope, only: 'active', limit: 1 })
     .catch(ignoreRejection);
-  if (active?.items.length) warnAboutAffectedRequests(context, await previewItems(context, await buildItems()));
+  return Boolean(active?.items.length);
 }
 
 /** Older servers reject these queries. Any other rejection is reported by the write that follows. */

@@ -1,23 +1,24 @@
 import { pointerOf } from '@config-guardian/values';
 import type { Command } from 'commander';
-import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
-import type { Context } from '../command-line/command';
+import type { ApiSchemas, WithOptional } from '../api/api-schemas';
+import { hasActiveRequests, warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { withChangeOptions } from '../change-requests/change-options';
+import type { ChangeOptions } from '../change-requests/change-options';
+import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
+import { formatTime } from '../change-requests/time-arguments';
 import { defineCommand, withContext } from '../command-line/command';
-import { quoteForShell } from '../command-line/shell-quoting';
+import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { hangingIndent } from '../command-line/terminal-text';
 import { parseConfigPath, requireKey } from '../configs/config-path';
 import { describeChanges, describeSchemas } from '../configs/describe-changes';
 import { describeInstances } from '../deletions/deletion-preview';
-import type { Project } from '../projects/find-project';
 import { findEnvironment } from '../projects/find-project';
-import type { ChangeOptions } from '../change-requests/change-options';
-import { withChangeOptions } from '../change-requests/change-options';
-import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
-import { formatTime } from '../change-requests/time-arguments';
-import { localZone } from '../time-zones/local-zone';
+import type { Project } from '../projects/find-project';
 import { missingSecretHints } from '../secrets/missing-secrets';
+import { localZone } from '../time-zones/local-zone';
 import { describeLeftBehind, describeRemovedOverride, describeKeptOverride } from './describe-overrides';
 import { findBaseProject } from './environments.command';
 import { listEnvironments } from './sibling-environments';
@@ -90,6 +91,13 @@ export const promoteCommand = (): Command =>
           return { title, note, promotion: { projectId: environment.id, ...selection } };
         };
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
+        if (await hasActiveRequests(context, { projectId: environment.id })) {
+          const { changesets } = await api.change<Promotion>('POST', path, { ...selection, dryRun: true });
+          warnAboutAffectedRequests(
+            context,
+            changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items),
+          );
+        }
         const promotion = await (dryRun ? promote() : applyOrOpenRequest(context, options, buildDraft, promote)).catch(
           (error: unknown) => {
             if (!(error instanceof ApiError)) throw error;
@@ -118,7 +126,7 @@ export const promoteCommand = (): Command =>
         if (items.length === 0) return;
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
-            out.message(`Deleted ${key} from ${name}. To restore it, run: cg rollback ${key} -p ${projectArgument}`);
+            out.message(`Deleted ${key} from ${name}. To restore it, run: cg restore ${key} -p ${projectArgument}`);
         if (from === undefined) await suggestPromotingFrom(context, baseProject, environment);
         const instanceCount = describeInstances(instances.items.length);
         if (dryRun)
