@@ -31,7 +31,7 @@ describe("a user with access to only one of a changeset's projects", () => {
     expect(audit.items).toMatchObject([
       {
         index: created.index,
-        command: 'changeset.apply@2',
+        command: 'changeset.apply@4',
         subject: { type: 'changeset', id: created.id, projectId: null },
       },
     ]);
