@@ -1,6 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
+import { hasCode } from './problem';
 import type { retryWrite } from './retry-write';
 import { filteredPagedQuery, queryClient } from './queries';
 
@@ -8,6 +9,7 @@ import { filteredPagedQuery, queryClient } from './queries';
 export type ChangeRequest = ApiSchemas['RequestDto'];
 export type ChangeRequestDetail = ApiSchemas['RequestWithChangesDto'];
 export type ChangeItem = ApiSchemas['ChangesetItemRequestDto'];
+/** An `update` item may carry a `patch` besides its `content`. The patch is sent if the cluster accepts patches. */
 export type ChangeRequestInput = ApiSchemas['CreateRequestDto'];
 export type ChangeRequestState = ChangeRequest['state'];
 
@@ -37,6 +39,17 @@ export const waitingChangeRequestsQuery = () =>
     },
   });
 
+/** The change requests that are not over, including running temporary changes. `key` limits them to one config. */
+export const activeChangeRequestsQuery = (projectId: string | undefined, key?: string) =>
+  queryOptions({
+    queryKey: ['requests', 'active', projectId, key],
+    refetchInterval: listPollIntervalMs,
+    queryFn: async ({ signal }) => {
+      const query = { only: 'active' as const, limit: 200, ...(projectId && { projectId }), ...(key && { key }) };
+      return (await dataOf(api.GET('/v1/requests', { params: { query }, signal }))).items;
+    },
+  });
+
 export interface ChangeRequestFilter {
   readonly projectId?: string | undefined;
   readonly state?: ChangeRequestState | undefined;
@@ -52,19 +65,47 @@ export const changeRequestQuery = (requestId: string) =>
   queryOptions({
     queryKey: ['request', requestId],
     refetchInterval: ({ state: { data } }: { readonly state: { readonly data: ChangeRequestDetail | undefined } }) =>
-      closedStates.includes(data?.state) ? false : detailPollIntervalMs,
+      closedStates.includes(data?.state) && !data?.isLive ? false : detailPollIntervalMs,
     queryFn: ({ signal }) => dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } }, signal })),
   });
 
-export const openRequest = (body: ChangeRequestInput, header: IdempotencyHeader): Promise<ChangeRequestDetail> =>
-  dataOf(api.POST('/v1/requests', { params: { header }, body }));
+const maxPatchOperations = 1_000;
+
+/** `expectedVersion` is checked only when the change request is saved, so later edits of other values do not void it. */
+function asPatch(item: ChangeItem): ChangeItem {
+  const { projectId, key, expectedVersion, patch = [] } = item;
+  const isUsable = patch.length > 0 && patch.length <= maxPatchOperations;
+  return isUsable ? { projectId, key, operation: 'patch', expectedVersion, patch } : asDocument(item);
+}
+
+const asDocument = (item: ChangeItem): ChangeItem =>
+  item.operation === 'patch' ? item : { ...item, patch: undefined };
+
+/** During an upgrade, the cluster rejects patches and `publishOnApproval`, so they are replaced by whole documents. */
+async function saveRequest(
+  input: ChangeRequestInput,
+  send: (body: ChangeRequestInput) => Promise<ChangeRequestDetail>,
+): Promise<ChangeRequestDetail> {
+  try {
+    return await send({ ...input, items: input.items?.map(asPatch) });
+  } catch (error) {
+    const hasFallback = input.publishOnApproval || input.items?.some(({ patch, content }) => patch && content);
+    if (!hasFallback || !hasCode(error, 'cluster-upgrading', 'validation-failed')) throw error;
+    return send({ ...input, items: input.items?.map(asDocument), publishOnApproval: undefined });
+  }
+}
+
+export const openRequest = (input: ChangeRequestInput, header: IdempotencyHeader): Promise<ChangeRequestDetail> =>
+  saveRequest(input, (body) => dataOf(api.POST('/v1/requests', { params: { header }, body })));
 
 export const editRequest = (
   requestId: string,
-  body: ChangeRequestInput,
+  input: ChangeRequestInput,
   header: IdempotencyHeader,
 ): Promise<ChangeRequestDetail> =>
-  dataOf(api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header }, body }));
+  saveRequest(input, (body) =>
+    dataOf(api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header }, body })),
+  );
 
 /**
  * An action on a change request, named after its route. `update` rebases the change request onto the current configs,

@@ -1,20 +1,22 @@
 import { ActionIcon, Button, Group, Menu, TextInput } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
 import type { ReactNode, Ref } from 'react';
 import { useEffect, useState } from 'react';
 import { hasCode } from '../api/problem';
 import { queryClient } from '../api/queries';
-import type { ChangeRequestInput } from '../api/change-requests';
-import { openRequest, projectProtectionQuery } from '../api/change-requests';
-import { useChange } from '../api/use-change';
+import type { ChangeRequestDetail } from '../api/change-requests';
+import { projectProtectionQuery } from '../api/change-requests';
 import { PublishTarget } from '../shell/connected-instances';
 import { PublishButton } from '../shell/publish-button';
 import { ChangeButton } from '../ui/change-button';
+import { DateTimeInput } from '../ui/date-time-input';
 import { Icon } from '../ui/icons';
 import { ErrorAlert } from '../ui/error-alert';
 import { useDeferredAction } from '../ui/use-deferred-action';
-import { formatApprovals, notifyRequestOpened } from './request-notices';
+import type { RequestInputs } from './request-notices';
+import { formatApprovals, openRequests } from './request-notices';
 import type { ScheduleTimes } from './schedule-fields';
-import { ScheduleFields, validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
+import { PublishOnApproval, ScheduleFields, validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
 import { useProtection } from './use-protection';
 
 /** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */
@@ -29,9 +31,11 @@ interface PublishActionsProps {
   /** The error from the last attempt, if any. */
   readonly error: unknown;
   /** Builds a change request for the same change. */
-  readonly buildRequest: () => ChangeRequestInput | Promise<ChangeRequestInput>;
+  readonly buildRequest: () => RequestInputs | Promise<RequestInputs>;
   /** Called after a change request is opened. */
-  readonly onRequested: () => void;
+  readonly onRequested: (request: ChangeRequestDetail) => void;
+  /** `none` offers no times, and `expiry` requires an expiry. By default, the user can choose both times. */
+  readonly scheduling?: 'none' | 'expiry';
   /** Undefined if there is no previous step. */
   readonly onBack?: (() => void) | undefined;
   readonly backLabel?: string;
@@ -68,7 +72,9 @@ export function PublishActions({
     children = <PublishTarget projectId={projectId} />,
   } = props;
   const { isLoaded, approvals, canBypassApproval } = useProtection(projectId);
-  const [mode, setMode] = useState<PublishMode>('normal');
+  const initialMode = props.scheduling === 'expiry' ? 'until' : 'normal';
+  const [mode, setMode] = useState<PublishMode>(initialMode);
+  const [publishOnApproval, setPublishOnApproval] = useState(true);
   /** Whether the user has just returned from another mode, so that the focus can be restored. */
   const [hasReturned, setHasReturned] = useState(false);
   const [times, setTimes] = useState(emptyTimes);
@@ -79,16 +85,22 @@ export function PublishActions({
     () => void (wasApprovalRequired && queryClient.invalidateQueries(projectProtectionQuery(projectId))),
     [wasApprovalRequired, projectId],
   );
-  const submitRequest = useChange(
-    async (_input: undefined, header) => openRequest({ ...(await buildRequest()), ...toScheduleFields(times) }, header),
-    { invalidates: [], showsErrorsInline: true, onDone: (request) => (notifyRequestOpened(request), onRequested()) },
-  );
   const isEmergency = mode === 'emergency';
   const isScheduled = mode === 'publishAt' || mode === 'until';
   // Ignore `props.needsApproval` when scheduling: an undo may be exempt from approval now, but not once it is
   // scheduled.
   const needsApproval = wasApprovalRequired || ((isScheduled ? undefined : props.needsApproval) ?? approvals > 0);
   const isImmediate = isEmergency || (mode === 'normal' && !needsApproval);
+  const waitsOnlyForApproval = needsApproval && !isEmergency && times.publishAt === '';
+  const submitRequest = useMutation({
+    mutationFn: async () =>
+      openRequests(await buildRequest(), {
+        ...toScheduleFields(times),
+        // The project may have been protected since its settings were loaded, so this is sent even if it seems unneeded.
+        ...(times.publishAt === '' && publishOnApproval && { publishOnApproval }),
+      }),
+    onSuccess: ([request]) => request && onRequested(request),
+  });
   const inputError =
     isEmergency && reason.trim() === '' ? 'Enter a reason' : isScheduled ? validateSchedule(times) : undefined;
   const blockedReason = disabledReason ?? inputError;
@@ -96,7 +108,7 @@ export function PublishActions({
   const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
     if (isBlocked) return;
     if (isImmediate) onPublish(isEmergency ? reason.trim() : undefined);
-    else submitRequest.mutate(undefined);
+    else submitRequest.mutate();
   });
   const switchMode = (next: PublishMode): void => {
     setMode(next);
@@ -117,7 +129,12 @@ export function PublishActions({
   };
   return (
     <>
-      {isScheduled && <ScheduleFields {...{ times, needsApproval }} focus={mode} onChange={setTimes} />}
+      {props.scheduling === 'expiry' ? (
+        <DateTimeInput label="Expires at" value={times.until} onChange={(until) => setTimes({ ...times, until })} />
+      ) : (
+        isScheduled && <ScheduleFields {...{ times, needsApproval }} focus={mode} onChange={setTimes} />
+      )}
+      {waitsOnlyForApproval && <PublishOnApproval isChecked={publishOnApproval} onChange={setPublishOnApproval} />}
       {isEmergency && (
         <TextInput
           label="Reason for bypassing approval"
@@ -148,9 +165,9 @@ export function PublishActions({
             Emergency…
           </Button>
         )}
-        {(mode !== 'normal' || props.onBack) && (
-          <Button variant="default" onClick={mode === 'normal' ? props.onBack : () => switchMode('normal')}>
-            {mode === 'normal' ? (props.backLabel ?? 'Back') : 'Back'}
+        {(mode !== initialMode || props.onBack) && (
+          <Button variant="default" onClick={mode === initialMode ? props.onBack : () => switchMode('normal')}>
+            {mode === initialMode ? (props.backLabel ?? 'Back') : 'Back'}
           </Button>
         )}
         <Group gap="xs" wrap="nowrap">
@@ -159,9 +176,11 @@ export function PublishActions({
               {isEmergency ? `${label} without approval` : label}
             </PublishButton>
           ) : (
-            <ChangeButton {...buttonProps}>{needsApproval ? 'Request approval' : 'Schedule'}</ChangeButton>
+            <ChangeButton {...buttonProps}>
+              {needsApproval ? 'Request approval' : props.scheduling === 'expiry' ? label : 'Schedule'}
+            </ChangeButton>
           )}
-          {mode === 'normal' && (
+          {mode === 'normal' && props.scheduling === undefined && (
             <ScheduleMenu
               onChoose={switchMode}
               isFocused={hasReturned}

@@ -1,11 +1,11 @@
 import { truncate } from '@config-guardian/values';
 import { retryWrite } from '../api/retry-write';
-import { hasCode } from '../api/problem';
+import { hasCode, messageOf } from '../api/problem';
 import type { ChangeRequestInput, ChangeRequestDetail } from '../api/change-requests';
 import { openRequest, cacheRequest } from '../api/change-requests';
 import { TextLink } from '../ui/links';
 import { ScheduledTime } from '../ui/scheduled-time';
-import { notifySuccess, notifyError } from '../ui/notices';
+import { notifySuccess, notifyError, notifyWarning } from '../ui/notices';
 
 const maxTitleLength = 200;
 
@@ -42,7 +42,7 @@ function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
 const noticeDurationMs = 15_000;
 
 /** Reports the state of a newly opened change request, with a link to it. */
-export function notifyRequestOpened(request: ChangeRequestDetail): void {
+function notifyRequestOpened(request: ChangeRequestDetail): void {
   cacheRequest(request);
   const message = (
     <>
@@ -60,21 +60,42 @@ export function notifyRequestOpened(request: ChangeRequestDetail): void {
   notifySuccess(message, undefined, noticeDurationMs);
 }
 
+/** One change request, or several if the changes do not fit in one. */
+export type RequestInputs = ChangeRequestInput | readonly ChangeRequestInput[];
+
+/** Opens the change requests in order, and reports each. Rejects only if none was opened. */
+export async function openRequests(
+  inputs: RequestInputs,
+  options: Partial<ChangeRequestInput>,
+): Promise<readonly ChangeRequestDetail[]> {
+  const bodies = [inputs].flat();
+  const opened: ChangeRequestDetail[] = [];
+  try {
+    for (const body of bodies) {
+      const request = await retryWrite((header) => openRequest({ ...body, ...options }, header));
+      opened.push(request);
+      notifyRequestOpened(request);
+    }
+  } catch (error) {
+    if (opened.length === 0) throw error;
+    notifyWarning(`Only ${opened.length} of ${bodies.length} change requests were opened. ${messageOf(error)}`);
+  }
+  return opened;
+}
+
+type BuildRequest = () => RequestInputs | Promise<RequestInputs>;
+
+export function offerChangeRequest(buildRequest: BuildRequest): void {
+  const submit = async () => openRequests(await buildRequest(), { publishOnApproval: true });
+  notifyError(new Error('This change requires approval.'), {
+    label: 'Request approval',
+    run: () => void submit().catch(notifyError),
+  });
+}
+
 /**
  * Error handler for changes that have no dialog. If the project requires approval, the notification offers to open a
  * change request.
  */
-export function notifyRejection(
-  error: unknown,
-  buildRequest: () => ChangeRequestInput | Promise<ChangeRequestInput>,
-): void {
-  if (!hasCode(error, 'approval-required')) return notifyError(error);
-  const submit = async (): Promise<ChangeRequestDetail> => {
-    const body = await buildRequest();
-    return retryWrite((header) => openRequest(body, header));
-  };
-  notifyError(new Error('This change requires approval.'), {
-    label: 'Request approval',
-    run: () => void submit().then(notifyRequestOpened, notifyError),
-  });
-}
+export const notifyRejection = (error: unknown, buildRequest: BuildRequest): void =>
+  hasCode(error, 'approval-required') ? offerChangeRequest(buildRequest) : notifyError(error);

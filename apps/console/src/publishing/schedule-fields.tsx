@@ -1,4 +1,4 @@
-import { Group } from '@mantine/core';
+import { Checkbox, Group } from '@mantine/core';
 import { DateTimeInput } from '../ui/date-time-input';
 import { validateDateTimeField, fromDateTimeField, toDateTimeField } from '../ui/local-time';
 import { localTimeZone } from '../ui/scheduled-time';
@@ -52,13 +52,26 @@ interface ScheduleFieldsProps {
   readonly needsApproval: boolean;
 }
 
+interface PublishOnApprovalProps {
+  readonly isChecked: boolean;
+  readonly onChange: (isChecked: boolean) => void;
+}
+
+export const PublishOnApproval = ({ isChecked, onChange }: PublishOnApprovalProps) => (
+  <Checkbox
+    label="Publish as soon as it is approved"
+    checked={isChecked}
+    onChange={({ currentTarget }) => onChange(currentTarget.checked)}
+  />
+);
+
 /** Inputs for when a change is published and when it expires. */
 export const ScheduleFields = ({ times, saved, onChange, focus, needsApproval }: ScheduleFieldsProps) => (
   <Group align="flex-start">
     <DateTimeInput
       label={labels.publishAt}
       instant={saved?.publishAt}
-      description={needsApproval ? 'Leave empty to publish on approval' : 'Leave empty to publish now'}
+      description={needsApproval ? 'Leave empty to publish after approval' : 'Leave empty to publish now'}
       className="grow"
       autoFocus={focus === 'publishAt'}
       value={times.publishAt}

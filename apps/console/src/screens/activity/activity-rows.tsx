@@ -1,7 +1,6 @@
-import { Button, Modal } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useState } from 'react';
 import type { Activity } from '../../api/activity';
-import { api, dataOf } from '../../api/client';
 import { ChangeList } from '../../ui/change-list';
 import { EnvironmentBadge } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
@@ -9,43 +8,8 @@ import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
-import { PublishItems } from '../drafts/publish-items';
-import { UndoChangeset } from '../drafts/undo-changeset';
-import { undoTitle } from '../drafts/undo-title';
+import { UndoDialog } from '../drafts/undo-dialog';
 import { previewChanges } from './change-preview';
-
-interface UndoActivityProps {
-  readonly change: Activity;
-  readonly title: string;
-  readonly onClose: () => void;
-}
-
-/**
- * The dialog that undoes a change. It reverts the whole change if its configs have not been edited since, and
- * otherwise only the fields that still have the changed value. In a protected project, it opens a change request.
- */
-function UndoActivity({ change: { index, changesetId, places, undo }, title, onClose }: UndoActivityProps) {
-  // Revert the changeset itself, so that the feed marks it as undone.
-  if (changesetId !== null && undo?.isExact)
-    return (
-      <UndoChangeset projectId={places[0]?.projectId ?? ''} changeset={{ id: changesetId, title }} onClose={onClose} />
-    );
-  return (
-    <Modal opened onClose={onClose} size="lg" title={`Undo ${title}`}>
-      <PublishItems
-        queryKey={['undo', index]}
-        fetchProposal={() => dataOf(api.POST('/v1/activity/{index}/undo', { params: { path: { index } } }))}
-        title={undoTitle(title)}
-        submitLabel="Undo"
-        successMessage={(subject) => `Undid the change to ${subject}.`}
-        emptyMessage="Nothing to undo: every value has been changed since."
-        intro={!undo?.isExact && <p>Later changes are kept.</p>}
-        isInitiallySelected
-        onClose={onClose}
-      />
-    </Modal>
-  );
-}
 
 interface ActivityRowsProps {
   readonly entries: readonly Activity[];
@@ -69,9 +33,8 @@ export function ActivityRows({ entries, ...props }: ActivityRowsProps) {
         ))}
       </Table>
       {changeToUndo && (
-        <UndoActivity
-          change={changeToUndo}
-          title={describeActivity(changeToUndo)}
+        <UndoDialog
+          change={{ index: changeToUndo.index, title: describeActivity(changeToUndo) }}
           onClose={() => setChangeToUndo(undefined)}
         />
       )}
@@ -86,7 +49,8 @@ interface RowProps extends Omit<ActivityRowsProps, 'entries'> {
 
 function Row({ change, isSingleProject, hasEnvironments, onUndo }: RowProps) {
   // `places` lists the affected projects and environments, and `configs` is the number of changed configs.
-  const { title, note, places, items, configs, hasMore, isUndone, actorId, actorName, at, undo } = change;
+  const { title, note, places, items, configs, hasMore, isUndone, isPartlyUndone, actorId, actorName, at, undo } =
+    change;
   const name = describeActivity(change);
   const changes = previewChanges(change);
   return (
@@ -131,12 +95,14 @@ function Row({ change, isSingleProject, hasEnvironments, onUndo }: RowProps) {
         <RelativeTime time={at} />
       </td>
       <td className="col-narrow">
-        {isUndone && <span className="tag">undone</span>}
-        {undo && (
-          <Button size="compact-sm" variant="default" aria-label={`Undo ${name}`} onClick={() => onUndo(change)}>
-            Undo
-          </Button>
-        )}
+        <Group gap="xs" justify="flex-end">
+          {(isUndone || isPartlyUndone) && <span className="tag">{isUndone ? 'undone' : 'partly undone'}</span>}
+          {undo && (
+            <Button size="compact-sm" variant="default" aria-label={`Undo ${name}`} onClick={() => onUndo(change)}>
+              Undo
+            </Button>
+          )}
+        </Group>
       </td>
     </tr>
   );

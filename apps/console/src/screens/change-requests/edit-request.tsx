@@ -4,8 +4,9 @@ import { useCallback, useState } from 'react';
 import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
 import { editRequest, cacheRequest } from '../../api/change-requests';
 import { useChange } from '../../api/use-change';
+import { editPatch, patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
-import { ScheduleFields, validateTimes, toScheduleFields } from '../../publishing/schedule-fields';
+import { PublishOnApproval, ScheduleFields, validateTimes, toScheduleFields } from '../../publishing/schedule-fields';
 import { ChangeButton } from '../../ui/change-button';
 import { toDateTimeField } from '../../ui/local-time';
 import { NoteInput } from '../../ui/note-input';
@@ -23,6 +24,18 @@ const idOf = ({ projectId, key }: Pick<Item, 'projectId' | 'key'>): string => `$
 /** With more configs than this, each editor opens on demand. */
 const maxOpenEditors = 3;
 
+const isEdited = ({ content, expectedVersion }: Item, edited: EditedItem | undefined): boolean =>
+  edited !== undefined &&
+  (edited.editSession.base.get().version !== expectedVersion ||
+    patchBetween(content.text, edited.editSession.document.text).length > 0);
+
+/** A patch stays a patch. Other items stay whole documents, because they may be promotions or undos. */
+function patchOf(item: Item, edited: EditedItem | undefined): Pick<ChangeItem, 'patch'> {
+  if (!item.patch || !edited || !isEdited(item, edited)) return { patch: item.patch };
+  const { base, document } = edited.editSession;
+  return { patch: [...editPatch(item.patch, base.get().text, document.text)] };
+}
+
 /** The change request's item for one config, including the author's edits. */
 function toChangeItem(item: Item, edited: EditedItem | undefined): ChangeItem {
   const { projectId, key, operation, currentVersion, schema, previousSchema } = item;
@@ -38,6 +51,7 @@ function toChangeItem(item: Item, edited: EditedItem | undefined): ChangeItem {
     content,
     ...expectedVersion,
     ...schemaId,
+    ...patchOf(item, edited),
   };
 }
 
@@ -51,6 +65,8 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
     publishAt: toDateTimeField(request.publishAt),
     until: toDateTimeField(request.until),
   });
+  const [publishOnApproval, setPublishOnApproval] = useState(request.publishOnApproval || request.publishAt !== null);
+  const waitsOnlyForApproval = approvalsNeeded > 0 && times.publishAt === '';
   const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
   const onEdited = useCallback(
     (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
@@ -63,11 +79,14 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const save = useChange(
     (_input: undefined, header) => {
       const changeItems = items.map((item) => toChangeItem(item, editedItems.get(idOf(item))));
-      return editRequest(
-        id,
-        { title, note: note || null, items: changeItems, ...toScheduleFields(times, request) },
-        header,
-      );
+      // With other content it is no longer the server's undo plan, but an ordinary change.
+      const reverts = items.some((item) => isEdited(item, editedItems.get(idOf(item)))) ? null : request.reverts;
+      const options = {
+        ...toScheduleFields(times, request),
+        ...(waitsOnlyForApproval && publishOnApproval && { publishOnApproval }),
+        ...(reverts && { reverts }),
+      };
+      return editRequest(id, { title, note: note || null, items: changeItems, ...options }, header);
     },
     {
       invalidates: [],
@@ -98,6 +117,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
       />
       <NoteInput value={note} onChange={setNote} />
       <ScheduleFields times={times} saved={request} onChange={setTimes} needsApproval={approvalsNeeded > 0} />
+      {waitsOnlyForApproval && <PublishOnApproval isChecked={publishOnApproval} onChange={setPublishOnApproval} />}
       {items.map((item) => (
         <Paper key={idOf(item)} withBorder p="md">
           <Stack>

@@ -13,8 +13,11 @@ import { PublishButton } from '../../shell/publish-button';
 import { ChangeButton } from '../../ui/change-button';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { ErrorAlert } from '../../ui/error-alert';
-import { UndoChangeset } from '../drafts/undo-changeset';
+import { notifySuccess, notifyWarning } from '../../ui/notices';
+import { UndoDialog } from '../drafts/undo-dialog';
 import { RejectRequest } from './reject-request';
+import { blockingReasonOf, isAwaitingPublication } from './request-problem';
+import { TemporaryChangeActions } from './temporary-change-actions';
 
 const successMessages: Readonly<Record<Decision, string>> = {
   approve: 'Change request approved.',
@@ -24,6 +27,15 @@ const successMessages: Readonly<Record<Decision, string>> = {
   publish: 'Change request published.',
   seen: 'Emergency change acknowledged.',
 };
+
+/** Says whether an approval also made the change live. */
+function reportDecision(decision: Decision, request: ChangeRequestDetail): void {
+  if (decision !== 'approve') return notifySuccess(successMessages[decision]);
+  if (request.state === 'published') return notifySuccess('Change request approved and published.');
+  if (request.state === 'failed')
+    return notifyWarning(`Approved, but publishing failed. ${blockingReasonOf(request) ?? ''}`);
+  notifySuccess(isAwaitingPublication(request) ? 'Approved, not live yet.' : successMessages.approve);
+}
 
 interface RequestActionsProps {
   readonly request: ChangeRequestDetail;
@@ -47,8 +59,8 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
     {
       invalidates: [],
       showsErrorsInline: true,
-      successMessage: (_result, { decision }) => successMessages[decision],
-      onDone: (result) => {
+      onDone: (result, { decision }) => {
+        reportDecision(decision, result);
         onReviewed(result.hash);
         cacheRequest(result);
         setIsDecided(true);
@@ -77,6 +89,8 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
   }, [isDecided]);
   const can = (action: ChangeRequestDetail['actions'][number]): boolean => actions.includes(action);
   const buttonProps = { loading: isPending };
+  const approvalPublishes =
+    request.publishOnApproval && request.publishAt === null && request.approvalsNeeded - request.approvals.length <= 1;
   if (hash !== request.hash)
     return (
       <div className="below">
@@ -93,7 +107,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
       {error && !hasCode(error, 'request-changed') && <ErrorAlert error={error} />}
       {(actions.length > 0 || request.state === 'published') && (
         <div className="edit-bar">
-          {can('publish') && <PublishTarget projectId={projectId} />}
+          {(can('publish') || (can('approve') && approvalPublishes)) && <PublishTarget projectId={projectId} />}
           {can('withdraw') && (
             <ConfirmButton
               label="Withdraw"
@@ -113,7 +127,12 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
               Reject
             </ChangeButton>
           )}
-          {can('approve') && (
+          {can('approve') && approvalPublishes && (
+            <PublishButton {...buttonProps} projectId={projectId} onClick={handlerFor('approve')}>
+              Approve and publish
+            </PublishButton>
+          )}
+          {can('approve') && !approvalPublishes && (
             <ChangeButton {...buttonProps} onClick={handlerFor('approve')}>
               Approve
             </ChangeButton>
@@ -133,6 +152,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
               Acknowledge
             </ChangeButton>
           )}
+          <TemporaryChangeActions request={request} />
           {request.state === 'published' && request.emergency === null && (
             <UndoButton projectId={projectId} changesetId={id} />
           )}
@@ -164,7 +184,7 @@ function UndoButton({ projectId, changesetId }: { projectId: string; changesetId
       <Button variant="default" onClick={dialog.open}>
         Undo
       </Button>
-      {isOpen && <UndoChangeset projectId={projectId} changeset={publishedChangeset} onClose={dialog.close} />}
+      {isOpen && <UndoDialog change={publishedChangeset} onClose={dialog.close} />}
     </>
   );
 }

@@ -5,7 +5,7 @@ import { ScheduledTime, localizeTimestamps } from '../../ui/scheduled-time';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
-import { blockingReasonOf } from './request-problem';
+import { blockingReasonOf, isAwaitingPublication } from './request-problem';
 
 const eventLabels: Readonly<Record<ChangeRequestDetail['events'][number]['type'], string>> = {
   opened: 'Opened',
@@ -24,6 +24,12 @@ const eventLabels: Readonly<Record<ChangeRequestDetail['events'][number]['type']
 export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
   const { state, isBehind } = request;
   const problem = blockingReasonOf(request);
+  if (problem === null && isAwaitingPublication(request))
+    return (
+      <Alert color="orange" icon={<Icon name="alert" />} role="status" title="Approved, not live yet">
+        Services get this change only when it is published.
+      </Alert>
+    );
   if (problem === null) return null;
   const needsAction = isBehind || state === 'rejected' || state === 'failed';
   return (
@@ -80,6 +86,12 @@ export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
           </dd>
         </>
       )}
+      {publishAt === null && request.state === 'open' && (
+        <>
+          <dt>Publish</dt>
+          <dd>{request.publishOnApproval ? 'As soon as it is approved' : 'Manually, after approval'}</dd>
+        </>
+      )}
       {until !== null && (
         <>
           <dt>Expires at</dt>
@@ -105,7 +117,9 @@ export const RequestEvents = ({ request }: { request: ChangeRequestDetail }) => 
   <ul className="changes">
     {request.events.map(({ index, type, at, actorId, actorName, note }) => (
       <li key={index}>
-        {eventLabels[type]}
+        {type === 'failed' && request.events.some((event) => event.type === 'published' && event.index < index)
+          ? 'Failed to expire'
+          : eventLabels[type]}
         {actorId !== null && (
           <>
             {' by '}

@@ -8,3 +8,7 @@ import { localizeTimestamps } from '../../ui/scheduled-time';
  */
 export const blockingReasonOf = ({ state, problem }: Pick<ChangeRequest, 'state' | 'problem'>): string | null =>
   problem === null || state === 'rejected' || state === 'withdrawn' ? problem : localizeTimestamps(problem);
+
+/** Whether the change request has its approvals, but is neither published nor scheduled. */
+export const isAwaitingPublication = ({ state, publishAt }: Pick<ChangeRequest, 'state' | 'publishAt'>): boolean =>
+  state === 'approved' && publishAt === null;

@@ -2,6 +2,7 @@ import type { ChangeRequest } from '../../api/change-requests';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
+import { ScheduledTime } from '../../ui/scheduled-time';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { RequestProject } from './request-project';
@@ -46,6 +47,11 @@ function Row({ request, projectId }: RowProps) {
             <UserText>{reason}</UserText>
           </div>
         )}
+        {request.isLive && request.state === 'published' && request.until !== null && (
+          <div className="aside">
+            Expires at <ScheduledTime time={request.until} timeZone={request.timeZone} />
+          </div>
+        )}
       </td>
       {projectId === undefined && (
         <td className="where" data-label="In">
@@ -71,11 +77,17 @@ function Row({ request, projectId }: RowProps) {
   );
 }
 
-export function RequestState({ request: { state, emergency, publishAt } }: { request: ChangeRequest }) {
-  const name = state === 'approved' && publishAt !== null ? 'scheduled' : stateNames[state];
+function describeState({ state, publishAt, isLive }: ChangeRequest): string {
+  if (isLive) return state === 'failed' ? 'failed to expire' : 'live, temporary';
+  if (state === 'approved') return publishAt === null ? 'approved, not live yet' : 'scheduled';
+  return stateNames[state];
+}
+
+export function RequestState({ request }: { request: ChangeRequest }) {
+  const { state, emergency } = request;
   return (
     <span className="tag" data-is={emergency !== null || state === 'failed' ? 'error' : undefined}>
-      {emergency === null ? name : 'emergency change'}
+      {emergency === null ? describeState(request) : 'emergency change'}
     </span>
   );
 }

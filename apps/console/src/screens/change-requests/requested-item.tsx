@@ -9,6 +9,7 @@ import { QueryView } from '../../ui/query-view';
 import { TextLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { operationLabels, ItemChanges } from '../promotion/config-preview';
+import { PatchList } from './patch-list';
 import { RequestProject } from './request-project';
 
 type Item = ChangeRequestDetail['items'][number];
@@ -23,7 +24,10 @@ interface RequestedItemProps {
 export function RequestedItem({ item, isDiffInitiallyOpen }: RequestedItemProps) {
   const { projectId, key, operation, expectedVersion, currentVersion } = item;
   const [isDiffOpen, diff] = useDisclosure(isDiffInitiallyOpen);
-  const hasDiff = expectedVersion > 0 && (operation === 'update' || operation === 'rollback');
+  const hasDiff =
+    expectedVersion > 0 &&
+    (!item.patch || item.changes.length > 0) &&
+    (operation === 'update' || operation === 'rollback');
   // Hide validation errors if the config has a newer version, because the notice above already reports that conflict.
   const errors = expectedVersion === currentVersion ? item.errors : [];
   return (
@@ -36,6 +40,12 @@ export function RequestedItem({ item, isDiffInitiallyOpen }: RequestedItemProps)
           {operationLabels[operation]} <span className="mark">in</span> <RequestProject projectId={projectId} />
         </div>
         <ItemChanges item={{ ...item, errors }} />
+        {item.patch && (
+          <div>
+            <span className="hint">Patch. Other values of this config are not affected.</span>
+            <PatchList patch={item.patch} />
+          </div>
+        )}
         {hasDiff && isDiffOpen && <FullDiff item={item} />}
         {hasDiff && !isDiffOpen && (
           <Button variant="subtle" size="compact-sm" onClick={diff.open} me="auto">

@@ -2,7 +2,7 @@ import { Select, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import type { ChangeRequestState } from '../../api/change-requests';
-import { changeRequestsQuery, waitingChangeRequestsQuery } from '../../api/change-requests';
+import { activeChangeRequestsQuery, changeRequestsQuery, waitingChangeRequestsQuery } from '../../api/change-requests';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { LoadMore } from '../../ui/load-more';
@@ -23,12 +23,17 @@ export function RequestsScreen() {
     ({ projectIds }) => projectId === undefined || projectIds.includes(projectId),
   );
   const list = useInfiniteQuery(changeRequestsQuery({ projectId, state }));
-  const actionableIds = new Set(actionable.map(({ id }) => id));
   const isFiltered = state !== undefined || list.isPlaceholderData;
+  // Loaded separately, because a temporary change may be older than many pages of closed change requests.
+  const { data: active = [] } = useQuery(activeChangeRequestsQuery(projectId));
+  const running = isFiltered
+    ? []
+    : active.filter(({ id, isLive }) => isLive && !actionable.some((other) => other.id === id));
+  const listedIds = new Set([...actionable, ...running].map(({ id }) => id));
   return (
     <Screen
       title={projectId === undefined ? 'All change requests' : 'Change requests'}
-      subtitle="Changes that are waiting for approval or scheduled for later."
+      subtitle="Changes that are waiting for approval, scheduled for later, or temporary."
     >
       {actionable.length > 0 && (
         <>
@@ -36,12 +41,18 @@ export function RequestsScreen() {
           <RequestRows projectId={projectId} requests={actionable} />
         </>
       )}
+      {running.length > 0 && (
+        <>
+          <Title order={2}>Running temporary changes</Title>
+          <RequestRows projectId={projectId} requests={running} />
+        </>
+      )}
       <QueryView query={list} height={240}>
         {(items) => {
-          const others = items.filter(({ id }) => !actionableIds.has(id));
+          const others = items.filter(({ id }) => !listedIds.has(id));
           return (
             <>
-              {actionable.length > 0 && (isFiltered || others.length > 0) && (
+              {listedIds.size > 0 && (isFiltered || others.length > 0) && (
                 <Title order={2}>Other change requests</Title>
               )}
               {(isFiltered || others.length > 0) && (
@@ -61,7 +72,7 @@ export function RequestsScreen() {
               {others.length > 0 ? (
                 <RequestRows projectId={projectId} requests={others} />
               ) : (
-                (isFiltered || actionable.length === 0) && (
+                (isFiltered || listedIds.size === 0) && (
                   <Empty icon="requests" title={isFiltered ? 'No matching change requests' : 'No change requests yet'}>
                     {!isFiltered &&
                       'When you publish a config, you can schedule the change or request approval instead.'}

@@ -8,6 +8,7 @@ import { projectPermissionsQuery } from '../../api/queries';
 import type { ProjectFamily } from '../../shell/project-family';
 import type { ProjectInfo } from '../../shell/project-info';
 import { QualifiedName } from '../../shell/project-info';
+import { notifyError } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
@@ -18,7 +19,7 @@ import { PromoteDialog } from '../promotion/promote-dialog';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { ComparedConfig } from './compared-config';
 import { isPromotable } from './compared-values';
-import { RestoreDialog } from './restore-dialog';
+import { RollbackToTimeDialog } from './rollback-to-time-dialog';
 
 interface DifferencesProps {
   readonly family: ProjectFamily;
@@ -28,7 +29,7 @@ interface DifferencesProps {
   readonly at: string | undefined;
 }
 
-/** Lists the differences config by config. Configs that can be promoted or restored are selectable. */
+/** Lists the differences config by config. Configs that can be promoted or rolled back are selectable. */
 export function Differences({ family, left: leftInfo, right: rightInfo, at }: DifferencesProps) {
   const [left, right] = [leftInfo.project, rightInfo.project];
   const list = useInfiniteQuery(comparisonQuery(at === undefined ? left.id : `${left.id}@${at}`, right.id));
@@ -38,9 +39,10 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
   const isSameFamily = [left, right].every((side) => family.accessible.some(({ id }) => id === side.id));
   const isTarget = usePromotionTargets(family).some(({ id }) => id === right.id);
   const { data: access } = useQuery({ ...projectPermissionsQuery(right.id), enabled: at !== undefined });
-  const canRestore = access?.permissions.includes('config.update') === true;
+  const canRollBack = access?.permissions.includes('config.update') === true;
   const canPromote = at === undefined && isSameFamily && isTarget;
-  const canSelect = (config: Compared): boolean => (at === undefined ? canPromote && isPromotable(config) : canRestore);
+  const canSelect = (config: Compared): boolean =>
+    at === undefined ? canPromote && isPromotable(config) : canRollBack;
   const setSelected = useCallback(
     (key: string, isSelected: boolean): void =>
       setSelectedKeys(
@@ -50,6 +52,20 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
   );
   const selectableKeys = (list.data ?? []).filter(canSelect).map(({ key }) => key);
   const keysToApply = selectableKeys.filter((key) => selectedKeys.has(key));
+  const [isSelectingAll, setIsSelectingAll] = useState(false);
+  /** Loads the remaining pages first, so that "all" is not just the configs that are shown so far. */
+  const selectAll = async (): Promise<void> => {
+    setIsSelectingAll(true);
+    let loaded = list;
+    while (loaded.hasNextPage) {
+      loaded = await list.fetchNextPage({ cancelRefetch: false });
+      if (loaded.isError) break;
+    }
+    setIsSelectingAll(false);
+    if (loaded.isError) notifyError(loaded.error);
+    else setSelectedKeys(new Set(loaded.data?.filter(canSelect).map(({ key }) => key)));
+  };
+  const isAllSelected = keysToApply.length === selectableKeys.length && !list.hasNextPage;
   return (
     <>
       <QueryView query={list} height={240}>
@@ -65,11 +81,11 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
                   <th>
                     {selectableKeys.length > 1 && (
                       <Checkbox
-                        label={`${keysToApply.length} of ${selectableKeys.length} selected`}
-                        checked={keysToApply.length === selectableKeys.length}
-                        indeterminate={keysToApply.length > 0 && keysToApply.length < selectableKeys.length}
+                        label={`${keysToApply.length} of ${selectableKeys.length}${list.hasNextPage ? '+' : ''} selected`}
+                        checked={isAllSelected || isSelectingAll}
+                        indeterminate={keysToApply.length > 0 && !isAllSelected}
                         onChange={({ currentTarget }) =>
-                          setSelectedKeys(new Set(currentTarget.checked ? selectableKeys : []))
+                          currentTarget.checked ? void selectAll() : setSelectedKeys(new Set())
                         }
                       />
                     )}
@@ -108,16 +124,16 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
         <div className="below">
           <div className="edit-bar">
             <span className="rest">{keysToApply.length} selected</span>
-            <Button onClick={dialog.open} maw="100%">
+            <Button onClick={dialog.open} loading={isSelectingAll} maw="100%">
               {at === undefined
                 ? `Promote ${keysToApply.length} to ${environmentNameOf(right)}`
-                : `Restore ${keysToApply.length}`}
+                : `Roll back ${keysToApply.length}`}
             </Button>
           </div>
         </div>
       )}
       {isOpen && at !== undefined && (
-        <RestoreDialog projectId={right.id} at={at} keys={keysToApply} onClose={dialog.close} />
+        <RollbackToTimeDialog projectId={right.id} at={at} keys={keysToApply} onClose={dialog.close} />
       )}
       {isOpen && at === undefined && (
         <PromoteDialog

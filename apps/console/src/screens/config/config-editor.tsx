@@ -1,9 +1,8 @@
-import { Anchor, Tabs, Text, Button, Group, Alert } from '@mantine/core';
+import { Anchor, Tabs, Text, Button, Group } from '@mantine/core';
 import { useDisclosure, useHotkeys } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
-import { changeRequestQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
@@ -17,16 +16,15 @@ import '../../form/form.css';
 import { useProtection } from '../../publishing/use-protection';
 import { SecretsProvider } from '../../secrets/secrets-provider';
 import { useAreInstancesLoaded } from '../../shell/connected-instances';
-import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
-import { ScheduledTime } from '../../ui/scheduled-time';
 import { Screen } from '../../ui/screen';
 import { useDeferredAction } from '../../ui/use-deferred-action';
 import { UserText } from '../../ui/user-text';
 import { useBaseProjectId, useSchemaPermissions } from '../schemas/owners';
 import { ChangeSchema } from './change-schema';
+import { ConfigRequests } from './config-requests';
 import type { ConfigTab } from './config-search';
 import './config.css';
 import { DeleteConfig } from './delete-config';
@@ -37,31 +35,6 @@ import { PublishedVersion } from './published-version';
 import { ReviewDialog } from './review-dialog';
 import { useDisabledReason } from './use-disabled-reason';
 import { useDraftState } from './use-draft-state';
-
-/** Shows when a temporary change to the config expires, with a link to its change request. */
-function TemporaryChangeNotice({ current }: { current: ApiSchemas['ConfigDto'] }) {
-  const { projectId, until, untilBy: requestId = '' } = current;
-  const { data: changeRequest } = useQuery({
-    ...changeRequestQuery(requestId),
-    enabled: until !== undefined,
-    refetchInterval: false,
-  });
-  if (until === undefined) return null;
-  return (
-    <Alert icon={<Icon name="clock" />} role="status">
-      A temporary change from{' '}
-      <TextLink
-        to="/projects/$projectId/requests/$requestId"
-        params={{ projectId, requestId }}
-        underline="always"
-        inherit
-      >
-        {changeRequest ? <UserText>{changeRequest.title}</UserText> : 'a change request'}
-      </TextLink>{' '}
-      expires at <ScheduledTime time={until} timeZone={changeRequest?.timeZone ?? null} />.
-    </Alert>
-  );
-}
 
 interface NoSchemaNoticeProps {
   readonly editSession: EditSession;
@@ -150,7 +123,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
         </>
       }
     >
-      <TemporaryChangeNotice current={current} />
+      <ConfigRequests current={current} />
       {state.isOutdated && (
         <NewerVersion current={current} editSession={editSession} state={state}>
           By <Person id={current.updatedBy} name={current.updatedByName} />

@@ -5,15 +5,26 @@ import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import type { EditSession } from '../../document/edit-session';
-import { notifyRejection, truncateTitle } from '../../publishing/request-notices';
+import { AffectedRequests } from '../../publishing/affected-requests';
+import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { PastChange } from '../../publishing/undo-changes';
+import { undoChanges } from '../../publishing/undo-changes';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { notifySuccess } from '../../ui/notices';
-import { recreateConfig, buildRestoreRequest } from './publish-config';
 
 interface DeleteConfigProps {
   readonly current: ApiSchemas['ConfigDto'];
   readonly editSession: EditSession;
+}
+
+/** The response to a deletion has no body, so its log index comes from the config's history. */
+async function findDeletion({ projectId, key, version }: ApiSchemas['ConfigDto']): Promise<readonly PastChange[]> {
+  const params = { path: { projectId, key } };
+  const { items } = await dataOf(api.GET('/v1/projects/{projectId}/configs/{key}/revisions', { params }));
+  const deletion = items.findLast((revision) => revision.operation === 'delete' && revision.version > version);
+  if (!deletion) throw new Error(`${key} has been changed many times since. Undo the deletion under Activity.`);
+  return [{ index: deletion.modIndex, title: `Delete ${key}` }];
 }
 
 /** Deletes a config, but only if it is still at the version that the user saw. */
@@ -21,6 +32,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
   const { projectId, key, version } = current;
   const navigate = useNavigate();
   const [isConfirming, dialog] = useDisclosure();
+  const items = [{ projectId, key, operation: 'delete' as const, expectedVersion: version }];
   const remove = useChange(
     (emergency: string | undefined, header) => {
       const query = { expectedVersion: version, ...(emergency && { emergency }) };
@@ -34,10 +46,10 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
         editSession.discard();
         void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
         const undo = (): void =>
-          void recreateConfig(current).then(
-            () => notifySuccess(`Restored ${key}.`),
-            (error: unknown) => notifyRejection(error, () => buildRestoreRequest(current)),
-          );
+          void undoChanges(() => findDeletion(current), {
+            queryKeys: [['project', projectId]],
+            successMessage: `Restored ${key}.`,
+          });
         notifySuccess(`Deleted ${key}.`, { label: 'Undo delete', run: undo });
       },
     },
@@ -54,24 +66,27 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
           name={key}
           onClose={dialog.close}
           footer={(isConfirmed) => (
-            <PublishActions
-              projectId={projectId}
-              label="Delete"
-              color="red"
-              onPublish={(emergency) => remove.mutate(emergency)}
-              isPublishing={remove.isPending}
-              error={remove.error}
-              disabled={!isConfirmed}
-              buildRequest={() => ({
-                title: truncateTitle(`Delete ${key}`),
-                items: [{ projectId, key, operation: 'delete', expectedVersion: version }],
-              })}
-              onRequested={dialog.close}
-              onBack={dialog.close}
-              backLabel="Cancel"
-            >
-              {null}
-            </PublishActions>
+            <>
+              <AffectedRequests items={items} />
+              <PublishActions
+                projectId={projectId}
+                label="Delete"
+                color="red"
+                onPublish={(emergency) => remove.mutate(emergency)}
+                isPublishing={remove.isPending}
+                error={remove.error}
+                disabled={!isConfirmed}
+                buildRequest={() => ({
+                  title: truncateTitle(`Delete ${key}`),
+                  items,
+                })}
+                onRequested={dialog.close}
+                onBack={dialog.close}
+                backLabel="Cancel"
+              >
+                {null}
+              </PublishActions>
+            </>
           )}
         />
       )}

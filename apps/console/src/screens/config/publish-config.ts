@@ -77,7 +77,11 @@ export async function rollBack(
   const { projectId, key, version: expectedVersion } = current;
   const access = await queryClient.fetchQuery(projectPermissionsQuery(projectId));
   if (!access.permissions.includes('config.rollback'))
-    return publishText(current, expectedVersion, { text, note: note || formatRestoreNote(version), emergency });
+    return publishText(current, expectedVersion, {
+      text,
+      note: note || `Rolled back to version ${version}`,
+      emergency,
+    });
   const optionalFields = { ...(note && { note }), ...(emergency && { emergency }) };
   const body = { targetVersion: version, expectedVersion, withSchema: true, ...optionalFields };
   return cacheConfig(

@@ -1,17 +1,17 @@
 import { CloseButton } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
-import { instancesQuery } from '../../api/queries';
+import { configQuery, instancesQuery, queryClient } from '../../api/queries';
 import { Subject, useSubject } from '../../api/subject';
 import type { DraftKey } from '../../document/drafts';
 import { type EditSession, toBaseVersion } from '../../document/edit-session';
-import { notifyRejection } from '../../publishing/request-notices';
+import { undoChanges } from '../../publishing/undo-changes';
 import { formatInstanceCount, InstanceCount } from '../../shell/connected-instances';
 import { type Project, useProjectFamily } from '../../shell/project-family';
 import { PublishButton } from '../../shell/publish-button';
 import { environmentNameOf } from '../../ui/environment';
 import { PromoteConfig } from './promote-config';
-import { type SeenVersion, rollBack, buildPublishRequest } from './publish-config';
+import type { SeenVersion } from './publish-config';
 
 /** Shows how many connected instances have applied a change. */
 function RolloutStatus({ projectId, index }: { projectId: string; index: number }) {
@@ -31,10 +31,8 @@ function RolloutStatus({ projectId, index }: { projectId: string; index: number 
 
 interface RecentPublication {
   readonly publishedConfig: ApiSchemas['ConfigDto'];
-  /** The version that an undo rolls back to. */
-  readonly before: SeenVersion;
-  /** The version that was rolled back to, if this was an undo. */
-  readonly rolledBackTo?: number | undefined;
+  /** The version that was undone, if this was an undo. */
+  readonly undoneVersion?: number | undefined;
   /** The environments that the user has promoted this version to, using the notice's Promote button. */
   readonly promotedTo?: readonly string[];
 }
@@ -46,12 +44,15 @@ interface RecentPublication {
 const publications = new Subject<ReadonlyMap<string, RecentPublication>>(new Map());
 const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
 
-export const notifyPublished = (
+export function notifyPublished(
   publishedConfig: RecentPublication['publishedConfig'],
-  before: SeenVersion,
-  rolledBackTo?: number,
-): void =>
-  publications.set(new Map(publications.get()).set(idOf(publishedConfig), { publishedConfig, before, rolledBackTo }));
+  before: Pick<SeenVersion, 'version'>,
+  undoneVersion?: number,
+): void {
+  // A write that changes nothing creates no version, and Undo would reverse an earlier change.
+  if (publishedConfig.version === before.version) return;
+  publications.set(new Map(publications.get()).set(idOf(publishedConfig), { publishedConfig, undoneVersion }));
+}
 
 function dismissPublication(draftKey: DraftKey): void {
   const others = new Map(publications.get());
@@ -68,24 +69,20 @@ interface PublishedVersionProps {
 export function PublishedVersion({ current, editSession }: PublishedVersionProps) {
   const publication = useSubject(publications).get(idOf(current));
   const undo = useMutation({
-    mutationFn: ({ publishedConfig, before }: RecentPublication) => rollBack(publishedConfig, before, ''),
-    onSuccess: (next, { publishedConfig, before }) => {
-      const theirs = toBaseVersion(next);
-      const outcome = editSession.compareWith(theirs);
-      // Merge any edits made in the meantime, unless they conflict.
-      if (outcome?.conflicts.length === 0) editSession.mergeInto(theirs, outcome, new Set());
-      notifyPublished(next, toBaseVersion(publishedConfig), before.version);
+    mutationFn: ({ publishedConfig }: RecentPublication) => {
+      const { projectId, key, version, modIndex } = publishedConfig;
+      const onUndone = async (): Promise<void> => {
+        const next = await queryClient.fetchQuery({ ...configQuery(projectId, key), staleTime: 0 });
+        const theirs = toBaseVersion(next);
+        const outcome = editSession.compareWith(theirs);
+        // Merge any edits made in the meantime, unless they conflict.
+        if (outcome?.conflicts.length === 0) editSession.mergeInto(theirs, outcome, new Set());
+        // A later version belongs to another user.
+        if (next.version === version + 1) notifyPublished(next, publishedConfig, version);
+      };
+      const change = { index: modIndex, title: `version ${version} of ${key}` };
+      return undoChanges(() => [change], { queryKeys: [['project', projectId]], onUndone });
     },
-    onError: (error, { publishedConfig, before }) =>
-      notifyRejection(error, () => {
-        const { key, version } = publishedConfig;
-        return buildPublishRequest(
-          publishedConfig,
-          version,
-          { text: before.text, note: '' },
-          `Roll back ${key} to version ${before.version}`,
-        );
-      }),
   });
   const isNewest = publication?.publishedConfig.version === current.version;
   const family = useProjectFamily(current.projectId);
@@ -103,7 +100,7 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
           <span>
             Version {current.version} published
             {family?.hasEnvironments && ` in ${environmentNameOf(family.current)}`}
-            {publication.rolledBackTo !== undefined && `: rolled back to version ${publication.rolledBackTo}`}.{' '}
+            {publication.undoneVersion !== undefined && `: undid version ${publication.undoneVersion}`}.{' '}
             {isBase &&
               `${promotedTo.length > 0 ? `Promoted to ${promotedTo.join(' and ')}` : 'Not promoted to any environment yet'}. `}
             <RolloutStatus projectId={current.projectId} index={publication.publishedConfig.modIndex} />

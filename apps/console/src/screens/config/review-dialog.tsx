@@ -7,11 +7,15 @@ import { schemaQuery, configQuery, queryClient } from '../../api/queries';
 import { DiffView } from '../../document/diff-view';
 import { type EditSession, toBaseVersion } from '../../document/edit-session';
 import type { Change } from '../../json/json-changes';
+import { patchBetween } from '../../json/json-patches';
+import { JsonText } from '../../json/json-text';
+import { AffectedRequests } from '../../publishing/affected-requests';
 import { PublishActions } from '../../publishing/publish-actions';
+import { truncateTitle } from '../../publishing/request-notices';
 import { PlaintextWarning } from '../../secrets/plaintext-warning';
 import { ChangeList, formatChangePath, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
-import { buildPublishRequest, type Publication, publishText } from './publish-config';
+import { type Publication, publishText } from './publish-config';
 import { notifyPublished } from './published-version';
 
 /** Publishes the draft. While the write is being retried, `retryReason` holds the reason. */
@@ -61,6 +65,14 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
     changes: editSession.changes() ?? [],
   }));
   const { publish, retryReason } = usePublish(current, editSession, onClose);
+  const { projectId, key } = current;
+  const item = {
+    projectId,
+    key,
+    operation: 'update' as const,
+    expectedVersion: base.version,
+    content: new JsonText(text),
+  };
   const publishButtonRef = useRef<HTMLButtonElement>(null);
   const isConflict = hasCode(publish.error, 'version-conflict');
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -77,6 +89,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
         />
         <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
         <PlaintextWarning changes={changes} />
+        <AffectedRequests items={[item]} />
         <NoteInput value={note} onChange={setNote} autoFocus />
         {retryReason && <Text role="status">{retryReason} Retrying…</Text>}
         <PublishActions
@@ -92,9 +105,11 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
               : publish.error
           }
           disabled={isConflict}
-          buildRequest={() =>
-            buildPublishRequest(current, base.version, { text, note }, buildRequestTitle(current.key, changes))
-          }
+          buildRequest={() => ({
+            title: truncateTitle(buildRequestTitle(key, changes)),
+            note: note || null,
+            items: [{ ...item, patch: [...patchBetween(base.text, text)] }],
+          })}
           onRequested={() => {
             // The draft now lives in the change request, where it can still be edited.
             editSession.discard();

@@ -8,6 +8,8 @@ import type { EditSession } from '../../document/edit-session';
 import { toBaseVersion } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { changesBetween } from '../../json/json-changes';
+import { JsonText } from '../../json/json-text';
+import { AffectedRequests } from '../../publishing/affected-requests';
 import { PublishActions } from '../../publishing/publish-actions';
 import { QueryView } from '../../ui/query-view';
 import { ChangeList, isSchemaChanged, schemaOf } from '../../ui/change-list';
@@ -41,7 +43,7 @@ export function RollbackDialog({ current, editSession, version, onClose }: Rollb
 type PreviewProps = Omit<RollbackDialogProps, 'version'> & { readonly targetRevision: ApiSchemas['RevisionDto'] };
 
 function Preview({ current, editSession, targetRevision, onClose }: PreviewProps) {
-  const { projectId } = current;
+  const { projectId, key } = current;
   const [note, setNote] = useState('');
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const { data: earlierSchema } = useQuery(schemaQuery(targetRevision.schemaId));
@@ -82,11 +84,24 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
           roll back the schema, so the values are validated against the current one.
         </Text>
       )}
+      {!isIdentical && (
+        <AffectedRequests
+          items={[
+            {
+              projectId,
+              key,
+              operation: 'update',
+              expectedVersion: current.version,
+              content: new JsonText(after.text),
+            },
+          ]}
+        />
+      )}
       {hasDraft && <Text>Your unpublished draft is not affected.</Text>}
       {!isIdentical && <NoteInput value={note} onChange={setNote} autoFocus />}
       <PublishActions
         projectId={projectId}
-        label="Publish"
+        label="Roll back"
         onPublish={(emergency) => publish.mutate(emergency)}
         isPublishing={publish.isPending}
         error={publish.error}

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { changesetsQuery, projectPermissionsQuery } from '../../api/queries';
 import { useDrafts } from '../../document/drafts';
+import { undoTitle } from '../../publishing/undo-title';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
@@ -15,8 +16,7 @@ import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { PublishDrafts } from './publish-drafts';
-import { UndoChangeset } from './undo-changeset';
-import { undoTitle } from './undo-title';
+import { UndoDialog } from './undo-dialog';
 
 /** Lists the unpublished drafts in this browser tab, and the project's published changesets. */
 export function DraftsScreen() {
@@ -112,7 +112,7 @@ function Changesets({ projectId, changesets: items }: ChangesetsProps) {
                         size="compact-sm"
                         variant="default"
                         aria-label={`Undo ${name}`}
-                        onClick={() => setChangesetToUndo(changeset)}
+                        onClick={() => setChangesetToUndo({ ...changeset, title: name })}
                       >
                         Undo
                       </Button>
@@ -124,13 +124,7 @@ function Changesets({ projectId, changesets: items }: ChangesetsProps) {
           );
         })}
       </Table>
-      {changesetToUndo && (
-        <UndoChangeset
-          projectId={projectId}
-          changeset={changesetToUndo}
-          onClose={() => setChangesetToUndo(undefined)}
-        />
-      )}
+      {changesetToUndo && <UndoDialog change={changesetToUndo} onClose={() => setChangesetToUndo(undefined)} />}
     </>
   );
 }

@@ -4,13 +4,15 @@ import type { FormEvent } from 'react';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { configQuery, revisionQuery } from '../../api/queries';
+import { configQuery, queryClient, revisionQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import type { Draft } from '../../document/drafts';
 import { draftOf, deleteDraft } from '../../document/drafts';
 import { changesBetween } from '../../json/json-changes';
+import { patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
+import { AffectedRequests } from '../../publishing/affected-requests';
 import { PublishActions } from '../../publishing/publish-actions';
 import { useProjectFamily } from '../../shell/project-family';
 import { ChangeList } from '../../ui/change-list';
@@ -63,6 +65,14 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
       content: new JsonText(text),
     })),
   });
+  const buildRequest = async () => {
+    const changeset = buildChangeset(selectedDrafts);
+    const items = changeset.items.map(async (item) => {
+      const base = await queryClient.fetchQuery(revisionQuery(projectId, item.key, item.expectedVersion));
+      return { ...item, patch: [...patchBetween(base.content.text, item.content.text)] };
+    });
+    return { ...changeset, items: await Promise.all(items) };
+  };
   const publish = useChange(
     ({ submittedDrafts, emergency }: PublishInput, header) => {
       const body = { ...buildChangeset(submittedDrafts), ...(emergency && { emergency }) };
@@ -124,6 +134,7 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
             </Stack>
           );
         })}
+        <AffectedRequests items={buildChangeset(selectedDrafts).items} />
         <Group align="flex-start">
           <TextInput
             label="Title"
@@ -159,7 +170,7 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
                 ? 'Enter a title'
                 : undefined
           }
-          buildRequest={() => buildChangeset(selectedDrafts)}
+          buildRequest={buildRequest}
           onRequested={() => deletePublishedDrafts(selectedDrafts)}
         />
       </Stack>

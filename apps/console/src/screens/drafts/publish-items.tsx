@@ -1,37 +1,45 @@
 import { truncate } from '@config-guardian/values';
-import { Button, Checkbox, Stack } from '@mantine/core';
+import { Alert, Button, Checkbox, Stack } from '@mantine/core';
 import type { QueryKey } from '@tanstack/react-query';
-import { useQuery } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { hasCode } from '../../api/problem';
-import { useChange } from '../../api/use-change';
+import { hasCode, messageOf } from '../../api/problem';
+import { queryClient } from '../../api/queries';
+import { retryWrite } from '../../api/retry-write';
+import { AffectedRequestsWarning } from '../../publishing/affected-requests';
 import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
-import { undoChangesets } from '../../publishing/undo-changesets';
+import type { LeftAlone, PastChange } from '../../publishing/undo-changes';
+import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../publishing/undo-changes';
 import { PublishTarget } from '../../shell/connected-instances';
 import { isInProduction, QualifiedName, useProjectInfos } from '../../shell/project-info';
 import { QueryView } from '../../ui/query-view';
 import { NoteInput } from '../../ui/note-input';
-import { notifySuccess } from '../../ui/notices';
+import { Icon } from '../../ui/icons';
+import { notifySuccess, notifyWarning } from '../../ui/notices';
+import { UserText } from '../../ui/user-text';
 import { DeletionWarning } from '../promotion/deletion-warning';
 import { wouldBeRejected, needsApproval, ConfigPreview } from '../promotion/config-preview';
-import { buildUndoRequest } from './undo-request';
 
 type Item = ApiSchemas['DryRunItemDto'];
 type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 
 /** Changes proposed by the server, each with a dry-run preview. */
-export type Proposal = ApiSchemas['ProposedChangesDto'];
+export type Proposal = ApiSchemas['ProposedChangesDto'] &
+  Partial<Pick<ApiSchemas['ProposedUndoDto'], 'reverts' | 'leftAlone'>> & {
+    /** The items, split into changesets. By default, they form one changeset. */
+    readonly batches?: readonly ApiSchemas['ProposedChangesDto']['items'][];
+  };
 
 interface PublishOptions {
   /** The changeset title. Also used as the note if the user does not enter one. */
   readonly title: string;
-  /** The label of the submit button, e.g. `Restore`. */
+  /** The label of the submit button, e.g. `Roll back`. */
   readonly submitLabel: string;
-  /** Completes the notification's "Undo …" label, e.g. `restore`. If absent, there is no undo button. */
+  /** Completes the notification's "Undo …" label, e.g. `rollback`. If absent, there is no undo button. */
   readonly undoLabel?: string;
   /** Builds the success message from a config key or count. */
   readonly successMessage: (subject: string) => string;
@@ -55,11 +63,13 @@ const idOf = ({ projectId, key }: ConfigRef): string => `${projectId} ${key}`;
 const describeItems = (items: readonly ConfigRef[]): string =>
   items.length === 1 ? String(items[0]?.key) : `${items.length} configs`;
 
+const countConfigs = (count: number): string => (count === 1 ? '1 config was' : `${count} configs were`);
+
 const pageSize = 50;
 /** How many projects the footer lists. */
 const maxProjects = 3;
 
-/** Previews config changes across projects, and publishes the selected ones atomically. */
+/** Previews config changes across projects, and publishes the selected ones. */
 export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...props }: PublishItemsProps) {
   const query = useQuery({
     queryKey: ['proposal', ...queryKey],
@@ -72,10 +82,14 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
     <QueryView query={query}>
       {(proposal) =>
         proposal.items.length === 0 ? (
-          <p>{emptyMessage}</p>
+          <Stack>
+            <p>{emptyMessage}</p>
+            <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
+          </Stack>
         ) : (
           <Stack>
             {intro}
+            <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
             {proposal.hasMore && (
               <p>Showing the first {proposal.items.length}. Publish these, then repeat for the rest.</p>
             )}
@@ -87,13 +101,56 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
   );
 }
 
+const maxLeftAlone = 20;
+
+function LeftAloneWarning({ leftAlone }: { leftAlone: readonly LeftAlone[] }) {
+  const parts = [...new Set(leftAlone.map(describeLeftAlone))];
+  if (parts.length === 0) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} role="status" title="These parts are not undone">
+      <ul className="changes">
+        {parts.slice(0, maxLeftAlone).map((part) => (
+          <li key={part}>
+            <UserText>{part}</UserText>
+          </li>
+        ))}
+        {parts.length > maxLeftAlone && <li>and {parts.length - maxLeftAlone} more</li>}
+      </ul>
+    </Alert>
+  );
+}
+
+interface Outcome {
+  readonly changes: readonly PastChange[];
+  readonly publishedItems: readonly ConfigRef[];
+  /** The error that stopped the remaining changesets. */
+  readonly error?: unknown;
+}
+
+/** Publishes the changesets in order. Rejects only if none was published. */
+async function publishInOrder(bodies: readonly ApiSchemas['CreateChangesetDto'][]): Promise<Outcome> {
+  const changes: PastChange[] = [];
+  const publishedItems: ConfigRef[] = [];
+  try {
+    for (const body of bodies) {
+      const created = await retryWrite((header) => dataOf(api.POST('/v1/changesets', { params: { header }, body })));
+      if ('index' in created) changes.push({ index: created.index, title: body.title });
+      publishedItems.push(...body.items);
+    }
+    return { changes, publishedItems };
+  } catch (error) {
+    if (publishedItems.length === 0) throw error;
+    return { changes, publishedItems, error };
+  }
+}
+
 interface ItemSelectionProps extends PublishOptions {
   readonly proposal: Proposal;
   readonly onOutdated: () => void;
 }
 
 function ItemSelection({
-  proposal: { items, preview: previews },
+  proposal: { items, preview: previews, hasMore, reverts, leftAlone, batches = [items] },
   title,
   submitLabel,
   undoLabel,
@@ -128,36 +185,50 @@ function ItemSelection({
   const strictestProjectId =
     selectedItems.find(needsApproval)?.projectId ?? affectedProjectIds[0] ?? projectIds[0] ?? '';
   const selectedIds = new Set(selectedItems.map(idOf));
-  const buildChangeset = () => ({
-    title: truncateTitle(title),
-    note: note || truncate(title, 500),
-    items: items.filter((item) => selectedIds.has(idOf(item))),
-  });
+  const selectedBatches = batches
+    .map((batch) => batch.filter((item) => selectedIds.has(idOf(item))))
+    .filter((batch) => batch.length > 0);
+  const buildChangesets = () =>
+    selectedBatches.map((batch) => ({
+      title: truncateTitle(title),
+      note: note || truncate(title, 500),
+      items: batch,
+      ...(reverts && { reverts }),
+    }));
   const affectedQueryKeys = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
-  const publish = useChange(
-    (emergency: string | undefined, header) => {
-      const body = { ...buildChangeset(), ...(emergency && { emergency }) };
-      return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
+  const isUndo = leftAlone !== undefined;
+  // Leaving a config out is a choice, except in an undo, where it leaves a state that never existed before.
+  const omittedCount = previews.length - (isUndo ? selectedItems : selectableItems).length;
+  const report = ({ changes, publishedItems, error }: Outcome): void => {
+    const subject = describeItems(publishedItems);
+    const failedCount = selectedItems.length - publishedItems.length;
+    const shortfalls = [
+      failedCount > 0 && `${countConfigs(failedCount)} not changed: ${messageOf(error)}`,
+      omittedCount > 0 && `${countConfigs(omittedCount)} ${isUndo ? 'not undone' : 'rejected and not changed'}.`,
+      isUndo && leftAlone.length > 0 && `${summarizeLeftAlone(leftAlone)}.`,
+      hasMore && 'More configs are left. Repeat this for the rest.',
+    ].filter((shortfall) => shortfall !== false);
+    const undoOptions = { queryKeys: affectedQueryKeys, successMessage: `Undid the change to ${subject}.` };
+    const undo =
+      undoLabel === undefined
+        ? undefined
+        : { label: `Undo ${undoLabel}`, run: () => void undoChanges(() => changes, undoOptions) };
+    if (shortfalls.length === 0) return notifySuccess(successMessage(subject), undo);
+    notifyWarning(
+      [isUndo ? 'Partly undone:' : `Incomplete. ${successMessage(subject)}`, ...shortfalls].join(' '),
+      undo,
+    );
+  };
+  const publish = useMutation({
+    mutationFn: (emergency: string | undefined) =>
+      publishInOrder(buildChangesets().map((body) => ({ ...body, ...(emergency && { emergency }) }))),
+    onSuccess: (outcome) => {
+      for (const queryKey of [...affectedQueryKeys, ['changeset'], ['request']])
+        void queryClient.invalidateQueries({ queryKey });
+      onClose();
+      report(outcome);
     },
-    {
-      invalidates: affectedQueryKeys,
-      showsErrorsInline: true,
-      onDone: (created) => {
-        onClose();
-        const message = successMessage(describeItems(selectedItems));
-        const undo = () =>
-          undoChangesets('id' in created ? [created.id] : [], {
-            queryKeys: affectedQueryKeys,
-            successMessage: `Undid the change to ${describeItems(selectedItems)}.`,
-            buildRequest: (id) => buildUndoRequest(id, { title: `Undo: ${title}`, note: '' }),
-          });
-        notifySuccess(
-          message,
-          undoLabel === undefined ? undefined : { label: `Undo ${undoLabel}`, run: () => void undo() },
-        );
-      },
-    },
-  );
+  });
   const isOutdated = hasCode(publish.error, 'version-conflict');
   // oxlint-disable-next-line react/exhaustive-deps -- Report a conflict once; `onOutdated` is new on every render.
   useEffect(() => void (isOutdated && onOutdated()), [isOutdated]);
@@ -206,6 +277,17 @@ function ItemSelection({
         </Button>
       )}
       <DeletionWarning items={selectedItems} />
+      <AffectedRequestsWarning previews={selectedItems} />
+      {isUndo && omittedCount > 0 && selectedItems.length > 0 && (
+        <p className="error">
+          This undoes only a part of the change. The result is a combination that was never published or approved.
+        </p>
+      )}
+      {selectedBatches.length > 1 && (
+        <p>
+          These configs do not fit in one changeset. They are published in {selectedBatches.length}, one after another.
+        </p>
+      )}
       <NoteInput value={note} onChange={setNote} />
       <PublishActions
         projectId={strictestProjectId}
@@ -228,7 +310,7 @@ function ItemSelection({
               : undefined
         }
         disabled={selectedItems.length === 0}
-        buildRequest={buildChangeset}
+        buildRequest={buildChangesets}
         onRequested={onClose}
         onBack={onClose}
       >

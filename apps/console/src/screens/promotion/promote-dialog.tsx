@@ -8,13 +8,12 @@ import { useChange } from '../../api/use-change';
 import { useDrafts } from '../../document/drafts';
 import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
-import { undoChangesets } from '../../publishing/undo-changesets';
+import { undoChangesets } from '../../publishing/undo-changes';
 import type { ProjectFamily, Project } from '../../shell/project-family';
 import { environmentNameOf } from '../../ui/environment';
 import { NoteInput } from '../../ui/note-input';
 import { notifySuccess } from '../../ui/notices';
 import { ErrorAlert } from '../../ui/error-alert';
-import { buildUndoRequest } from '../drafts/undo-request';
 import { DeletionWarning } from './deletion-warning';
 import { needsApproval, wouldBeRejected, ConfigPreview } from './config-preview';
 import type { OverridePath } from './not-promoted';
@@ -125,8 +124,6 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
             void undoChangesets(ids, {
               queryKeys: affectedQueryKeys,
               successMessage: `Undid the promotion to ${target?.environment}.`,
-              buildRequest: (id) =>
-                buildUndoRequest(id, { title: `Undo promotion to ${target?.environment}`, note: '' }),
             }),
         });
       },

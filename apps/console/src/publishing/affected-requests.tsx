@@ -1,0 +1,54 @@
+import { Alert } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import type { ChangeItem } from '../api/change-requests';
+import type { ApiSchemas } from '../api/client';
+import { api, dataOf } from '../api/client';
+import { formatPointer } from '../ui/change-list';
+import { Icon } from '../ui/icons';
+import { ScheduledTime } from '../ui/scheduled-time';
+import { UserText } from '../ui/user-text';
+
+type Preview = Pick<ApiSchemas['DryRunItemDto'], 'projectId' | 'key' | 'affectedRequests'>;
+
+const maxListed = 10;
+
+/** Warns that a change touches values which open or scheduled change requests also change. */
+export function AffectedRequestsWarning({ previews }: { previews: readonly Preview[] }) {
+  const affected = previews.flatMap(({ projectId, key, affectedRequests = [] }) =>
+    affectedRequests.map((request) => ({ ...request, projectId, key })),
+  );
+  if (affected.length === 0) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} role="status" title="This affects pending change requests">
+      <ul className="changes">
+        {affected.slice(0, maxListed).map(({ id, title, publishAt, pointer, projectId, key }) => (
+          <li key={`${id} ${projectId} ${key}`}>
+            “<UserText>{title}</UserText>” also changes{' '}
+            <UserText isCode>{pointer === '' ? key : `${key} › ${formatPointer(pointer)}`}</UserText>
+            {publishAt !== null && (
+              <>
+                , at <ScheduledTime time={publishAt} timeZone={null} />
+              </>
+            )}
+          </li>
+        ))}
+        {affected.length > maxListed && <li>and {affected.length - maxListed} more</li>}
+      </ul>
+      They may replace your values when they are published, or need an update and a new approval.
+    </Alert>
+  );
+}
+
+/** Finds the affected change requests with a dry run. The warning is advisory, so a failure does not block publishing. */
+export function AffectedRequests({ items }: { items: readonly ChangeItem[] }) {
+  const { data } = useQuery({
+    queryKey: ['affected requests', items],
+    enabled: items.length > 0,
+    gcTime: 0,
+    queryFn: async ({ signal }) => {
+      const body = { title: 'Preview', items: [...items], dryRun: true };
+      return (await dataOf(api.POST('/v1/changesets', { body, signal }))) as ApiSchemas['ChangesetDryRunDto'];
+    },
+  });
+  return <AffectedRequestsWarning previews={data?.items ?? []} />;
+}

@@ -1,0 +1,33 @@
+import { truncate } from '@config-guardian/values';
+import type { PatchOperation } from '../../json/json-patches';
+import { formatSecretReferences } from '../../json/secret-references';
+import { formatPointer } from '../../ui/change-list';
+import { UserText } from '../../ui/user-text';
+
+const wordings: Readonly<Record<PatchOperation['op'], readonly [verb: string, beforeValue: string]>> = {
+  add: ['Add', 'with'],
+  replace: ['Set', 'to'],
+  remove: ['Remove', ''],
+  test: ['Require', 'to be'],
+};
+const maxValueLength = 200;
+
+/** Lists the operations of a JSON Patch. Unlike a diff, it includes values that are set to what they are already. */
+export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
+  return (
+    <ul className="changes">
+      {patch.map(({ op, path, value }, position) => (
+        // oxlint-disable-next-line react/no-array-index-key -- A patch may name a path twice, and is never reordered.
+        <li key={position}>
+          {wordings[op][0]} {path === '' ? formatPointer(path) : <UserText isCode>{path}</UserText>}
+          {value && (
+            <>
+              {` ${wordings[op][1]} `}
+              <UserText isCode>{truncate(formatSecretReferences(value.text), maxValueLength)}</UserText>
+            </>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,203 @@
+import { Button, Modal, Stack } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
+import { cacheRequest, changeRequestQuery } from '../../api/change-requests';
+import { api, dataOf } from '../../api/client';
+import { hasCode } from '../../api/problem';
+import { configQuery, queryClient, revisionQuery } from '../../api/queries';
+import { useChange } from '../../api/use-change';
+import { patchBetween, repeatPatch } from '../../json/json-patches';
+import { PublishActions } from '../../publishing/publish-actions';
+import { truncateTitle } from '../../publishing/request-notices';
+import { fetchUndoPlan, toUndoBody } from '../../publishing/undo-changes';
+import { NoteInput } from '../../ui/note-input';
+import { notifySuccess, notifyWarning } from '../../ui/notices';
+import { QueryView } from '../../ui/query-view';
+import { UserText } from '../../ui/user-text';
+import { PatchList } from './patch-list';
+
+const labels = { keep: 'Make permanent', extend: 'Extend', expire: 'Expire now' } as const;
+type Action = keyof typeof labels;
+
+/** The buttons of a running temporary change. */
+export function TemporaryChangeActions({ request, size }: { request: ChangeRequestDetail; size?: 'compact-sm' }) {
+  const [action, setAction] = useState<Action>();
+  const close = (): void => setAction(undefined);
+  // An expiry that is overdue has failed, and a new time would not fix its cause.
+  const actions: readonly Action[] = request.state === 'failed' ? ['keep', 'expire'] : ['keep', 'extend', 'expire'];
+  return (
+    <>
+      {request.actions.includes('expire') &&
+        actions.map((each) => (
+          <Button key={each} variant="default" size={size} onClick={() => setAction(each)}>
+            {labels[each]}
+          </Button>
+        ))}
+      {action && (
+        <Modal opened onClose={close} size="lg" title={`${labels[action]}: ${request.title}`}>
+          {action === 'expire' ? (
+            <Expire request={request} onClose={close} />
+          ) : (
+            <TakeOver request={request} isExtension={action === 'extend'} onClose={close} />
+          )}
+        </Modal>
+      )}
+    </>
+  );
+}
+
+interface DialogProps {
+  readonly request: ChangeRequestDetail;
+  readonly onClose: () => void;
+}
+
+const queryKeysOf = ({ projectIds }: ChangeRequestDetail) => [
+  ...projectIds.map((id) => ['project', id]),
+  ['requests'],
+  ['activity'],
+];
+
+/** The item that sets the temporary values of one config again, or nothing if the config has none of them. */
+async function buildTakeover(item: ChangeRequestDetail['items'][number]): Promise<readonly ChangeItem[]> {
+  const { projectId, key, operation, expectedVersion, content } = item;
+  const current = await queryClient
+    .fetchQuery({ ...configQuery(projectId, key), staleTime: 0 })
+    .catch((error: unknown) => (hasCode(error, 'config-not-found') ? undefined : Promise.reject(error)));
+  if (current?.until === undefined || operation === 'delete') return [];
+  const fetchBefore = async () =>
+    (await queryClient.fetchQuery(revisionQuery(projectId, key, expectedVersion))).content.text;
+  const written =
+    item.patch ??
+    (operation === 'create'
+      ? [{ op: 'replace' as const, path: '', value: content }]
+      : patchBetween(await fetchBefore(), content.text));
+  const patch = [...repeatPatch(written, content.text, current.content.text)];
+  return patch.length === 0 ? [] : [{ projectId, key, operation: 'patch', patch, expectedVersion: current.version }];
+}
+
+/** Sets the values again, which takes them over from the temporary change: permanently, or until another time. */
+function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly isExtension: boolean }) {
+  const [note, setNote] = useState('');
+  const query = useQuery({
+    queryKey: ['takeover', request.id],
+    gcTime: 0,
+    refetchOnWindowFocus: false,
+    queryFn: async () => (await Promise.all(request.items.map(buildTakeover))).flat(),
+  });
+  const items = query.data ?? [];
+  const title = `${isExtension ? 'Extend' : 'Make permanent'}: ${request.title.replace(/^Extend: /, '')}`;
+  const buildChangeset = () => ({ title: truncateTitle(title), note: note || null, items });
+  /** Only the server knows which values the change still owns, so ask it whether any are left. */
+  const checkResult = async (successMessage?: string): Promise<void> => {
+    const latest = await queryClient.fetchQuery({ ...changeRequestQuery(request.id), staleTime: 0 }).catch(() => null);
+    if (!latest) notifyWarning(`Published, but “${request.title}” could not be checked for values that still expire.`);
+    else if (latest.isLive) notifyWarning(`A part of “${request.title}” still expires at its original time.`);
+    else if (successMessage !== undefined) notifySuccess(successMessage);
+  };
+  const keep = useChange(
+    async (emergency: string | undefined, header) => {
+      const body = { ...buildChangeset(), ...(emergency && { emergency }) };
+      await dataOf(api.POST('/v1/changesets', { params: { header }, body }));
+      await checkResult(`“${request.title}” is now permanent.`);
+    },
+    { invalidates: queryKeysOf(request), showsErrorsInline: true, onDone: onClose },
+  );
+  return (
+    <Stack>
+      <QueryView query={query}>
+        {() =>
+          items.length === 0 ? (
+            <p>This change has no values that can be set again. Let it expire, then make the change again.</p>
+          ) : (
+            <>
+              <p>
+                {isExtension
+                  ? 'These values stay until the new time, and then return to what they were originally:'
+                  : 'These values stay, and no longer expire:'}
+              </p>
+              {items.map(({ projectId, key, patch = [] }) => (
+                <div key={`${projectId} ${key}`}>
+                  <b>
+                    <UserText isCode>{key}</UserText>
+                  </b>
+                  <PatchList patch={patch} />
+                </div>
+              ))}
+            </>
+          )
+        }
+      </QueryView>
+      <NoteInput value={note} onChange={setNote} />
+      <PublishActions
+        projectId={items[0]?.projectId ?? request.projectIds[0] ?? ''}
+        label={labels[isExtension ? 'extend' : 'keep']}
+        scheduling={isExtension ? 'expiry' : 'none'}
+        onPublish={(emergency) => keep.mutate(emergency)}
+        isPublishing={keep.isPending}
+        error={keep.error}
+        disabled={items.length === 0}
+        buildRequest={buildChangeset}
+        onRequested={(opened) => {
+          if (opened.state === 'published') void checkResult();
+          onClose();
+        }}
+        onBack={onClose}
+      />
+    </Stack>
+  );
+}
+
+function Expire({ request, onClose }: DialogProps) {
+  const { id: requestId, title, projectIds, items, events } = request;
+  const [note, setNote] = useState('');
+  const expire = useChange(
+    (emergency: string | undefined, header) => {
+      const body = { ...(note && { note }), ...(emergency && { emergency }) };
+      return dataOf(api.POST('/v1/requests/{requestId}/expire', { params: { path: { requestId }, header }, body }));
+    },
+    {
+      invalidates: queryKeysOf(request),
+      showsErrorsInline: true,
+      onDone: (result) => {
+        cacheRequest(result);
+        if (result.isLive) notifyWarning(`“${title}” has not fully expired. ${result.problem ?? ''}`);
+        else notifySuccess(`“${title}” has expired.`);
+        onClose();
+      },
+    },
+  );
+  /** An early expiry cannot be requested, but an undo can, and it also ends the temporary change. */
+  const buildRequest = async () => {
+    const plan = await fetchUndoPlan(events.find(({ type }) => type === 'published')?.index ?? 0);
+    // Undoing an extension would only bring the earlier expiry back.
+    if (
+      plan.items.length === 0 ||
+      plan.preview.some(({ operation, changes }) => operation === 'update' && changes.length === 0)
+    )
+      throw new Error('This change cannot be ended by an undo. Edit its values and request approval for that instead.');
+    return { ...toUndoBody(title, plan), ...(note && { note }) };
+  };
+  return (
+    <Stack>
+      <p>
+        The temporary values in <UserText isCode>{[...new Set(items.map(({ key }) => key))].join(', ')}</UserText>{' '}
+        return to what they were originally. Values that were changed later stay as they are.
+      </p>
+      <NoteInput value={note} onChange={setNote} />
+      <PublishActions
+        projectId={projectIds[0] ?? ''}
+        label={labels.expire}
+        scheduling="none"
+        // Within the undo window it needs no approval, which only the server can tell.
+        needsApproval={false}
+        onPublish={(emergency) => expire.mutate(emergency)}
+        isPublishing={expire.isPending}
+        error={expire.error}
+        buildRequest={buildRequest}
+        onRequested={onClose}
+        onBack={onClose}
+      />
+    </Stack>
+  );
+}

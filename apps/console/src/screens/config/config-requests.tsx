@@ -1,0 +1,78 @@
+import { Alert, Group } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { activeChangeRequestsQuery, changeRequestQuery } from '../../api/change-requests';
+import type { ApiSchemas } from '../../api/client';
+import { Icon } from '../../ui/icons';
+import { TextLink } from '../../ui/links';
+import { ScheduledTime } from '../../ui/scheduled-time';
+import { UserText } from '../../ui/user-text';
+import { blockingReasonOf } from '../change-requests/request-problem';
+import { RequestState } from '../change-requests/request-rows';
+import { TemporaryChangeActions } from '../change-requests/temporary-change-actions';
+
+const maxPending = 5;
+
+/** The temporary changes that are running in a config, and the pending change requests that would change it. */
+export function ConfigRequests({ current: { projectId, key, until, untilBy } }: { current: ApiSchemas['ConfigDto'] }) {
+  const { data: requests = [] } = useQuery(activeChangeRequestsQuery(projectId, key));
+  const runningIds = requests.filter(({ isLive }) => isLive).map(({ id }) => id);
+  const pending = requests.filter(({ isLive, state }) => !isLive && state !== 'published');
+  return (
+    <>
+      {until !== undefined &&
+        untilBy !== undefined &&
+        [...new Set([untilBy, ...runningIds])].map((id) => (
+          <TemporaryChangeNotice key={id} projectId={projectId} requestId={id} nextExpiry={until} />
+        ))}
+      {pending.length > 0 && (
+        <Alert icon={<Icon name="requests" />} role="status" title="Pending change requests for this config">
+          <ul className="changes">
+            {pending.slice(0, maxPending).map((request) => (
+              <li key={request.id}>
+                <RequestLink projectId={projectId} requestId={request.id} title={request.title} />{' '}
+                <RequestState request={request} />{' '}
+                {request.publishAt !== null && <ScheduledTime time={request.publishAt} timeZone={request.timeZone} />}
+              </li>
+            ))}
+            {pending.length > maxPending && (
+              <li>
+                <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
+                  and {pending.length - maxPending} more
+                </TextLink>
+              </li>
+            )}
+          </ul>
+        </Alert>
+      )}
+    </>
+  );
+}
+
+interface RequestRef {
+  readonly projectId: string;
+  readonly requestId: string;
+}
+
+const RequestLink = ({ title, ...params }: RequestRef & { readonly title: string | undefined }) => (
+  <TextLink to="/projects/$projectId/requests/$requestId" params={params} underline="always" inherit>
+    {title === undefined ? 'a change request' : <UserText>{title}</UserText>}
+  </TextLink>
+);
+
+function TemporaryChangeNotice({ nextExpiry, ...params }: RequestRef & { readonly nextExpiry: string }) {
+  const { data: request } = useQuery(changeRequestQuery(params.requestId));
+  const hasFailed = request?.state === 'failed';
+  return (
+    <Alert color={hasFailed ? 'orange' : undefined} icon={<Icon name={hasFailed ? 'alert' : 'clock'} />} role="status">
+      A temporary change from <RequestLink {...params} title={request?.title} />{' '}
+      {hasFailed ? 'failed to expire' : 'expires'} at{' '}
+      <ScheduledTime time={request?.until ?? nextExpiry} timeZone={request?.timeZone ?? null} />.{' '}
+      {hasFailed && <UserText>{blockingReasonOf(request) ?? ''}</UserText>}
+      {request && (
+        <Group gap="xs" mt={request.actions.includes('expire') ? 'xs' : 0}>
+          <TemporaryChangeActions request={request} size="compact-sm" />
+        </Group>
+      )}
+    </Alert>
+  );
+}

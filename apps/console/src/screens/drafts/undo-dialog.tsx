@@ -1,0 +1,26 @@
+import { Modal } from '@mantine/core';
+import type { PastChange } from '../../publishing/undo-changes';
+import { fetchUndoPlan } from '../../publishing/undo-changes';
+import { undoTitle } from '../../publishing/undo-title';
+import { PublishItems } from './publish-items';
+
+interface UndoDialogProps {
+  readonly change: PastChange;
+  readonly onClose: () => void;
+}
+
+/** Previews the server's plan for undoing a change, and publishes it or opens a change request for it. */
+export const UndoDialog = ({ change: { index, title }, onClose }: UndoDialogProps) => (
+  <Modal opened onClose={onClose} size="lg" title={`Undo ${title}`}>
+    <PublishItems
+      queryKey={['undo', index]}
+      fetchProposal={() => fetchUndoPlan(index)}
+      title={undoTitle(title)}
+      submitLabel="Undo"
+      successMessage={() => `Undid “${title}”.`}
+      emptyMessage="Nothing is left to undo."
+      isInitiallySelected
+      onClose={onClose}
+    />
+  </Modal>
+);
