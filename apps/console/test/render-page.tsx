@@ -7,6 +7,7 @@ import { userEvent } from '@testing-library/user-event';
 import type { ReactNode } from 'react';
 import type { User } from '../src/api/login';
 import { login } from '../src/api/login';
+import { dismissAllNotices } from '../src/ui/notices';
 
 // Disable React's `act` environment, so that the page updates whenever data loads, as in a real browser. Tests wait
 // for what they expect, with a timeout that suits a busy machine.
@@ -20,6 +21,7 @@ type Rendered = RenderResult & { readonly user: UserEvent };
 /** Renders a component for a signed-in user, without animations. */
 export function renderPage(ui: ReactNode): Rendered {
   login.state.set({ status: 'signedIn', user: { id: 'ada' } as User, accessToken: 'token', validUntil: Infinity });
+  dismissAllNotices();
   const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false } } });
   const page = render(
     <MantineProvider env="test">
@@ -29,13 +31,36 @@ export function renderPage(ui: ReactNode): Rendered {
   return { ...page, user: userEvent.setup() };
 }
 
-/** Mocks the node: responds to each request by method and path, e.g. `GET /v1/projects`. */
+class ProblemResponse {
+  constructor(readonly body: { readonly status: number; readonly code: string; readonly detail: string }) {}
+}
+
+/** An error response for `mockApi`. Its message is its code. */
+export const problem = (status: number, code: string) => new ProblemResponse({ status, code, detail: code });
+
+/**
+ * Mocks the node: responds to each request by method and path, e.g. `GET /v1/projects`. A function is called for each
+ * request.
+ */
 export function mockApi(responses: Readonly<Record<string, unknown>>): void {
   jest.spyOn(globalThis, 'fetch').mockImplementation((url, { method = 'GET' } = {}) => {
     const name = `${method} ${String(url).replace(/^.*?(?=\/v1\/)/, '')}`;
-    const isKnown = Object.hasOwn(responses, name);
+    if (!Object.hasOwn(responses, name))
+      return Promise.resolve(Response.json({ detail: `no ${name}` }, { status: 404 }));
+    const entry = responses[name];
+    const response = typeof entry === 'function' ? (entry as () => unknown)() : entry;
     return Promise.resolve(
-      Response.json(isKnown ? responses[name] : { detail: `no ${name}` }, { status: isKnown ? 200 : 404 }),
+      response instanceof ProblemResponse
+        ? Response.json(response.body, { status: response.body.status })
+        : Response.json(response),
     );
   });
 }
+
+/** The bodies that the console has posted to this path. */
+export const postedBodies = (path: string): readonly Record<string, unknown>[] =>
+  jest
+    .mocked(fetch)
+    .mock.calls.flatMap(([url, { method, body } = {}]) =>
+      method === 'POST' && String(url).endsWith(path) ? [JSON.parse(String(body)) as Record<string, unknown>] : [],
+    );

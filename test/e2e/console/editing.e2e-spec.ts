@@ -67,7 +67,7 @@ describeConsole('the web console', () => {
     // The undo button stays for as long as it applies.
     await page.clock.fastForward('30:00');
     await page.getByRole('button', { name: 'Undo version 2' }).click();
-    await page.getByText('rolled back to version 1').waitFor();
+    await page.getByText('undid version 2').waitFor();
     expect(await readStoredContent()).toBe(`{${exactNumbers},"port":8080,"host":"a"}`);
     expect(visitor.browserErrors).toEqual([]);
   });

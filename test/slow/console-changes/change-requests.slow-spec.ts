@@ -72,13 +72,10 @@ describeConsole('a change request in the console', () => {
     await phone.getByRole('button', { name: 'I have reviewed it' }).click();
     await phone.getByText('port 8080 → 8082').waitFor();
     expect(await reviewer.a11yViolationsOnAllDevices()).toEqual([]);
-    await phone.getByRole('button', { name: 'Approve' }).click();
-    await phone.getByText('Change request approved').waitFor();
-    expect(await currentPort()).toBe(8080);
+    await phone.getByRole('button', { name: 'Approve and publish' }).click();
+    await phone.getByText('Change request approved and published').waitFor();
 
     await advanceToNextPoll(page);
-    await page.getByRole('button', { name: 'Publish' }).click();
-    await page.getByText('Change request published').waitFor();
     expect(await currentPort()).toBe(8082);
     await page.getByRole('button', { name: 'Undo' }).click();
     await page.getByRole('dialog').getByText('port 8082 → 8080').waitFor();

@@ -101,7 +101,7 @@ for (const [device, width] of sampleUnlessNightly(Object.entries(screens), ([nam
       const dialog = page.getByRole('dialog');
       await dialog.getByText('timeoutMs 150 → 30000').waitFor();
       await person.press('Undo', dialog);
-      await page.getByText('Undid the change to checkout.').waitFor();
+      await page.getByText('Undid “checkout”.').waitFor();
       expect(await contentOf(production, 'checkout')).toEqual({ timeoutMs: 30_000 });
       expect(person.taps).toBe(width < 400 ? 4 : 3);
 

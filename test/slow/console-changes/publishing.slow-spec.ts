@@ -77,7 +77,7 @@ describeConsole('publishing from the console', () => {
     await publish(page);
     await field(page, 'size').fill('11');
     await page.getByRole('button', { name: 'Undo version 2' }).click();
-    await page.getByText('rolled back to version 1').waitFor();
+    await page.getByText('undid version 2').waitFor();
     await page.getByText('1 change', { exact: true }).waitFor();
     expect([await field(page, 'port').inputValue(), await field(page, 'size').inputValue()]).toEqual(['1', '11']);
     expect(await page.getByText('was published').count()).toBe(0);
@@ -167,7 +167,7 @@ describeConsole('publishing from the console', () => {
     await page.getByRole('status').getByText('No services connected').waitFor();
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     await page.getByRole('button', { name: 'Undo version 2 in production', exact: true }).click();
-    await page.getByText('Version 3 published in production: rolled back to version 1').waitFor();
+    await page.getByText('Version 3 published in production: undid version 2').waitFor();
   });
 
   it('reads locally and disables publishing when the node has no quorum', async () => {
@@ -299,7 +299,7 @@ describeConsole('publishing from the console', () => {
     await visitorPage.getByRole('button', { name: 'Roll back to version 1' }).click();
     const dialog = visitorPage.getByRole('dialog');
     await dialog.getByText('Only administrators can roll back the schema').waitFor();
-    await dialog.getByRole('button', { name: 'Publish' }).click();
+    await dialog.getByRole('button', { name: 'Roll back' }).click();
     await visitorPage.getByText('Version 3 published').waitFor();
     expect(await readConfig()).toMatchObject({ version: 3, schemaId, content: { port: 8080 } });
     expect(visitor.browserErrors).toEqual([]);

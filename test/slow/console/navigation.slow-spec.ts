@@ -227,9 +227,9 @@ describeConsole('navigating the console', () => {
     await page.getByText('Version 2 published').waitFor();
     const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(200);
     expect(body).toMatchObject({ schemaId, content: { port: 80 }, version: 2 });
-    const rolledBack = page.getByText('rolled back to version 1').waitFor();
+    const undone = page.getByText('undid version 2').waitFor();
     await page.getByRole('button', { name: 'Undo version 2' }).click();
-    await rolledBack;
+    await undone;
     expect((await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(200)).body).toMatchObject({
       schemaId: first.id,
       content: { port: 8080 },

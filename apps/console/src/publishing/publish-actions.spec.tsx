@@ -1,30 +1,37 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
-import { screen } from '@testing-library/react';
-import { mockApi, renderPage } from '../../test/render-page';
+import { screen, waitFor } from '@testing-library/react';
+import { mockApi, postedBodies, problem, renderPage } from '../../test/render-page';
 import { Problem } from '../api/problem';
+import { JsonText } from '../json/json-text';
 import { PublishActions } from './publish-actions';
 
 const path = '/v1/projects/p1';
 const request = { id: 'r1', state: 'open', projectIds: ['p1'], approvals: [], approvalsNeeded: 1 };
-const draft = { title: 'cart: port', items: [] };
-
-/** The bodies of the POST requests that the console has sent. */
-const postedBodies = (): readonly unknown[] =>
-  jest
-    .mocked(fetch)
-    .mock.calls.flatMap(([, { method, body } = {}]) =>
-      method === 'POST' ? [JSON.parse(String(body)) as unknown] : [],
-    );
+const target = { projectId: 'p1', key: 'cart', expectedVersion: 1 };
+const edit = {
+  ...target,
+  operation: 'update' as const,
+  content: new JsonText('{"port":2}'),
+  patch: [{ op: 'replace' as const, path: '/port', value: new JsonText('2') }],
+};
+const draft = {
+  title: 'cart: port',
+  items: [{ ...target, operation: 'patch', patch: [{ op: 'replace', path: '/port', value: 2 }] }],
+};
+const noTimes = { publishAt: null, until: null, timeZone: null };
 
 describe('PublishActions', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const renderActions = (approvals: number, { role = 'editor', error }: { role?: string; error?: Error } = {}) => {
+  const renderActions = (
+    approvals: number,
+    { role = 'editor', error, respond }: { role?: string; error?: Error; respond?: () => unknown } = {},
+  ) => {
     mockApi({
       [`GET ${path}/protection`]: { approvals, undoHours: 24, emergency: 'admin' },
       [`GET ${path}/permissions`]: { role, isAdmin: false, permissions: [] },
       [`GET ${path}/instances`]: { items: [], unreachableNodes: [] },
-      'POST /v1/requests': request,
+      'POST /v1/requests': respond ?? request,
     });
     const [onPublish, onRequested] = [jest.fn(), jest.fn()];
     const actions = (
@@ -34,7 +41,7 @@ describe('PublishActions', () => {
         onPublish={onPublish}
         isPublishing={false}
         error={error}
-        buildRequest={() => draft}
+        buildRequest={() => ({ title: draft.title, items: [edit] })}
         onRequested={onRequested}
       />
     );
@@ -55,15 +62,34 @@ describe('PublishActions', () => {
     expect(onRequested).toHaveBeenCalledTimes(1);
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
     const until = new Date('2999-01-31T09:00').toISOString();
-    expect(postedBodies()).toEqual([{ ...draft, publishAt: null, until, timeZone }]);
+    expect(postedBodies('/v1/requests')).toMatchObject([{ ...draft, publishAt: null, until, timeZone }]);
   });
 
   it('requests approval in a protected project', async () => {
     const { user, onPublish, onRequested } = renderActions(1);
     await user.click(await findButton('Request approval'));
-    expect(postedBodies()).toEqual([{ ...draft, publishAt: null, until: null, timeZone: null }]);
+    expect(postedBodies('/v1/requests')).toEqual([{ ...draft, ...noTimes, publishOnApproval: true }]);
     expect([onPublish.mock.calls, onRequested.mock.calls.length]).toEqual([[], 1]);
     expect(screen.queryByRole('button', { name: /^(Publish|Emergency)/ })).toBeNull();
+  });
+
+  it('can leave publishing to a later, manual step', async () => {
+    const { user } = renderActions(1);
+    await user.click(await screen.findByRole('checkbox', { name: 'Publish as soon as it is approved' }));
+    await user.click(await findButton('Request approval'));
+    await waitFor(() => expect(postedBodies('/v1/requests')).toEqual([{ ...draft, ...noTimes }]));
+  });
+
+  it.each([
+    [503, 'cluster-upgrading'],
+    [400, 'validation-failed'],
+  ])('sends the whole document if the patch is rejected with %i', async (status, code) => {
+    const respond = jest.fn().mockReturnValueOnce(problem(status, code)).mockReturnValue(request);
+    const { user, onRequested } = renderActions(1, { respond });
+    await user.click(await findButton('Request approval'));
+    await waitFor(() => expect(onRequested).toHaveBeenCalledTimes(1));
+    const items = [{ ...target, operation: 'update', content: { port: 2 } }];
+    expect(postedBodies('/v1/requests')[1]).toEqual({ title: draft.title, items, ...noTimes });
   });
 
   it('allows an emergency change only for permitted roles, and only with a reason', async () => {

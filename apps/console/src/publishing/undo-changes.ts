@@ -121,7 +121,6 @@ async function applyUndos(
     offerChangeRequest(() => remaining.map(({ title, plan }) => toUndoBody(title, plan)));
     return;
   }
-  // Before the refetch, which would cancel the callback's own queries.
   if (leftAlone.length === 0) await onUndone?.().catch(notifyError);
   refetch();
   if (leftAlone.length > 0) return notifyWarning(`Partly undone: ${summarizeLeftAlone(leftAlone)}.`);

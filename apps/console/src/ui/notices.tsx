@@ -26,6 +26,7 @@ let lastId = 0;
 const showNotice = (notice: Omit<Notice, 'id'>): void =>
   notices.set([...notices.get(), { id: ++lastId, ...notice }].slice(-maxNotices));
 const dismissNotice = (id: number): void => notices.set(notices.get().filter((notice) => notice.id !== id));
+export const dismissAllNotices = (): void => notices.set([]);
 
 /**
  * Shows a success notification. A notification with an action stays until it is dismissed, so that the user has time

@@ -2,7 +2,7 @@ import { Button, Modal, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
-import { cacheRequest, changeRequestQuery } from '../../api/change-requests';
+import { cacheRequest } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { configQuery, queryClient, revisionQuery } from '../../api/queries';
@@ -90,7 +90,10 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
   const buildChangeset = () => ({ title: truncateTitle(title), note: note || null, items });
   /** Only the server knows which values the change still owns, so ask it whether any are left. */
   const checkResult = async (successMessage?: string): Promise<void> => {
-    const latest = await queryClient.fetchQuery({ ...changeRequestQuery(request.id), staleTime: 0 }).catch(() => null);
+    // Bypass the cache, which returns the old state if the page stops showing the change request during the fetch.
+    const params = { path: { requestId: request.id } };
+    const latest = await dataOf(api.GET('/v1/requests/{requestId}', { params })).catch(() => null);
+    if (latest) cacheRequest(latest);
     if (!latest) notifyWarning(`Published, but “${request.title}” could not be checked for values that still expire.`);
     else if (latest.isLive) notifyWarning(`A part of “${request.title}” still expires at its original time.`);
     else if (successMessage !== undefined) notifySuccess(successMessage);

@@ -51,6 +51,12 @@ function cacheConfig(published: Config): Config {
   return published;
 }
 
+/** Fetches the config after a write. Unlike `fetchQuery`, it never joins a fetch that began before the write. */
+export const reloadConfig = async ({ projectId, key }: DraftKey): Promise<Config> =>
+  cacheConfig(
+    await dataOf(api.GET('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key } } })),
+  );
+
 /** Publishes a new version, but only if the current version is still `expectedVersion`. */
 export async function publishText(
   { projectId, key }: DraftKey,

@@ -1,7 +1,7 @@
 import { CloseButton } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
-import { configQuery, instancesQuery, queryClient } from '../../api/queries';
+import { instancesQuery } from '../../api/queries';
 import { Subject, useSubject } from '../../api/subject';
 import type { DraftKey } from '../../document/drafts';
 import { type EditSession, toBaseVersion } from '../../document/edit-session';
@@ -11,7 +11,7 @@ import { type Project, useProjectFamily } from '../../shell/project-family';
 import { PublishButton } from '../../shell/publish-button';
 import { environmentNameOf } from '../../ui/environment';
 import { PromoteConfig } from './promote-config';
-import type { SeenVersion } from './publish-config';
+import { reloadConfig, type SeenVersion } from './publish-config';
 
 /** Shows how many connected instances have applied a change. */
 function RolloutStatus({ projectId, index }: { projectId: string; index: number }) {
@@ -72,7 +72,7 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
     mutationFn: ({ publishedConfig }: RecentPublication) => {
       const { projectId, key, version, modIndex } = publishedConfig;
       const onUndone = async (): Promise<void> => {
-        const next = await queryClient.fetchQuery({ ...configQuery(projectId, key), staleTime: 0 });
+        const next = await reloadConfig(publishedConfig);
         const theirs = toBaseVersion(next);
         const outcome = editSession.compareWith(theirs);
         // Merge any edits made in the meantime, unless they conflict.

@@ -1,8 +1,9 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, waitFor } from '@testing-library/react';
-import { mockApi, renderPage } from '../../../test/render-page';
+import { mockApi, postedBodies, problem, renderPage } from '../../../test/render-page';
 import type { ChangeItem } from '../../api/change-requests';
 import { JsonText } from '../../json/json-text';
+import { Notices } from '../../ui/notices';
 import type { Proposal } from './publish-items';
 import { PublishItems } from './publish-items';
 
@@ -32,18 +33,16 @@ const project = (id: string, environment: string | null = null) => ({
   environment,
 });
 
-/** The bodies that the console has posted to this route. */
-const postedBodies = (kind = 'changesets'): readonly { readonly items: readonly ChangeItem[] }[] =>
-  jest.mocked(fetch).mock.calls.flatMap(([url, { method, body } = {}]) => {
-    return method === 'POST' && String(url).endsWith(`/v1/${kind}`) ? [JSON.parse(String(body))] : [];
-  });
-
 describe('PublishItems', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const validationError = { pointer: '/content/host', message: 'must match the pattern' };
   const previewsWithOneInvalid = [preview('shop', 'a'), preview('live', 'a'), preview('live', 'b', [validationError])];
-  const renderDialog = (isInitiallySelected: boolean, previews = previewsWithOneInvalid) => {
+  const renderDialog = (
+    isInitiallySelected: boolean,
+    previews = previewsWithOneInvalid,
+    { respond, ...fields }: Partial<Proposal> & { respond?: () => unknown } = {},
+  ) => {
     const projectRoutes = Object.fromEntries(
       ['live', 'shop'].flatMap((id) => [
         [`GET /v1/projects/${id}/protection`, { approvals: 0, undoHours: 24, emergency: 'admin' }],
@@ -54,7 +53,7 @@ describe('PublishItems', () => {
       ...projectRoutes,
       'GET /v1/projects/live': project('live', 'production'),
       'GET /v1/projects/shop': project('shop'),
-      'POST /v1/changesets': { id: 'c1' },
+      'POST /v1/changesets': respond ?? { id: 'c1', index: 9 },
       'POST /v1/requests': { id: 'r1', state: 'open', projectIds: ['live'], approvals: [], approvalsNeeded: 1 },
     });
     const onClose = jest.fn();
@@ -62,6 +61,7 @@ describe('PublishItems', () => {
       items: [item('shop', 'a'), item('live', 'a'), item('live', 'b')],
       preview: previews,
       hasMore: false,
+      ...fields,
     };
     const dialog = (
       <PublishItems
@@ -76,7 +76,15 @@ describe('PublishItems', () => {
         onClose={onClose}
       />
     );
-    return { ...renderPage(dialog), onClose };
+    return {
+      ...renderPage(
+        <>
+          {dialog}
+          {(respond ?? fields.leftAlone) && <Notices />}
+        </>,
+      ),
+      onClose,
+    };
   };
 
   /** Waits for the button with this name to be enabled. */
@@ -97,19 +105,38 @@ describe('PublishItems', () => {
     await user.click(live as HTMLElement);
     await user.click(await enabledButton('Replace in 1'));
     await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
-    expect(postedBodies()).toMatchObject([
+    expect(postedBodies('/v1/changesets')).toMatchObject([
       { title: 'Replace old with new', note: 'Replace old with new', items: [{ projectId: 'live', key: 'a' }] },
     ]);
-    expect(postedBodies()[0]?.items).toHaveLength(1);
+    expect(postedBodies('/v1/changesets')[0]?.items).toHaveLength(1);
+  });
+
+  const validPreviews = [preview('shop', 'a'), preview('live', 'a'), preview('live', 'b')];
+
+  it('reports how many configs were changed if a later changeset fails', async () => {
+    const respond = jest.fn().mockReturnValueOnce({ index: 9 }).mockReturnValue(problem(409, 'version-conflict'));
+    const batches = [[item('shop', 'a'), item('live', 'a')], [item('live', 'b')]];
+    const { user } = renderDialog(true, validPreviews, { batches, respond });
+    await user.click(await enabledButton('Replace in 3'));
+    await screen.findByText('Incomplete. replaced in 2 configs 1 config was not changed: version-conflict');
+  });
+
+  it('warns before undoing only some configs, and reports the change as partly undone', async () => {
+    const { user } = renderDialog(true, validPreviews, { reverts: 7, leftAlone: [] });
+    await user.click(await screen.findByRole('checkbox', { name: 'b' }));
+    await screen.findByText(/^This undoes only a part of the change/);
+    await user.click(await enabledButton('Replace in 2'));
+    await screen.findByText('Partly undone: 1 config was not undone.');
+    expect(postedBodies('/v1/changesets')).toMatchObject([{ reverts: 7, items: [{ key: 'a' }, { key: 'a' }] }]);
   });
 
   it('opens a change request if any item requires approval', async () => {
     const approval = { keyword: 'approval-required', message: 'needs an approval' };
     const { user } = renderDialog(true, [preview('shop', 'a'), preview('live', 'a', [approval]), preview('live', 'b')]);
     await user.click(await enabledButton('Request approval'));
-    await waitFor(() => expect(postedBodies('requests')).toHaveLength(1));
-    expect(postedBodies()).toEqual([]);
-    expect(postedBodies('requests')).toMatchObject([
+    await waitFor(() => expect(postedBodies('/v1/requests')).toHaveLength(1));
+    expect(postedBodies('/v1/changesets')).toEqual([]);
+    expect(postedBodies('/v1/requests')).toMatchObject([
       { title: 'Replace old with new', items: [{ projectId: 'shop' }, { key: 'a' }, { key: 'b' }] },
     ]);
   });

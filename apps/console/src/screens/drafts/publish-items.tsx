@@ -285,7 +285,8 @@ function ItemSelection({
       )}
       {selectedBatches.length > 1 && (
         <p>
-          These configs do not fit in one changeset. They are published in {selectedBatches.length}, one after another.
+          These configs do not fit in one changeset. They are published as {selectedBatches.length} changesets, one
+          after another.
         </p>
       )}
       <NoteInput value={note} onChange={setNote} />
