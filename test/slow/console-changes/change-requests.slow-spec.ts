@@ -111,7 +111,6 @@ describeConsole('a change request in the console', () => {
 
     await emergency.getByRole('button', { name: 'Acknowledge' }).click();
     await emergency.waitFor({ state: 'detached' });
-    // The browser logs the rejected update.
-    expect(author.browserErrors).toEqual([expect.stringContaining('409')]);
+    expect(author.browserErrors).toEqual([]);
   });
 });

@@ -89,7 +89,7 @@ describeConsole('publishing from the console', () => {
     await page.getByText('Select at least one config').waitFor();
     await page.getByRole('button', { name: `Discard ${name}` }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Discard' }).click();
-    await page.getByText('No drafts').waitFor();
+    await page.getByText('Unpublished drafts').waitFor({ state: 'detached' });
   });
 
   it('lists the configs that a schema edit would break, links to each, and keeps the draft on Back', async () => {

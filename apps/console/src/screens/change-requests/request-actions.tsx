@@ -89,6 +89,8 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
   }, [isDecided]);
   const can = (action: ChangeRequestDetail['actions'][number]): boolean => actions.includes(action);
   const buttonProps = { loading: isPending };
+  // The server would apply an outdated patch as it is, replacing the other user's value. The editor merges instead.
+  const hasPatchConflict = request.items.some((item) => item.patch && item.expectedVersion !== item.currentVersion);
   const approvalPublishes =
     request.publishOnApproval && request.publishAt === null && request.approvalsNeeded - request.approvals.length <= 1;
   if (hash !== request.hash)
@@ -138,7 +140,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
             </ChangeButton>
           )}
           {can('update') && (
-            <ChangeButton {...buttonProps} onClick={handlerFor('update')}>
+            <ChangeButton {...buttonProps} onClick={hasPatchConflict ? edit : handlerFor('update')}>
               Update to latest
             </ChangeButton>
           )}
