@@ -713,6 +713,15 @@ spec:
             summary: 'The Redis mirror is {{ $value | humanizeDuration }} behind.'
             description: 'The leader {{ $labels.instance }} cannot update the mirror, so its readers get stale values. The API is not affected.'
             runbook_url: docs/runbook.md#configguardianmirrorlags
+        - alert: ConfigGuardianExpiriesFail
+          expr: max by (namespace, service) (config_guardian_expiries_failing{job="config-guardian"}) > 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $value }} temporary changes could not expire.'
+            description: 'Services still read values that should have expired. The leader retries every 10 seconds.'
+            runbook_url: docs/runbook.md#configguardianexpiriesfail
         - alert: ConfigGuardianWebhooksFail
           expr: config_guardian_webhooks_failing{job="config-guardian"} > 0
           for: 1h

@@ -350,6 +350,24 @@ tests:
               summary: 'Log timestamps are 2m 0s ahead of the clock on a.'
               description: 'A node has the wrong time. Sessions and API key grace periods expire early while the leader has a fast clock.'
               runbook_url: docs/runbook.md#configguardianlogtimeahead
+  - name: 'fires once per cluster for an expiry that keeps failing'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_expiries_failing{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x4 2x10'
+      - series: 'config_guardian_expiries_failing{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '0x4 2x10'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: ConfigGuardianExpiriesFail
+      - eval_time: 8m
+        alertname: ConfigGuardianExpiriesFail
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, severity: warning }
+            exp_annotations:
+              summary: '2 temporary changes could not expire.'
+              description: 'Services still read values that should have expired. The leader retries every 10 seconds.'
+              runbook_url: docs/runbook.md#configguardianexpiriesfail
   - name: 'fires for webhooks that fail for an hour, but not for a short outage'
     interval: 1m
     input_series:

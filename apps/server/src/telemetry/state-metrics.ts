@@ -1,5 +1,6 @@
 import type { LogRole } from '@config-guardian/raft-node';
 import { Injectable } from '@nestjs/common';
+import { countFailedExpiries } from '../change-requests/core/temporary-values.rules';
 import { StateComparison } from '../cluster/state-comparison';
 import { callOutcomes } from '../common/resilience/circuit';
 import { Circuits } from '../common/resilience/circuits';
@@ -41,6 +42,11 @@ export class StateMetrics {
     this.#registerWatchers(watchers);
     this.#registerWebhooks(webhooks);
     this.#registerTokens();
+    this.#gaugeAfterStart(
+      'expiries_failing',
+      'Temporary changes whose expiry cannot restore a value. The same on every node.',
+      () => countFailedExpiries(node.machine.state),
+    );
   }
 
   #registerLog(): void {

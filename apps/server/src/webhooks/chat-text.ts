@@ -57,7 +57,9 @@ function describeEvent(
     case 'request.published':
       return `${actorLabel} published ${requestLabel}${changes.length === 0 ? '' : `, which changed ${keys}`}`;
     case 'request.failed':
-      return `${requestLabel} could not be published`;
+      return request?.isLive
+        ? `${requestLabel} could not expire, so services still read its temporary values`
+        : `${requestLabel} could not be published`;
     case 'request.ended':
       return `${requestLabel} has ended${changes.length === 0 ? '' : `, which changed ${keys}`}`;
     case 'protection.changed':

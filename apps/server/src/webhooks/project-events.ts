@@ -91,7 +91,9 @@ const requestEventsSql = `
       SELECT max(w.index) FROM request_events w
       WHERE w.request_id = e.request_id AND w.index <= e.index AND w.type IN ('opened', 'edited')
     )
-  ) AS proposed_changes
+  ) AS proposed_changes, e.type = 'failed' AND EXISTS (
+    SELECT FROM request_events p WHERE p.request_id = e.request_id AND p.index < e.index AND p.type = 'published'
+  ) AS is_failed_expiry
   FROM request_events e WHERE e.project_id = $1 AND e.index > $2 AND e.index <= $3 AND e.type = ANY ($4)
   ORDER BY e.index LIMIT ${batchSize}`;
 
@@ -117,6 +119,7 @@ interface RequestRow extends EventChangeRequest {
   readonly type: RequestEventType;
   readonly request_id: string;
   readonly proposed_changes: WebhookEvent['changes'] | null;
+  readonly is_failed_expiry: boolean;
 }
 
 /** Reads the next batch of a project's events. */
@@ -180,7 +183,8 @@ function detailsOf(type: EventType, row: AuditedRow): Pick<WebhookEvent, 'webhoo
 function toRequestEvent(row: RequestRow, projectId: string, configEvent: WebhookEvent | undefined): WebhookEvent {
   const { index, at, actor_id: actorId, request_id: id, title, state, note, proposed_changes: proposedChanges } = row;
   const type = eventTypeByRequestEvent[row.type] as EventType;
-  const hasAppliedChanges = row.type === 'published' || row.type === 'ended' || row.type === 'emergency';
+  const hasAppliedChanges =
+    row.type === 'published' || row.type === 'ended' || row.type === 'emergency' || row.is_failed_expiry;
   return {
     type,
     index: Number(index),
@@ -188,7 +192,7 @@ function toRequestEvent(row: RequestRow, projectId: string, configEvent: Webhook
     actorId,
     projectId,
     changes: (hasAppliedChanges ? configEvent?.changes : proposedChanges) ?? [],
-    request: { id, title, state, note },
+    request: { id, title, state, note, ...(row.is_failed_expiry && { isLive: true }) },
     ...(configEvent && { fallback: configEvent }),
   };
 }

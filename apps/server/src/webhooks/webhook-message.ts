@@ -17,6 +17,8 @@ export interface EventChangeRequest {
   readonly title: string;
   readonly state: string;
   readonly note: string | null;
+  /** Set on `request.failed` if an expiry failed, so that services still read temporary values. */
+  readonly isLive?: true;
 }
 
 /** An event in one project, at one log index. */

@@ -206,3 +206,11 @@ export function expiriesUsingSecret(
     inverse?.includes(reference),
   );
 }
+
+/** Counts the temporary changes that are past their time and still own values that could not be restored. */
+export function countFailedExpiries(state: StateView): number {
+  let count = 0;
+  for (const { id, state: requestState, problem } of state.of(changeRequests).all())
+    if (requestState === 'published' && problem !== null && configsOwnedBy(state, id).length > 0) count += 1;
+  return count;
+}
