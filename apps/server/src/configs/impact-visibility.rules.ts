@@ -3,8 +3,9 @@ import type { StateView } from '../consensus/state/state';
 import type { RoleName } from '../roles/role.entity';
 import { roleOf } from '../roles/roles.permissions';
 import { requireActor } from '../users/users.permissions';
-import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
+import { configsAfterExpiries } from './expired-configs';
+import type { CheckedConfig } from './expired-configs';
 
 /**
  * Controls what the author of a schema change may learn about the configs that use the schema. Every validation result
@@ -13,9 +14,9 @@ import { configs } from './configs.table';
 export interface ImpactVisibility {
   /** The number of configs that are not validated even though the change might break them. */
   readonly hidden: number;
-  readonly mayValidate: (config: ConfigEntity) => boolean;
+  readonly mayValidate: (config: CheckedConfig) => boolean;
   /** Whether errors may name the config. If not, it is only counted. */
-  readonly mayBeNamed: (config: ConfigEntity) => boolean;
+  readonly mayBeNamed: (config: CheckedConfig) => boolean;
 }
 
 const always = (): boolean => true;
@@ -51,12 +52,13 @@ export function impactVisibilityFor(
   if (requireActor(state, caller).isAdmin) return fullVisibility;
   const roleIn = createRoleLookup(state, caller);
   // Resolved secrets are visible only to project admins, who can create the API keys that read them.
-  const mayRead = ({ projectId, secrets }: ConfigEntity): boolean =>
+  const mayRead = ({ projectId, secrets }: CheckedConfig): boolean =>
     secrets ? roleIn(projectId) === 'admin' : roleIn(projectId) !== null;
-  let unreadableCount = 0;
+  const unreadable = new Set<string>();
   for (const schemaId of schemaIds)
-    for (const config of state.withDeleted(configs).list('bySchema', [schemaId]))
-      if (!mayRead(config)) unreadableCount += 1;
+    for (const rows of [state.withDeleted(configs).list('bySchema', [schemaId]), configsAfterExpiries(state, schemaId)])
+      for (const config of rows) if (!mayRead(config)) unreadable.add(`${config.projectId} ${config.key}`);
+  const unreadableCount = unreadable.size;
   if (unreadableCount === 0) return fullVisibility;
   return isWider()
     ? { hidden: 0, mayValidate: always, mayBeNamed: mayRead }

@@ -7,13 +7,13 @@ import { requireSchema } from '../schemas/schema.rules';
 import type { SchemaBundle } from '../schemas/validation/validation.types';
 import { locateReferences } from '../secrets/core/secret-references';
 import type { SecretValues } from '../secrets/core/secret-values';
-import type { ConfigEntity } from './config.entity';
+import type { CheckedConfig } from './expired-configs';
 import type { ImpactVisibility } from './impact-visibility.rules';
 import { dropFieldRules } from './drop-field-rules';
 
 /** A config and its content with secret references resolved. */
 export interface ResolvedConfig {
-  readonly config: ConfigEntity;
+  readonly config: CheckedConfig;
   readonly content: string;
 }
 
@@ -42,7 +42,7 @@ export class ConfigResolver {
    * rejects, naming the config only if the caller may see it.
    */
   *toValidationGroups(
-    configs: readonly ConfigEntity[],
+    configs: readonly CheckedConfig[],
     schema: ChangedSchema,
     visibility: Pick<ImpactVisibility, 'mayBeNamed'>,
   ): Generator<ValidationGroup> {
@@ -56,7 +56,7 @@ export class ConfigResolver {
   }
 
   #skipUndecryptable(
-    config: ConfigEntity,
+    config: CheckedConfig,
     { schemaId, bundle: { root, references } }: ChangedSchema,
   ): ValidationGroup | undefined {
     const { content, undecryptable: lost } = this.secrets.resolvePartially(config);
@@ -70,7 +70,7 @@ export class ConfigResolver {
     return { bundle: { root: candidateOf(schemaId, '', text), references }, configs: [{ config, content }] };
   }
 
-  #rejectUndecryptable(config: ConfigEntity, { mayBeNamed }: Pick<ImpactVisibility, 'mayBeNamed'>): never {
+  #rejectUndecryptable(config: CheckedConfig, { mayBeNamed }: Pick<ImpactVisibility, 'mayBeNamed'>): never {
     try {
       this.secrets.resolve(config);
     } catch (error) {
@@ -87,7 +87,7 @@ export class ConfigResolver {
     throw new Error(`expected ${config.key} to have an undecryptable secret`);
   }
 
-  #describeProject({ projectId }: ConfigEntity): string {
+  #describeProject({ projectId }: CheckedConfig): string {
     const { state } = this.consensus;
     const deleted = findDeletedProject(state, projectId);
     if (deleted) return `the deleted project ${JSON.stringify(deleted.name)}`;

@@ -1,3 +1,4 @@
+import { temporaryValues } from '../change-requests/core/change-request.table';
 import type { Caller } from '../common/caller';
 import { listNames, maxListedNames } from '../common/problems/list-names';
 import { reject } from '../common/problems/rejected';
@@ -32,6 +33,12 @@ export function requireNoChangesSince(state: StateView, schemaId: string, checke
   const ids = new Set(affected.map(({ id }) => id));
   for (const config of state.withDeleted(configs).changedAfter(checkedIndex))
     if (ids.has(config.schemaId)) reject('schema-changed');
+  // These configs use another schema, or do not exist, until a temporary change expires.
+  for (const { projectId, key, schemaId: originalId, modIndex } of state.withDeleted(temporaryValues).all()) {
+    if (originalId === null || !ids.has(originalId)) continue;
+    const changedIndex = Math.max(modIndex, state.withDeleted(configs).get(projectId, key)?.modIndex ?? 0);
+    if (changedIndex > checkedIndex) reject('schema-changed');
+  }
 }
 
 /**
@@ -43,8 +50,8 @@ export function requireNoConfigs(state: StateView, schemaId: string): void {
 }
 
 /**
- * Rejects if configs use the schema, including configs of soft-deleted projects. Names the configs that the caller can
- * see and counts the rest.
+ * Rejects if configs use the schema, including configs of soft-deleted projects, or will use it again after an expiry.
+ * Names the configs that the caller can see and counts the rest.
  */
 export function requireUnused(state: StateView, schemaId: string, caller: Caller): void {
   const roleIn = createRoleLookup(state, caller);
@@ -53,6 +60,14 @@ export function requireUnused(state: StateView, schemaId: string, caller: Caller
     return `${key} in ${parentName === undefined ? '' : `${parentName}/`}${projectName}`;
   };
   rejectIfInUse(state, schemaId, nameConfig, ({ projectId }) => roleIn(projectId) !== null);
+  const expiry = [...state.withDeleted(temporaryValues).all()].find((row) => row.schemaId === schemaId);
+  if (!expiry) return;
+  reject(
+    'schema-in-use',
+    roleIn(expiry.projectId) === null
+      ? 'A config in a project that you do not see uses it again when a temporary change expires.'
+      : `${expiry.key} uses it again when the temporary change ${expiry.requestId} expires. Delete the schema after that.`,
+  );
 }
 
 function rejectIfInUse(

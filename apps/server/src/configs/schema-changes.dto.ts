@@ -58,6 +58,12 @@ export class BrokenConfigDto {
   })
   readonly deletedProject?: string;
 
+  @ApiPropertyOptional({
+    example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2',
+    description: 'The ID of a temporary change. Present if the config would become invalid only when that expires.',
+  })
+  readonly afterExpiryOf?: string;
+
   @ApiProperty({ type: [ContentErrorDto] })
   readonly errors: readonly ContentErrorDto[];
 }

@@ -261,6 +261,9 @@ function describeBreaks(breaks: Impact['breaks'], count: number): readonly strin
   return [
     `${countConfigs(count)} would no longer be valid${truncationNote}.`,
     ...(deletedProjectName === undefined ? [] : [deletedProjectsNote]),
+    ...(breaks.some(({ afterExpiryOf }) => afterExpiryOf)
+      ? ['The values that temporary changes will restore count too.']
+      : []),
   ];
 }
 

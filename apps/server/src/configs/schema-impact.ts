@@ -15,8 +15,9 @@ import { SchemaValidator } from '../schemas/validation/schema-validator';
 import { redactSecretErrors } from '../secrets/core/secret-validation';
 import { SecretValues } from '../secrets/core/secret-values';
 import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
-import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
+import { configsAfterExpiries } from './expired-configs';
+import type { CheckedConfig } from './expired-configs';
 import type { ResolvedConfig } from './resolved-configs';
 import { ConfigResolver } from './resolved-configs';
 import type { ImpactVisibility } from './impact-visibility.rules';
@@ -29,6 +30,8 @@ export interface BrokenConfig {
   readonly errors: readonly ValidationError[];
   /** The name of the config's project, if that project is soft-deleted. */
   readonly deletedProject?: string;
+  /** The temporary change whose expiry would write the invalid content. */
+  readonly afterExpiryOf?: string;
 }
 
 export interface Impact {
@@ -132,7 +135,7 @@ export class SchemaImpact {
   ): Promise<Impact> {
     const impact: MutableImpact = { breaks: [], brokenCount: 0, hidden: visibility.hidden, checked: 0 };
     for (const { schemaId, bundle } of affected) {
-      for (const fullChunk of this.#chunks(schemaId, since)) {
+      for (const fullChunk of this.#chunksWithExpiries(schemaId, since)) {
         const chunk = fullChunk.filter(visibility.mayValidate);
         // Building the chunk resolved its secrets to measure their size, which can be slow, so let other requests run.
         await setImmediate();
@@ -166,9 +169,11 @@ export class SchemaImpact {
       impact.brokenCount < maxBreaks ? maxErrorsPerConfig : 0,
     );
     for (const [position, { config }] of batch.slice(0, results.length).entries()) {
-      const { projectId, key } = config;
+      const { projectId, key, afterExpiryOf } = config;
       const { valid = false, errors = [] } = results[position] ?? {};
+      if (afterExpiryOf === undefined) impact.checked += 1;
       if (valid) continue;
+      if (afterExpiryOf && impact.breaks.some((other) => other.projectId === projectId && other.key === key)) continue;
       if (!mayBeNamed(config)) impact.hidden += 1;
       else if (++impact.brokenCount <= maxBreaks)
         impact.breaks.push({
@@ -176,9 +181,9 @@ export class SchemaImpact {
           key,
           errors: toContentErrors(config, errors),
           ...this.#deletedProjectField(projectId),
+          ...(afterExpiryOf && { afterExpiryOf }),
         });
     }
-    impact.checked += results.length;
     return results.length;
   }
 
@@ -187,11 +192,17 @@ export class SchemaImpact {
     return deleted ? { deletedProject: deleted.name } : {};
   }
 
+  /** Temporary changes are few, so every round checks all of them. */
+  *#chunksWithExpiries(schemaId: string, since: number): Generator<readonly CheckedConfig[]> {
+    yield* this.#chunks(schemaId, since);
+    yield* this.#inChunks(configsAfterExpiries(this.consensus.state, schemaId));
+  }
+
   /**
    * Includes configs of soft-deleted projects. Configs that change during the scan have a later index and are picked up
    * in the next round.
    */
-  *#chunks(schemaId: string, since: number): Generator<readonly ConfigEntity[]> {
+  *#chunks(schemaId: string, since: number): Generator<readonly CheckedConfig[]> {
     const rows = this.consensus.state.withDeleted(configs);
     if (since > 0)
       return yield* this.#inChunks([...rows.changedAfter(since)].filter((row) => row.schemaId === schemaId));
@@ -204,8 +215,8 @@ export class SchemaImpact {
     } while (after !== undefined);
   }
 
-  *#inChunks(rows: Iterable<ConfigEntity>): Generator<readonly ConfigEntity[]> {
-    let chunk: ConfigEntity[] = [];
+  *#inChunks(rows: Iterable<CheckedConfig>): Generator<readonly CheckedConfig[]> {
+    let chunk: CheckedConfig[] = [];
     let characters = 0;
     for (const config of rows) {
       chunk.push(config);
@@ -233,9 +244,12 @@ export class SchemaImpact {
 
 /** Converts validation errors, redacting secret values. */
 function toContentErrors(
-  { content, secrets }: ConfigEntity,
+  { content, secrets, afterExpiryOf }: CheckedConfig,
   errors: readonly ValidationError[],
 ): readonly ValidationError[] {
   const contentErrors = errors.map(withContentPointer);
-  return secrets ? redactSecretErrors(content, contentErrors) : contentErrors;
+  const redacted = secrets ? redactSecretErrors(content, contentErrors) : contentErrors;
+  if (afterExpiryOf === undefined) return redacted;
+  const suffix = ` (after the temporary change ${afterExpiryOf} expires)`;
+  return redacted.map((error) => ({ ...error, message: error.message + suffix }));
 }
