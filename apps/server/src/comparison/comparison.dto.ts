@@ -84,7 +84,7 @@ export class ComparedConfigDto {
 
   @ApiProperty({
     example: true,
-    description: 'Whether the content or the schema differs. Version numbers are not compared.',
+    description: 'Whether the content, the schema or the value of a secret differs. Version numbers are not compared.',
   })
   readonly differs: boolean;
 
@@ -101,4 +101,13 @@ export class ComparedConfigDto {
       'one side is reported as added or removed.',
   })
   readonly changes: readonly ChangeDto[];
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['database-password'],
+    description:
+      'If the sides are two points in time of one project: the secrets that both reference, and whose value ' +
+      'changed in between. Absent if there are none.',
+  })
+  readonly changedSecrets?: readonly string[];
 }

@@ -17,6 +17,9 @@ import type { HistoricalKey } from '../configs/point-in-time/historical-keys';
 import { take, listKeysAt, joinByKey } from '../configs/point-in-time/historical-keys';
 import { ConsensusService } from '../consensus/consensus.service';
 import { ResponseBudget } from '../common/http/response-budget';
+import { History } from '../consensus/history';
+import { findChangedSecrets, noChangedSecrets } from '../secrets/changed-secrets';
+import type { ChangedSecretsLookup } from '../secrets/changed-secrets';
 import type { ComparedSide, SideContents } from './compared-sides';
 import { ComparedSides } from './compared-sides';
 import type { ComparedConfigDto, CompareQuery } from './comparison.dto';
@@ -45,6 +48,7 @@ export class ComparisonService {
     private readonly sides: ComparedSides,
     private readonly historicalConfigs: HistoricalConfigs,
     private readonly history: ConfigHistory,
+    private readonly log: History,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -63,6 +67,7 @@ export class ComparisonService {
     context: RequestContext,
   ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
     const slicer = new TimeSlicer();
+    const changedSecretsIn = await this.#findChangedSecrets(left, right, context);
     let { after } = range;
     for (let batchSize = limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
       if (context.deadline.isExpired) reject('timeout');
@@ -79,6 +84,7 @@ export class ComparisonService {
             pair,
             { side: left, contents: leftContents },
             { side: right, contents: rightContents },
+            changedSecretsIn,
             context,
           );
           yield { key: pair.key, item: item.differs || !differing ? item : undefined };
@@ -89,6 +95,18 @@ export class ComparisonService {
       after = keyOf(keys.at(-1));
       await slicer.next();
     }
+  }
+
+  /** Each project has its own secrets, so only two points in time of one project are comparable. */
+  async #findChangedSecrets(
+    left: ComparedSide,
+    right: ComparedSide,
+    { deadline }: RequestContext,
+  ): Promise<ChangedSecretsLookup> {
+    if (left.projectId !== right.projectId) return noChangedSecrets;
+    const indexes = [left, right].map(({ pointInTime }) => pointInTime?.index ?? Infinity);
+    const range = { projectId: left.projectId, after: Math.min(...indexes), upTo: Math.max(...indexes) };
+    return findChangedSecrets(this.consensus, this.log, range, deadline);
   }
 
   /** Loads both sides of each key, skipping keys that have no config on either side. */
@@ -115,13 +133,16 @@ export class ComparisonService {
     { key, left, right }: ConfigPair,
     leftSource: { readonly side: ComparedSide; readonly contents: SideContents },
     rightSource: { readonly side: ComparedSide; readonly contents: SideContents },
+    changedSecretsIn: ChangedSecretsLookup,
     context: RequestContext,
   ): Promise<ComparedConfig> {
     const [before, after] = [leftSource.contents.contentOf(left), rightSource.contents.contentOf(right)];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     const changes = await this.history.diffContents(before, after, budget.remaining);
     budget.spend(changes);
-    const differs = changes.text !== '[]' || left?.schemaId !== right?.schemaId;
+    const changedOnRight = new Set(changedSecretsIn(after));
+    const changedSecrets = changedSecretsIn(before).filter((name) => changedOnRight.has(name));
+    const differs = changes.text !== '[]' || left?.schemaId !== right?.schemaId || changedSecrets.length > 0;
     const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: typeof leftSource) =>
       config ? this.sides.toDto(side, config, differs ? contents : undefined, budget, context) : null;
     return {
@@ -130,6 +151,7 @@ export class ComparisonService {
       left: await toSideDto(left, leftSource),
       right: await toSideDto(right, rightSource),
       changes,
+      ...(changedSecrets.length > 0 && { changedSecrets }),
     };
   }
 }

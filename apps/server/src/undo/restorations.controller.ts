@@ -1,13 +1,12 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 import { Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
 import { AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { bodyProblems } from '../schemas/body-problems';
-import { RestoreDto } from './restorations.dto';
+import { RestorationDto, RestoreDto } from './restorations.dto';
 import { RestorationsService } from './restorations.service';
 
 @ApiTags('Changesets')
@@ -28,7 +27,7 @@ export class RestorationsController {
       'Submit them as a changeset or a change request. Configs created since then would be deleted, and deleted ' +
       'configs would be recreated. Requires the `viewer` role.',
   })
-  @Reads(ProposedChangesDto, {
+  @Reads(RestorationDto, {
     problems: [...bodyProblems, 'project-not-found', 'config-not-found', 'cluster-upgrading'],
   })
   propose(@Param('projectId') projectId: string, @Body() dto: RestoreDto, @Ctx() context: RequestContext) {

@@ -1,6 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsString, Matches, ValidateIf } from 'class-validator';
 import { IsTimestamp } from '../audit/is-timestamp';
+import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 import { keyPattern } from '../configs/config.rules';
 
 const maxKeys = 1_000;
@@ -28,4 +29,15 @@ export class RestoreDto {
   @IsString({ each: true })
   @Matches(keyPattern, { each: true, message: 'must contain only valid config keys' })
   readonly keys?: readonly string[];
+}
+
+export class RestorationDto extends ProposedChangesDto {
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['database-password'],
+    description:
+      'The secrets that the configs referenced then, and whose value has changed since. Earlier values of secrets ' +
+      'are not stored, so the items do not restore them. Absent if there are none.',
+  })
+  readonly changedSecrets?: readonly string[];
 }

@@ -17,7 +17,9 @@ import type { HistoricalKey, ProjectAtTime } from '../configs/point-in-time/hist
 import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
 import type { PointInTime } from '../configs/point-in-time/point-in-time';
 import { ConsensusService } from '../consensus/consensus.service';
+import { History } from '../consensus/history';
 import type { StateView } from '../consensus/state/state';
+import { findChangedSecrets } from '../secrets/changed-secrets';
 import type { RestoreDto } from './restorations.dto';
 
 const keysPerBatch = 500;
@@ -39,15 +41,28 @@ export class RestorationsService {
     private readonly historicalConfigs: HistoricalConfigs,
     private readonly versions: ConfigVersions,
     private readonly proposals: ProposedChanges,
+    private readonly history: History,
   ) {}
 
-  async propose(projectId: string, { at, keys }: RestoreDto, context: RequestContext): Promise<Proposal> {
+  async propose(
+    projectId: string,
+    { at, keys }: RestoreDto,
+    context: RequestContext,
+  ): Promise<Proposal & { readonly changedSecrets?: readonly string[] }> {
     const pointInTime = await this.pointsInTime.find({ projectId }, at, { pointer: '/at' }, context);
     const project = { projectId, pointInTime };
     const changedKeyBatches = keys
       ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
       : this.#changedKeys(project, context);
-    return this.proposals.propose(this.#generateChanges(project, changedKeyBatches, context), context);
+    const range = { projectId, after: pointInTime.index };
+    const changedSecretsIn = await findChangedSecrets(this.consensus, this.history, range, context.deadline);
+    const names = new Set<string>();
+    const onPastContent = (content: string | null): void => {
+      for (const name of changedSecretsIn(content)) names.add(name);
+    };
+    const changes = this.#generateChanges(project, changedKeyBatches, onPastContent, context);
+    const proposal = await this.proposals.propose(changes, context);
+    return { ...proposal, ...(names.size > 0 && { changedSecrets: [...names].sort() }) };
   }
 
   #requestedKeys(projectId: string, pointInTime: PointInTime, keys: readonly string[]): readonly ChangedKey[] {
@@ -84,6 +99,7 @@ export class RestorationsService {
   async *#generateChanges(
     project: ProjectAtTime,
     changedKeyBatches: Iterable<readonly ChangedKey[]>,
+    onPastContent: (content: string | null) => void,
     context: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
     const { projectId } = project;
@@ -102,6 +118,7 @@ export class RestorationsService {
         for (const { key } of batch) {
           const past = pastConfigsByKey.get(key);
           const content = past && contents(key, past.version)?.content;
+          onPastContent(content ?? null);
           const change = toRestoreChange(this.consensus.state, { projectId, key }, past, content ?? null);
           if (change) yield change;
         }
