@@ -2,6 +2,8 @@ import { beginSession } from '../../apps/server/src/auth/commands/begin-session.
 import { endSession } from '../../apps/server/src/auth/commands/end-session.command';
 import { purgeExpiredSessions } from '../../apps/server/src/auth/commands/purge-expired-sessions.command';
 import { renewSession } from '../../apps/server/src/auth/commands/renew-session.command';
+import { deleteProjectV3 } from '../../apps/server/src/change-requests/commands/delete-project.command';
+import { restoreProjectV2 } from '../../apps/server/src/change-requests/commands/restore-project.command';
 import type { ChangesetItem } from '../../apps/server/src/changesets/changeset.rules';
 import {
   applyChangeset,
@@ -122,6 +124,7 @@ const deletion = (context: GeneratorContext) => ({
 });
 
 const projectRestores: readonly ProposalGenerator[] = [
+  generatorFor(restoreProjectV2, (context) => ({ projectId: context.deletedId('projects') })),
   generatorFor(restoreProject, (context) => ({
     projectId: context.deletedId('projects'),
     ...context.maybe('name', () => text(context.pick, 'project')),
@@ -150,6 +153,7 @@ const projects: readonly ProposalGenerator[] = [
   })),
   generatorFor(hardDeleteProject, deletion),
   generatorFor(deleteProject, deletion),
+  generatorFor(deleteProjectV3, deletion),
   ...projectRestores,
   generatorFor(regenerateApiKey, (context) => ({
     projectId: context.projectId(),

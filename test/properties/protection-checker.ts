@@ -29,7 +29,11 @@ interface ChangeRequest {
   readonly createdBy: string | null;
   readonly tokenId: string | null;
   readonly authors: Set<string | null>;
-  readonly approvals: { readonly by: string | null; readonly approvalScope: string | undefined }[];
+  readonly approvals: {
+    readonly by: string | null;
+    readonly approvalScope: string | undefined;
+    readonly projectIds: readonly string[];
+  }[];
 }
 
 /** The last change of a config, which can be undone only if a change request or an emergency change made it. */
@@ -153,13 +157,29 @@ export class ProtectionChecker {
     if ((publishAt ?? 0) > at || (until ?? Infinity) <= at) return 'it was published outside its schedule';
     if (!this.#hasRolesFor(createdBy, items)) return 'its author no longer has the required roles';
     if (tokenId !== null && !this.#rows.get('tokens')?.has(tokenId)) return 'its API token was revoked';
-    const approvers = new Set(
-      request.approvals
-        .filter((approval) => approval.approvalScope === scope && !request.authors.has(approval.by))
-        .flatMap(({ by }) => (this.#hasRolesFor(by, items) ? [by] : [])),
+    const approvals = request.approvals.filter(
+      (approval) => approval.approvalScope === scope && !request.authors.has(approval.by),
     );
-    const needed = Math.max(...items.map((item) => Number(this.#find('protections', item)?.['approvals'] ?? 0)));
-    return approvers.size >= needed ? 'approved' : `it had only ${approvers.size} of ${needed} approvals`;
+    for (const item of items) {
+      const counts = ({ by, projectIds }: (typeof approvals)[number]): boolean =>
+        projectIds.includes(item.projectId) && this.#changeableProjects(by, items).includes(item.projectId);
+      const { size } = new Set(approvals.filter(counts).map(({ by }) => by));
+      const needed = Number(this.#find('protections', item)?.['approvals'] ?? 0);
+      if (size < needed) return `it had only ${size} of ${needed} approvals`;
+    }
+    return 'approved';
+  }
+
+  /** Returns the projects in which the user could make all of the items' changes. */
+  #changeableProjects(userId: string | null, items: readonly Item[]): readonly string[] {
+    return items
+      .map(({ projectId }) => projectId)
+      .filter((id) =>
+        this.#hasRolesFor(
+          userId,
+          items.filter(({ projectId }) => projectId === id),
+        ),
+      );
   }
 
   #checkExpiry({ payload, at }: Command, protectedChanges: readonly RowChange[]): string {
@@ -221,7 +241,11 @@ export class ProtectionChecker {
     }
     if (!request) return;
     if (type === 'request.approve')
-      request.approvals.push({ by: actor, approvalScope: this.#scopeByHash.get(String(payload['hash'])) });
+      request.approvals.push({
+        by: actor,
+        approvalScope: this.#scopeByHash.get(String(payload['hash'])),
+        projectIds: this.#changeableProjects(actor, request.items),
+      });
     if (type === 'request.reject') request.isRejected = true;
     if (type === 'changeset.apply') request.stage = payload['ends'] === undefined ? 'published' : 'ended';
   }

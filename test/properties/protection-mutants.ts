@@ -36,8 +36,8 @@ const mutants: readonly Mutant[] = [
   {
     name: 'counts an approver who has lost the role',
     file: changeRequestRules,
-    find: '!authors.has(actorId) && hasRequiredRoles(state, { actorId }, requiredRoles)',
-    replace: '!authors.has(actorId)',
+    find: 'return hasRequiredRoles(state, { actorId }, scope ? [requiredRole] : requiredRoles);',
+    replace: 'return true;',
   },
   {
     name: 'publishes for an author who has lost the role',

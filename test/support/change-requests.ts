@@ -17,10 +17,10 @@ export class ChangeRequests extends Changesets {
     return this.world.as(session, 'get', `/v1/requests/${id}`);
   }
 
-  /** Approves, rejects, publishes or updates a change request, using its current hash. */
+  /** Approves, rejects, publishes, updates or reopens a change request, using its current hash. */
   async decide(
     id: string,
-    decision: 'approve' | 'reject' | 'publish' | 'update',
+    decision: 'approve' | 'reject' | 'publish' | 'update' | 'reopen',
     session: Pick<Session, 'accessToken'>,
     overrides: object = {},
   ): Promise<Response> {

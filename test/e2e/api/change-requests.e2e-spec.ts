@@ -136,7 +136,11 @@ describe('a protected project', () => {
       'The author no longer has the roles to make this change.',
       [{ id: world.admin.userId }],
     ];
-    expect((await requests.get(id)).body).toMatchObject({ problem, approvals, actions: ['reject', 'withdraw'] });
+    expect((await requests.get(id)).body).toMatchObject({
+      problem,
+      approvals,
+      actions: ['reject', 'withdraw', 'reopen'],
+    });
     expect(expectProblem(await requests.decide(id, 'publish', world.admin), 409, 'request-not-ready').detail).toBe(
       problem,
     );

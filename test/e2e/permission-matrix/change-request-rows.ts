@@ -60,6 +60,14 @@ async function aTemporaryChange(fixture: MatrixFixture): Promise<Call> {
   return { parameters: { requestId: body.id } };
 }
 
+async function aRequestOfDeletedUser(fixture: MatrixFixture): Promise<Call> {
+  const { world, project } = fixture;
+  const author = await world.aMember(project, 'editor');
+  const call = await aRequest(fixture, author);
+  await world.asAdmin('delete', `/v1/users/${author.userId}`).expect(204);
+  return call;
+}
+
 const aRequestToReview = async (fixture: MatrixFixture): Promise<Call> => aRequest(fixture, await anAuthor(fixture));
 
 async function anApprovedRequest(fixture: MatrixFixture): Promise<Call> {
@@ -103,6 +111,7 @@ export const changeRequestRowsForApiTokens: Readonly<Record<string, Row>> = {
   updateRequest: row(may.authorOfRequest, (fixture) => aRequest(fixture)),
   withdrawRequest: row(may.adminsOfRequest, async (fixture) => ({ ...(await aRequestToReview(fixture)), body: {} })),
   expireRequest: row(may.editorsOfRequest, aTemporaryChange),
+  reopenRequest: row(may.editorsOfRequest, aRequestOfDeletedUser),
   publishRequest: row(may.adminsOfRequest, anApprovedRequest),
 };
 

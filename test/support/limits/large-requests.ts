@@ -99,6 +99,7 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   expireRequest: () => [{ body: '{}' }],
   confirmEmergency: () => [{ body: '{}' }],
   updateRequest: withHash,
+  reopenRequest: withHash,
   publishRequest: withHash,
   createChangeset: (state) => [
     { body: `{"title":"Valid","dryRun":true,${buildCreateItems(state, state.schemaId)}}` },

@@ -1,3 +1,4 @@
+import { findAuthorProblem } from '../changesets/publication.rules';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import { authorsOf, hasRequiredRoles, requiredRolesOf, changeRequestsOf } from './core/change-request.rules';
 import type { Caller } from '../common/caller';
@@ -25,6 +26,11 @@ export function mayWithdraw(state: StateView, caller: Caller, changeRequest: Cha
   );
   return hasRequiredRoles(state, caller, adminRoles);
 }
+
+/** A change request is published with its author's roles, so one whose author lacks them needs a new author. */
+export const mayReopen = (state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean =>
+  findAuthorProblem(state, changeRequest) !== undefined &&
+  hasRequiredRoles(state, caller, requiredRolesOf(state, changeRequest));
 
 export function requireMayEdit(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
   requireAuthor(changeRequest, caller);

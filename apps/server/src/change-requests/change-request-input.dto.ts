@@ -223,6 +223,12 @@ export class ListRequestsQuery extends PageQuery {
   @IsIn(['active'])
   readonly only?: 'active';
 
+  @ApiPropertyOptional({ description: 'Only return active change requests that the user with this ID opened.' })
+  @IsOptional()
+  @IsString()
+  @MaxLength(200)
+  readonly createdBy?: string;
+
   @ApiPropertyOptional({ description: 'Only return active change requests that change this config of `projectId`.' })
   @IsOptional()
   @IsString()

@@ -90,10 +90,13 @@ export class ChangeRequestList {
     const visibleProjects = projectsVisibleTo(state, context);
     const projectFilter = projectId === undefined ? visibleProjects : new Set([projectId]);
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
-    const active = await this.#findActive(projectFilter, before, requestedState);
+    const active = (await this.#findActive(projectFilter, before, requestedState)).filter(
+      ({ createdBy }) => query.createdBy === undefined || createdBy === query.createdBy,
+    );
     const includesClosed =
       !waitingFor &&
       !query.only &&
+      query.createdBy === undefined &&
       query.key === undefined &&
       (requestedState === undefined || closedStates.has(requestedState));
     const matches = await this.history.at(appliedIndex, context.deadline, async (transaction) => {

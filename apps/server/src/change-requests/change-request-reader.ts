@@ -22,6 +22,7 @@ import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import type { SkippedConfigDto } from '../environments/promotions.dto';
+import { projects } from '../projects/projects.table';
 import { actorName } from '../roles/actor-name.rules';
 import { namedSchema } from '../schemas/named-schema';
 import type { NamedSchemaDto } from '../schemas/named-schema';
@@ -101,7 +102,9 @@ export class ChangeRequestReader {
     const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
     if (projectIds.length === 0) return reject('request-not-found');
     const pending = active?.state === 'published' ? undefined : active;
-    const visibleItems = stored.items.filter(isVisible);
+    const visibleItems = stored.items.filter(
+      (item) => isVisible(item) && (!active || state.of(projects).get(item.projectId)),
+    );
     const reasons = pending ? await this.contents.findOutdated(pending, visibleItems, context.deadline) : [];
     const items = await this.#toItemViews(stored, visibleItems, pending, reasons, context);
     const now = new Date(this.consensus.now).toISOString();

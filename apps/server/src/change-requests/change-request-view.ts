@@ -3,11 +3,12 @@ import type { VisibleProjects } from '../changesets/visible-projects';
 import type { Caller } from '../common/caller';
 import { inCurrentWording } from '../common/problems/released-messages';
 import type { StateView } from '../consensus/state/state';
+import { projects } from '../projects/projects.table';
 import { actorName } from '../roles/actor-name.rules';
 import { roleIn } from '../roles/role.rules';
 import { requireActor } from '../users/users.permissions';
-import { mayEdit, mayWithdraw } from './author-access.rules';
-import type { PublicChangeRequestState } from './change-request.dto';
+import { mayEdit, mayReopen, mayWithdraw } from './author-access.rules';
+import type { ProjectApprovalsDto, PublicChangeRequestState } from './change-request.dto';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
   approversOf,
@@ -16,7 +17,11 @@ import {
   hasRequiredRoles,
   requiredRolesOf,
   joinIds,
-  validApproversOf,
+  hasApproved,
+  hasLostProject,
+  missingApprovalsOf,
+  projectApprovalsOf,
+  reviewableProjectsOf,
 } from './core/change-request.rules';
 import type { ClosedRequestEntity } from './core/closed-request.entity';
 import { configsOwnedBy } from './core/temporary-values.rules';
@@ -28,7 +33,16 @@ interface Person {
 }
 
 /** `update` rebases the change request, and `seen` acknowledges an emergency change. */
-export type ChangeRequestAction = 'approve' | 'reject' | 'edit' | 'withdraw' | 'update' | 'publish' | 'seen' | 'expire';
+export type ChangeRequestAction =
+  | 'approve'
+  | 'reject'
+  | 'edit'
+  | 'withdraw'
+  | 'update'
+  | 'publish'
+  | 'seen'
+  | 'expire'
+  | 'reopen';
 
 /** A change request as returned in API lists. */
 export interface ChangeRequestView {
@@ -42,6 +56,7 @@ export interface ChangeRequestView {
   readonly authors: readonly Person[];
   readonly approvals: readonly Person[];
   readonly approvalsNeeded: number;
+  readonly projectApprovals: readonly ProjectApprovalsDto[];
   readonly publishAt: string | null;
   /** When a temporary change expires. */
   readonly until: string | null;
@@ -101,12 +116,17 @@ export function toClosedView(
     state: closedState,
     isLive: false,
     approvalsNeeded: 0,
+    projectApprovals: [],
     problem,
     isBehind: false,
     isSeen: true,
     actions: [],
   };
-  return { ...commonFields(state, caller, changeRequest, projectIds), ...closedFields };
+  const existingIds = projectIds.filter((projectId) => state.of(projects).get(projectId));
+  return {
+    ...commonFields(state, caller, changeRequest, existingIds.length > 0 ? existingIds : projectIds),
+    ...closedFields,
+  };
 }
 
 export interface ViewContext {
@@ -127,17 +147,27 @@ export function toActiveView(
   const projectIds = requiredRoles.flatMap(({ projectId }) =>
     (visibleProjects?.has(projectId) ?? true) ? projectId : [],
   );
-  const requiredApprovals = approvalsNeeded(state, requiredRoles);
+  const byProject = projectApprovalsOf(state, changeRequest);
   // Approvers who have lost their role do not count.
-  const approvers = validApproversOf(state, changeRequest);
-  const isApproved = changeRequest.state === 'open' && approvers.length >= requiredApprovals;
+  const approvers = approversOf(changeRequest).filter((id) => byProject.some((entry) => entry.approvers.includes(id)));
+  const missingApprovals = Math.max(...byProject.map(missingApprovalsOf));
+  const isApproved = changeRequest.state === 'open' && missingApprovals === 0;
   const isBehind = outdatedReason !== undefined;
-  const blocker = findBlocker(state, changeRequest, { now, outdatedReason }, requiredApprovals - approvers.length);
+  const blocker = findBlocker(state, changeRequest, { now, outdatedReason }, missingApprovals);
   const status = {
     state: isApproved ? ('approved' as const) : changeRequest.state,
     isLive: false,
     problem: blocker && inCurrentWording(blocker),
-    approvalsNeeded: requiredApprovals,
+    // Released clients subtract the approvals from this number to tell whether any are missing.
+    approvalsNeeded: missingApprovals > 0 ? approvers.length + missingApprovals : approvalsNeeded(state, requiredRoles),
+    projectApprovals: byProject
+      .filter(({ projectId }) => projectIds.includes(projectId))
+      .map((entry) => ({
+        projectId: entry.projectId,
+        needed: entry.needed,
+        missing: missingApprovalsOf(entry),
+        approvals: entry.approvers.map((id) => ({ id, name: actorName(state, caller, id, projectIds) })),
+      })),
     ...temporaryStatus(state, changeRequest, projectIds.length === requiredRoles.length),
   };
   const actions = availableActions(state, caller, changeRequest, {
@@ -181,6 +211,7 @@ function findBlocker(
   const { state, problem, publishAt, until } = changeRequest;
   if (state === 'published') return null;
   if (state === 'rejected') return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
+  if (hasLostProject(changeRequest)) return problem;
   const authorProblem = findAuthorProblem(stateView, changeRequest);
   if (authorProblem !== undefined) return authorProblem;
   if (outdatedReason !== undefined) return outdatedReason;
@@ -205,14 +236,17 @@ function availableActions(
   if (changeRequest.state === 'published')
     return changeRequest.emergency !== null && hasRoles && !isAuthor && !token ? ['seen'] : [];
   const isEditable = mayEdit(state, caller, changeRequest);
-  const mayReview = hasRoles && !isAuthor && !token && changeRequest.state !== 'rejected' && !isBehind;
+  const reviewable = reviewableProjectsOf(state, caller, requiredRoles);
+  const mayReject = reviewable.length > 0 && !token && changeRequest.state !== 'rejected';
+  const mayApprove = mayReject && !isAuthor && !isBehind && !hasLostProject(changeRequest);
   const actions: readonly (readonly [ChangeRequestAction, boolean])[] = [
-    ['approve', mayReview && !approversOf(changeRequest).includes(actorId)],
-    ['reject', hasRoles && !token && changeRequest.state !== 'rejected'],
+    ['approve', mayApprove && !hasApproved(projectApprovalsOf(state, changeRequest), actorId, reviewable)],
+    ['reject', mayReject],
     ['edit', isEditable],
     ['update', isEditable && isBehind],
     ['withdraw', mayWithdraw(state, caller, changeRequest)],
     ['publish', hasRoles && isReady],
+    ['reopen', mayReopen(state, caller, changeRequest)],
   ];
   return actions.flatMap(([action, isPossible]) => (isPossible ? action : []));
 }

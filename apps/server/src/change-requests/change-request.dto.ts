@@ -35,6 +35,20 @@ export class PersonDto {
   readonly name: string | null;
 }
 
+export class ProjectApprovalsDto {
+  @ApiProperty(projectIdExample)
+  readonly projectId: string;
+
+  @ApiProperty({ type: 'integer', example: 2, description: 'The number of approvals that the project requires.' })
+  readonly needed: number;
+
+  @ApiProperty({ type: 'integer', example: 1, description: 'The number of approvals that the project still lacks.' })
+  readonly missing: number;
+
+  @ApiProperty({ type: [PersonDto], description: 'The users whose approval counts for the project.' })
+  readonly approvals: readonly PersonDto[];
+}
+
 export class RequestDto {
   @ApiProperty({
     example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2',
@@ -76,8 +90,18 @@ export class RequestDto {
   @ApiProperty({ type: [PersonDto], description: 'The users who have approved the current version.' })
   readonly approvals: readonly PersonDto[];
 
-  @ApiProperty({ type: 'integer', example: 1, description: 'The number of approvals required.' })
+  @ApiProperty({
+    type: 'integer',
+    example: 1,
+    description: 'The number of approvals required. It grows if approvals count for only some of the projects.',
+  })
   readonly approvalsNeeded: number;
+
+  @ApiProperty({
+    type: [ProjectApprovalsDto],
+    description: 'The approvals of each affected project that you can access. Empty once the change request is closed.',
+  })
+  readonly projectApprovals: readonly ProjectApprovalsDto[];
 
   @ApiProperty({ ...timestampProperty, nullable: true })
   readonly publishAt: string | null;
@@ -135,7 +159,7 @@ export class RequestDto {
 
   @ApiProperty({
     type: [String],
-    enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen', 'expire'],
+    enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen', 'expire', 'reopen'],
     description: 'The actions currently available to you.',
   })
   readonly actions: readonly string[];

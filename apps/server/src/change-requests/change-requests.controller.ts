@@ -170,8 +170,8 @@ export class ChangeRequestsController {
     operationId: 'approveRequest',
     summary: 'Approve a change request',
     description:
-      'Approves the version identified by `hash`. Requires the same roles as making the changes directly. Authors ' +
-      'cannot approve their own change request.',
+      'Approves the version identified by `hash`. The approval counts for each project in which you could make the ' +
+      'changes directly, for as long as you can. Authors cannot approve their own change request.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
   approve(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
@@ -185,8 +185,8 @@ export class ChangeRequestsController {
     operationId: 'rejectRequest',
     summary: 'Reject a change request',
     description:
-      'The author sees the note and can edit the change request to reopen it. Requires the same roles as making ' +
-      'the changes directly.',
+      'The author sees the note and can edit the change request to reopen it. Requires the same role as ' +
+      'approving it.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: changeRequestProblems })
   reject(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
@@ -231,6 +231,23 @@ export class ChangeRequestsController {
   })
   update(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
     return this.changeRequests.rebase(id, dto, context);
+  }
+
+  @Post(':requestId/reopen')
+  @HttpCode(200)
+  @AllowApiTokens()
+  @Executes(openChangeRequest)
+  @ApiOperation({
+    operationId: 'reopenRequest',
+    summary: 'Reopen a change request as your own',
+    description:
+      'Takes over a change request whose author was deleted or suspended, or has lost a role. Withdraws it and ' +
+      'returns a new one with the same changes and times, which needs new approvals. A scheduled time that has ' +
+      'passed is dropped. Requires the same roles as making the changes directly.',
+  })
+  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...changeRequestProblems, ...writeProblems] })
+  reopen(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
+    return this.changeRequests.reopen(id, dto, context);
   }
 
   @Post(':requestId/publish')

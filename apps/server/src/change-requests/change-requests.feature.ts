@@ -2,10 +2,12 @@ import type { Feature } from '../consensus/command.registry';
 import { changeRequestItems } from './change-request-items.table';
 import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
 import { approveChangeRequest } from './commands/approve-change-request.command';
+import { deleteProjectV3 } from './commands/delete-project.command';
 import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
 import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
 import { rejectChangeRequest } from './commands/reject-change-request.command';
 import { removeProtection } from './commands/remove-protection.command';
+import { restoreProjectV2 } from './commands/restore-project.command';
 import { setProtection } from './commands/set-protection.command';
 import { stopChangeRequest } from './commands/stop-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
@@ -25,6 +27,8 @@ export const changeRequestsFeature: Feature = {
     acknowledgeEmergency,
     setProtection,
     removeProtection,
+    deleteProjectV3,
+    restoreProjectV2,
   ],
   subjects: { request: (state, id) => state.of(changeRequests).get(id)?.title },
   tags: { Requests: 'Change requests: changes that need approval, are scheduled, or are temporary.' },

@@ -13,8 +13,9 @@ import type { CommandDefinition } from '../consensus/command';
 import { ConsensusService } from '../consensus/consensus.service';
 import { PromotionsService } from '../environments/promotions.service';
 import { validateAndPropose } from '../schemas/validate-and-propose';
-import { requireMayEdit, requireTokenMayReplace, requireTokenMayWithdraw } from './author-access.rules';
+import { mayReopen, requireMayEdit, requireTokenMayReplace, requireTokenMayWithdraw } from './author-access.rules';
 import { baseVersionField, ChangeRequestContents } from './change-request-contents';
+import type { ChangeRequestContent } from './change-request-contents';
 import type { CreateRequestDto, DecideRequestDto } from './change-request-input.dto';
 import { ChangeRequestPublisher } from './change-request-publisher';
 import { ChangeRequestReader } from './change-request-reader';
@@ -23,13 +24,23 @@ import { ChangeRequestRebaser } from './change-request-rebaser';
 import { approveChangeRequest } from './commands/approve-change-request.command';
 import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
 import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
+import { stopChangeRequest } from './commands/stop-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
-import { approvalsNeeded, requiredRolesOf, requireChangeRequest, isDueOnApproval } from './core/change-request.rules';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import {
+  approvalsNeeded,
+  authorsOf,
+  requireRoles,
+  requiredRolesOf,
+  requireChangeRequest,
+  isDueOnApproval,
+} from './core/change-request.rules';
 import { changeRequests } from './core/change-request.table';
 import { parseMetadata, parsePromotion } from './parse-change-request';
 import type { ChangeRequestMetadata } from './parse-change-request';
 import { precheckAccess } from './precheck-access';
 import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
+import { requireUnchangedHash } from './write-change-request.rules';
 
 const maxEdits = 100;
 
@@ -131,25 +142,70 @@ export class ChangeRequestsService {
       const changeRequest = requireChangeRequest(this.consensus.state, context, id);
       requireMayEdit(this.consensus.state, context, changeRequest);
       if (changeRequest.hash !== dto.hash) reject('request-changed');
-      const { title, until, timeZone, source, authors, reverts, publishOnApproval } = changeRequest;
-      // If the scheduled time has passed, drop it: the change must then be published manually.
-      const isLate =
-        changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
-      const publishAt = isLate ? null : changeRequest.publishAt;
-      const { note, items } = await this.contents.read(changeRequest, context.deadline);
-      const isBehind = (await this.contents.findOutdated(changeRequest, items, context.deadline)).some(Boolean);
+      const content = await this.contents.read(changeRequest, context.deadline);
+      const reasons = await this.contents.findOutdated(changeRequest, content.items, context.deadline);
       // Nothing to rebase, so keep the approvals.
-      if (!isBehind) return this.reader.get(id, context);
+      if (!reasons.some(Boolean)) return this.reader.get(id, context);
       await this.#enforceEditLimit(id, context);
-      const origin = { source, authors: authors === '' ? [] : authors.split(',') };
-      const metadata = { requestId: id, title, note, publishAt, until, timeZone, ...origin };
-      const options = { ...(reverts && { reverts }), ...(publishOnApproval && !isLate && { publishOnApproval }) };
-      const rebased = reverts
-        ? await this.#replan(reverts, items, context)
-        : await this.rebaser.rebase(changeRequest, items, context);
-      await this.#propose(editChangeRequest, { ...metadata, ...options }, rebased, context);
+      const { metadata, items } = await this.#toRebased(changeRequest, content, context);
+      await this.#propose(editChangeRequest, { requestId: id, ...metadata }, items, context);
     }
     return this.reader.get(id, context);
+  }
+
+  /** Replaces a change request that its author can no longer publish by a copy of the caller's, without approvals. */
+  async reopen(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+    this.consensus.requireSupported(openChangeRequest);
+    const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
+    if (repeated) return this.reader.get(repeated.result.id, context);
+    const { state } = this.consensus;
+    const original = requireChangeRequest(state, context, id);
+    requireRoles(state, context, requiredRolesOf(state, original));
+    requireUnchangedHash(original, dto.hash);
+    if (!mayReopen(state, context, original))
+      reject('request-not-ready', 'Its author can still publish this change request, so it cannot be reopened.');
+    const content = await this.contents.read(original, context.deadline);
+    const { metadata, items } = await this.#toRebased(original, content, context);
+    // The earlier authors stay co-authors, so that they cannot approve their own change if they return.
+    const copy = { requestId: randomUUID(), ...metadata, source: null, authors: [...authorsOf(original)] };
+    const { result } = await this.#propose(openChangeRequest, copy, items, context);
+    const problem = `Reopened as the change request ${result.id}.`;
+    try {
+      await this.consensus.executeAsSystem(stopChangeRequest, {
+        requestId: id,
+        hash: dto.hash,
+        as: 'withdrawn',
+        problem,
+      });
+    } catch (error) {
+      // Another user has reopened or withdrawn it in the meantime.
+      if (error instanceof Rejected && error.code.startsWith('request-'))
+        await this.#withdrawOwn(result.id, error, context);
+      throw error;
+    }
+    // A change that has missed its time must be published by hand.
+    if (original.publishAt === null) await this.#publishIfReady(result.id, deriveContext(context, 'publish'));
+    return this.reader.get(result.id, context);
+  }
+
+  async #toRebased(
+    changeRequest: ChangeRequestEntity,
+    { note, items }: ChangeRequestContent,
+    context: RequestContext,
+  ): Promise<{ readonly metadata: ChangeRequestMetadata; readonly items: readonly ChangeInput[] }> {
+    const { title, until, timeZone, source, authors, reverts, publishOnApproval } = changeRequest;
+    // If the scheduled time has passed, drop it: the change must then be published manually.
+    const isLate =
+      changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
+    const publishAt = isLate ? null : changeRequest.publishAt;
+    const origin = { source, authors: authors === '' ? [] : authors.split(',') };
+    const options = { ...(reverts && { reverts }), ...(publishOnApproval && !isLate && { publishOnApproval }) };
+    return {
+      metadata: { title, note, publishAt, until, timeZone, ...origin, ...options },
+      items: reverts
+        ? await this.#replan(reverts, items, context)
+        : await this.rebaser.rebase(changeRequest, items, context),
+    };
   }
 
   /** Plans an undo again, for the same configs. */
@@ -259,14 +315,14 @@ export class ChangeRequestsService {
       await this.publisher.publish(id, changeRequest.hash, context);
     } catch (error) {
       // The caller expected it to be published immediately, so do not leave it open.
-      if (error instanceof Rejected)
-        await this.consensus.execute(
-          withdrawChangeRequest,
-          { requestId: id, note: error.message },
-          deriveContext(context, 'back'),
-        );
+      if (error instanceof Rejected) await this.#withdrawOwn(id, error, context);
       throw error;
     }
+  }
+
+  /** Withdraws a change request that this HTTP request has just opened. */
+  async #withdrawOwn(requestId: string, { message: note }: Rejected, context: RequestContext): Promise<void> {
+    await this.consensus.execute(withdrawChangeRequest, { requestId, note }, deriveContext(context, 'back'));
   }
 }
 

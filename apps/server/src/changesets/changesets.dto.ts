@@ -305,6 +305,27 @@ export class ChangesetWithChangesDto extends AppliedChangesetDto {
   readonly items: readonly ChangedItemDto[];
 }
 
+export class PartlyUndoneDto {
+  @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' })
+  readonly changesetId: string;
+
+  @ApiProperty({ example: 'Move the database' })
+  readonly title: string;
+
+  @ApiProperty({
+    type: 'integer',
+    example: 1,
+    description: 'The number of configs that keep their part of the change.',
+  })
+  readonly remainingConfigs: number;
+
+  @ApiProperty({
+    example: 'This undoes only part of the approved change "Move the database".',
+    description: 'The warning to show.',
+  })
+  readonly message: string;
+}
+
 export class AffectedRequestDto {
   @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' })
   readonly id: string;
@@ -378,6 +399,12 @@ export class DryRunItemDto {
     description: 'Open or scheduled change requests that touch a value which this item changes. At most 20.',
   })
   readonly affectedRequests?: readonly AffectedRequestDto[];
+
+  @ApiPropertyOptional({
+    type: PartlyUndoneDto,
+    description: 'Present if the items undo only part of an approved changeset, which needs no approval.',
+  })
+  readonly partlyUndoes?: PartlyUndoneDto;
 
   @ApiProperty({
     type: [InputErrorDto],

@@ -7,6 +7,7 @@ import { ChangesetsController } from './changesets.controller';
 import { ChangesetsService } from './changesets.service';
 import { ContentWorker } from './content-worker';
 import { ItemValidator } from './item-validator';
+import { PartialUndos } from './partial-undos';
 import { PendingChanges } from './pending-changes';
 import { ProposedChanges } from './proposed-changes';
 import { UndoPlans } from './undo-plans';
@@ -22,6 +23,7 @@ import { UndoPlans } from './undo-plans';
     ProposedChanges,
     ContentWorker,
     ItemValidator,
+    PartialUndos,
     PendingChanges,
     UndoPlans,
   ],

@@ -15,6 +15,7 @@ import { projectsOf } from './changeset.rules';
 import type { CreateChangesetDto, ListChangesetsQuery, RevertChangesetDto } from './changesets.dto';
 import { applyChangeset } from './commands/apply-changeset.command';
 import type { DryRunItem } from './dry-run-item';
+import { PartialUndos } from './partial-undos';
 import { UndoPlans } from './undo-plans';
 
 /** The result of a dry run. It has no ID or index because nothing was written. */
@@ -30,6 +31,7 @@ export class ChangesetsService {
     private readonly writer: ChangesetWriter,
     private readonly history: ChangesetHistory,
     private readonly undoPlans: UndoPlans,
+    private readonly partialUndos: PartialUndos,
   ) {}
 
   list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
@@ -91,7 +93,8 @@ export class ChangesetsService {
     if (input.emergency && !this.consensus.findStoredOutcome(context))
       for (const projectId of projectsOf(input.items)) enforceEmergencyLimit(this.consensus.state, context, projectId);
     if (dryRun) {
-      const items = await this.writer.dryRun(input, context);
+      const results = await this.writer.dryRun(input, context);
+      const items = input.emergency ? results : await this.partialUndos.addWarnings(results, context);
       const valid = items.every(({ errors }) => errors.length === 0);
       const createdAt = new Date(this.consensus.now).toISOString();
       return withAuthor(this.consensus.state, context, { valid, ...metadata, createdAt, items });

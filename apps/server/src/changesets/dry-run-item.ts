@@ -6,7 +6,7 @@ import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
 import type { ChangeInput } from './change-input';
 import type { AppliedItem } from './changeset-payload';
-import type { AffectedRequestDto } from './changesets.dto';
+import type { AffectedRequestDto, PartlyUndoneDto } from './changesets.dto';
 
 export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly version: number | null;
@@ -17,6 +17,7 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly changes: JsonText;
   readonly errors: readonly InputError[];
   readonly affectedRequests?: readonly AffectedRequestDto[];
+  readonly partlyUndoes?: PartlyUndoneDto;
 }
 
 export interface SimulatedItem {

@@ -11,6 +11,7 @@ import { changesetLimits } from './changeset-size';
 import { ChangesetWriter } from './changeset-writer';
 import { applyChangeset } from './commands/apply-changeset.command';
 import type { DryRunItem } from './dry-run-item';
+import { PartialUndos } from './partial-undos';
 import type { ChangeInputs } from './series-batches';
 
 /** A set of changes that has not been applied. */
@@ -28,6 +29,7 @@ export class ProposedChanges {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly writer: ChangesetWriter,
+    private readonly partialUndos: PartialUndos,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -52,6 +54,6 @@ export class ProposedChanges {
       items.push(item);
       preview.push(result.item);
     }
-    return { items, preview, hasMore: false };
+    return { items, preview: await this.partialUndos.addWarnings(preview, context), hasMore: false };
   }
 }

@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
 import type { ChangeRequestEntity } from '../change-requests/core/change-request.entity';
 import {
-  approvalsNeeded,
+  approvalShortfallOf,
   closeChangeRequest,
+  deletedProjectProblem,
+  hasLostProject,
   hasRequiredRoles,
   recordEvent,
   requiredRolesOf,
   requireChangeRequest,
-  validApproversOf,
   setTimer,
 } from '../change-requests/core/change-request.rules';
 import { changeRequests, temporaryChanges } from '../change-requests/core/change-request.table';
@@ -119,6 +120,7 @@ function requirePublishable(
   const { publishAt, until, publishOnApproval } = changeRequest;
   if (changeRequest.state === 'published') reject('request-closed', 'It is published already.');
   if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
+  if (hasLostProject(changeRequest)) reject('request-not-ready', deletedProjectProblem);
   if (
     hashChangeRequest({ title, note, publishAt, until, items, reverts: undo?.index, publishOnApproval }) !==
     changeRequest.hash
@@ -152,11 +154,10 @@ export function findAuthorProblem(state: StateView, changeRequest: ChangeRequest
 
 /** Checks the roles again at publish time, because the author or an approver may have lost a role in the meantime. */
 function requireAuthorAndApprovals(state: StateView, changeRequest: ChangeRequestEntity): void {
-  const requiredRoles = requiredRolesOf(state, changeRequest);
   const problem = findAuthorProblem(state, changeRequest);
   if (problem !== undefined) reject('request-not-ready', problem);
-  const [needed, received] = [approvalsNeeded(state, requiredRoles), validApproversOf(state, changeRequest).length];
-  if (received < needed) reject('approval-required', `It has ${received} of ${needed} approvals.`);
+  const shortfall = approvalShortfallOf(state, changeRequest);
+  if (shortfall) reject('approval-required', `It has ${shortfall.approvers.length} of ${shortfall.needed} approvals.`);
 }
 
 function requireNoTemporaryChange(state: StateView, { projectId, key }: ChangesetItem): void {

@@ -1,5 +1,7 @@
 import { Controller, Delete, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiQuery, ApiTags } from '@nestjs/swagger';
+import { deleteProjectV3 } from '../change-requests/commands/delete-project.command';
+import { restoreProjectV2 } from '../change-requests/commands/restore-project.command';
 import { WithEtag } from '../common/http/response.interceptor';
 import { Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
@@ -7,8 +9,6 @@ import { ApiDeletionPreview } from '../common/http/deletion-preview';
 import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
 import { Executes, AllowApiTokens } from '../consensus/access.decorators';
-import { deleteProject } from '../projects/commands/delete-project.command';
-import { restoreProject } from '../projects/commands/restore-project.command';
 import { projectEtag } from '../projects/project.rules';
 import { DeleteProjectQuery, ProjectDto, RestoreProjectDto } from '../projects/projects.dto';
 import { ProjectsService } from '../projects/projects.service';
@@ -26,7 +26,7 @@ export class ProjectDeletionsController {
 
   @Delete()
   @HttpCode(204)
-  @Executes(deleteProject)
+  @Executes(deleteProjectV3)
   @ApiOperation({
     operationId: 'deleteProject',
     summary: 'Delete a project',
@@ -34,7 +34,8 @@ export class ProjectDeletionsController {
       'A project that has environments can only be deleted with `include=environments`. Its configs, roles, ' +
       'webhooks, API tokens and API keys stop working immediately and can be restored within 24 hours. Audit ' +
       'records and revisions are kept. Available to system administrators. An environment can also be deleted by ' +
-      'admins of its base project.',
+      'admins of its base project. Temporary changes still expire in their other projects, and unpublished change ' +
+      'requests that also affect other projects fail.',
   })
   @ApiDeletionPreview()
   @ApiQuery({
@@ -52,12 +53,14 @@ export class ProjectDeletionsController {
     @Query() { dryRun, include }: DeleteProjectQuery,
     @Ctx() context: RequestContext,
   ) {
-    return dryRun ? this.previews.previewProject(projectId) : this.projects.delete(projectId, context, include);
+    return dryRun
+      ? this.previews.previewProject(projectId)
+      : this.projects.delete(projectId, context, include, deleteProjectV3);
   }
 
   @Post('restore')
   @HttpCode(200)
-  @Executes(restoreProject)
+  @Executes(restoreProjectV2)
   @WithEtag(projectEtag)
   @ApiOperation({
     operationId: 'restoreProject',
@@ -77,6 +80,6 @@ export class ProjectDeletionsController {
     @OptionalBody(RestoreProjectDto) { name }: { readonly name?: string },
     @Ctx() context: RequestContext,
   ) {
-    return this.projects.restore(projectId, name, context);
+    return this.projects.restore(projectId, name, context, restoreProjectV2);
   }
 }

@@ -133,18 +133,29 @@ export class ProjectsService {
     return toProjectView(this.consensus.state, context, result);
   }
 
-  async delete(projectId: string, context: RequestContext, include?: 'environments'): Promise<void> {
+  /** Newer versions of `command` also update change requests, so a higher layer defines them. */
+  async delete(
+    projectId: string,
+    context: RequestContext,
+    include?: 'environments',
+    command = deleteProject,
+  ): Promise<void> {
     const payload = {
       projectId,
       ifMatch: ifMatchOf(context, this.#etag(projectId, context)),
       ...(include === undefined && { refusesEnvironments: true }),
     };
-    await this.#withEtagInRejection(projectId, context, this.consensus.execute(deleteProject, payload, context));
+    await this.#withEtagInRejection(projectId, context, this.consensus.execute(command, payload, context));
   }
 
-  async restore(projectId: string, name: string | undefined, context: RequestContext): Promise<ProjectView> {
+  async restore(
+    projectId: string,
+    name: string | undefined,
+    context: RequestContext,
+    command = restoreProject,
+  ): Promise<ProjectView> {
     const payload = { projectId, ...(name !== undefined && { name: name.trim() }) };
-    const { result } = await this.consensus.execute(restoreProject, payload, context);
+    const { result } = await this.consensus.execute(command, payload, context);
     return toProjectView(this.consensus.state, context, result);
   }
 

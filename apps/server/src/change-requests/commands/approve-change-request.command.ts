@@ -6,7 +6,11 @@ import {
   authorsOf,
   recordEvent,
   requiredRolesOf,
-  requireRoles,
+  requireReviewer,
+  approvalsByProject,
+  approvalScopesOf,
+  hasApproved,
+  projectApprovalsOf,
   requireChangeRequest,
   joinIds,
   isDueOnApproval,
@@ -23,7 +27,7 @@ export interface ReviewChangeRequest {
   readonly note: string | null;
 }
 
-/** Any user with the roles to make the change can approve it, except its authors. API tokens cannot. */
+/** Approves the changes in the projects where the user could make them. Authors and API tokens cannot approve. */
 export const approveChangeRequest = defineCommand<ReviewChangeRequest, ChangeRequestResult>({
   type: 'request.approve',
   version: 1,
@@ -37,12 +41,15 @@ export const approveChangeRequest = defineCommand<ReviewChangeRequest, ChangeReq
     if (actorId === null || authorsOf(changeRequest).has(actorId))
       reject('forbidden', 'Nobody approves their own request, administrators neither.');
     const requiredRoles = requiredRolesOf(state, changeRequest);
-    requireRoles(state, context, requiredRoles);
-    const approvers = approversOf(changeRequest);
-    // Approving twice has no further effect.
-    if (approvers.includes(actorId)) return resultOf(state, changeRequest);
-    const approvals = joinIds([...approvers, actorId]);
-    const approved = state.of(changeRequests).put({ ...changeRequest, approvals, modIndex });
+    const projectIds = requireReviewer(state, context, requiredRoles);
+    // Approving the same projects twice has no further effect.
+    if (hasApproved(projectApprovalsOf(state, changeRequest), actorId, projectIds))
+      return resultOf(state, changeRequest);
+    const approvals = joinIds([...approversOf(changeRequest), actorId]);
+    const scopes = state.clusterVersion >= approvalsByProject.since && {
+      approvalScopes: JSON.stringify({ ...approvalScopesOf(changeRequest), [actorId]: projectIds }),
+    };
+    const approved = state.of(changeRequests).put({ ...changeRequest, approvals, ...scopes, modIndex });
     recordEvent(state, approved, requiredRoles, { type: 'approved', note }, context);
     // The leader publishes it even if the approver's node stops before doing so.
     if (isDueOnApproval(state, approved)) setTimer(state, requestId, context.at, context);

@@ -2,7 +2,7 @@ import { changeRequests } from '../core/change-request.table';
 import {
   recordEvent,
   requiredRolesOf,
-  requireRoles,
+  requireReviewer,
   requireChangeRequest,
   setTimer,
 } from '../core/change-request.rules';
@@ -22,7 +22,7 @@ export const rejectChangeRequest = defineCommand<ReviewChangeRequest, ChangeRequ
     const changeRequest = requireChangeRequest(state, context, requestId);
     requireUnchangedHash(changeRequest, hash);
     const requiredRoles = requiredRolesOf(state, changeRequest);
-    requireRoles(state, context, requiredRoles);
+    requireReviewer(state, context, requiredRoles);
     setTimer(state, requestId, null, context);
     const rejectedFields = { state: 'rejected', approvals: '', problem: note, modIndex: context.index } as const;
     const rejected = state.of(changeRequests).put({ ...changeRequest, ...rejectedFields });

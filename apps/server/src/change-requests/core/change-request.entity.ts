@@ -102,4 +102,13 @@ export class ChangeRequestEntity {
 
   @Column({ name: 'publish_on_approval', type: 'boolean', nullable: true })
   readonly publishOnApproval?: boolean | null;
+
+  /** Approvals given below cluster version 4 have no entry. */
+  @Column({
+    name: 'approval_scopes',
+    type: 'text',
+    nullable: true,
+    comment: 'JSON object with the IDs of the projects that each user approved.',
+  })
+  readonly approvalScopes?: string | null;
 }

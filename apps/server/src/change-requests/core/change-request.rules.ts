@@ -1,7 +1,7 @@
 import { hasRestrictedToken } from '../../common/caller';
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
-import type { ApplyContext } from '../../consensus/command';
+import type { ApplyContext, VersionChain } from '../../consensus/command';
 import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
 import { projects } from '../../projects/projects.table';
@@ -25,6 +25,13 @@ import type { RequestEventType } from './request-event.entity';
 
 /** The limit on pending change requests per project, so that a runaway script cannot exhaust memory. */
 export const maxChangeRequests = 500;
+
+/** Stored in `apply`, so the text never changes. It does not name the project, which some readers may not see. */
+export const deletedProjectProblem = 'It changes a project that was deleted. Edit the change request, or withdraw it.';
+
+/** Such a change request stays failed until it is edited, even if the project is restored. */
+export const hasLostProject = ({ state, problem }: ChangeRequestEntity): boolean =>
+  state === 'failed' && problem === deletedProjectProblem;
 
 /** A project affected by a change request, and the role required in that project. */
 export interface RequiredRole {
@@ -119,20 +126,90 @@ export function requireRoles(state: StateView, caller: Caller, requiredRoles: re
 export const approvalsNeeded = (state: StateView, requiredRoles: readonly Pick<RequiredRole, 'projectId'>[]): number =>
   Math.max(0, ...requiredRoles.map(({ projectId }) => protectionOf(state, projectId)?.approvals ?? 0));
 
-/** Returns the approvers who are not authors and still have the required roles. */
-export const validApproversOf = (state: StateView, changeRequest: ChangeRequestEntity): readonly string[] => {
+/** From this cluster version on, a change request is reviewed project by project. */
+export const approvalsByProject = { since: 4 } as const satisfies VersionChain;
+
+/**
+ * Returns the projects for which the caller may approve or reject. A caller who lacks a role in some project needs it in
+ * a protected one, because no other project asks for a review.
+ */
+export function reviewableProjectsOf(
+  state: StateView,
+  caller: Caller,
+  requiredRoles: readonly RequiredRole[],
+): readonly string[] {
+  const held = requiredRoles.filter((requiredRole) => hasRequiredRoles(state, caller, [requiredRole]));
+  const mayReviewPart = state.clusterVersion >= approvalsByProject.since && approvalsNeeded(state, held) > 0;
+  return mayReviewPart || held.length === requiredRoles.length ? held.map(({ projectId }) => projectId) : [];
+}
+
+/** Returns the projects for which the caller may approve or reject, and rejects if there are none. */
+export function requireReviewer(
+  state: StateView,
+  caller: Caller,
+  requiredRoles: readonly RequiredRole[],
+): readonly string[] {
+  const projectIds = reviewableProjectsOf(state, caller, requiredRoles);
+  if (projectIds.length > 0) return projectIds;
+  if (state.clusterVersion < approvalsByProject.since) requireRoles(state, caller, requiredRoles);
+  return reject('forbidden', 'Reviewing needs the role to make the changes in one of its protected projects.');
+}
+
+export const approvalScopesOf = ({ approvalScopes }: ChangeRequestEntity): Record<string, readonly string[]> =>
+  JSON.parse(approvalScopes ?? '{}') as Record<string, readonly string[]>;
+
+export interface ProjectApprovals {
+  readonly projectId: string;
+  readonly needed: number;
+  /** The users whose approval counts for the project. */
+  readonly approvers: readonly string[];
+}
+
+/**
+ * An approval counts for the projects that its giver could change when giving it, and still can. One without a recorded
+ * scope counts for all projects or none. An author's never counts.
+ */
+export function projectApprovalsOf(state: StateView, changeRequest: ChangeRequestEntity): readonly ProjectApprovals[] {
   const requiredRoles = requiredRolesOf(state, changeRequest);
-  const authors = authorsOf(changeRequest);
-  return approversOf(changeRequest).filter(
-    (actorId) => !authors.has(actorId) && hasRequiredRoles(state, { actorId }, requiredRoles),
-  );
-};
+  const [authors, scopes] = [authorsOf(changeRequest), new Map(Object.entries(approvalScopesOf(changeRequest)))];
+  const counts = (actorId: string, requiredRole: RequiredRole): boolean => {
+    const scope = scopes.get(actorId);
+    if (authors.has(actorId) || (scope && !scope.includes(requiredRole.projectId))) return false;
+    return hasRequiredRoles(state, { actorId }, scope ? [requiredRole] : requiredRoles);
+  };
+  return requiredRoles.map((requiredRole) => ({
+    projectId: requiredRole.projectId,
+    needed: approvalsNeeded(state, [requiredRole]),
+    approvers: approversOf(changeRequest).filter((actorId) => counts(actorId, requiredRole)),
+  }));
+}
+
+export const missingApprovalsOf = ({ needed, approvers }: ProjectApprovals): number =>
+  Math.max(0, needed - approvers.length);
+
+/** Returns the project that lacks the most approvals, or undefined if the change request is approved. */
+export const approvalShortfallOf = (
+  state: StateView,
+  changeRequest: ChangeRequestEntity,
+): ProjectApprovals | undefined =>
+  projectApprovalsOf(state, changeRequest)
+    .filter((project) => missingApprovalsOf(project) > 0)
+    .sort((a, b) => missingApprovalsOf(b) - missingApprovalsOf(a))[0];
+
+/** Returns whether the user's approval already counts for all of these projects. */
+export const hasApproved = (
+  approvals: readonly ProjectApprovals[],
+  actorId: string,
+  projectIds: readonly string[],
+): boolean =>
+  approvals.every(({ projectId, approvers }) => approvers.includes(actorId) || !projectIds.includes(projectId));
 
 /** Returns whether the change request asks to be published as soon as it is approved, and now is. */
 export const isDueOnApproval = (state: StateView, changeRequest: ChangeRequestEntity): boolean =>
   changeRequest.publishOnApproval === true &&
   changeRequest.publishAt === null &&
-  validApproversOf(state, changeRequest).length >= approvalsNeeded(state, requiredRolesOf(state, changeRequest));
+  !hasLostProject(changeRequest) &&
+  approvalShortfallOf(state, changeRequest) === undefined;
 
 /** Appends the event once per project, so that each project's members and webhooks are notified. */
 export function recordEvent(
@@ -149,21 +226,16 @@ export function recordEvent(
     type,
     note,
     title,
-    state: stateAfter(state, changeRequest, requiredRoles, type),
+    state: stateAfter(state, changeRequest, type),
   };
   for (const { projectId } of requiredRoles)
     state.append(changeRequestEvents, { index, projectId, ...event, at, actorId });
 }
 
-function stateAfter(
-  state: StateView,
-  changeRequest: ChangeRequestEntity,
-  requiredRoles: readonly Pick<RequiredRole, 'projectId'>[],
-  type: RequestEventType,
-): string {
+function stateAfter(state: StateView, changeRequest: ChangeRequestEntity, type: RequestEventType): string {
   if (type === 'emergency' || type === 'seen') return 'published';
   if (type !== 'opened' && type !== 'edited' && type !== 'approved') return type;
-  return validApproversOf(state, changeRequest).length >= approvalsNeeded(state, requiredRoles) ? 'approved' : 'open';
+  return approvalShortfallOf(state, changeRequest) ? 'open' : 'approved';
 }
 
 /** Sets the time at which the leader next processes the change request. Null cancels the timer. */
@@ -176,7 +248,14 @@ export function setTimer(state: WritableState, requestId: string, at: string | n
 /** Moves the change request from the in-memory state to the history table. */
 export function closeChangeRequest(
   state: WritableState,
-  { projectId: _projectId, role: _role, tokenId: _tokenId, source: _source, ...changeRequest }: ChangeRequestEntity,
+  {
+    projectId: _projectId,
+    role: _role,
+    tokenId: _tokenId,
+    source: _source,
+    approvalScopes: _scopes,
+    ...changeRequest
+  }: ChangeRequestEntity,
   finalState: ClosedState,
   { index }: ApplyContext,
 ): void {

@@ -1,0 +1,22 @@
+import { defineCommand } from '../../consensus/command';
+import { deleteProject } from '../../projects/commands/delete-project.command';
+import { environmentsOf } from '../../projects/environment.rules';
+import { changeRequestsOf, requiredRolesOf } from '../core/change-request.rules';
+import { keepInRemainingProjects } from '../deleted-projects.rules';
+
+/** Like version 2, but change requests that also affect other projects stay in those. */
+export const deleteProjectV3: typeof deleteProject = defineCommand({
+  ...deleteProject,
+  version: 3,
+  since: 4,
+  before: { command: deleteProject, payload: (payload) => payload },
+  apply(state, payload, context) {
+    const environmentIds = Array.from(environmentsOf(state, payload.projectId), ({ projectId }) => projectId);
+    const affected = new Set([payload.projectId, ...environmentIds].flatMap((id) => [...changeRequestsOf(state, id)]));
+    const rolesBefore = Array.from(affected, (row) => [row, requiredRolesOf(state, row)] as const);
+    const result = deleteProject.apply(state, payload, context);
+    for (const [changeRequest, requiredRoles] of rolesBefore)
+      keepInRemainingProjects(state, changeRequest, requiredRoles, context);
+    return result;
+  },
+});

@@ -1,0 +1,75 @@
+import { Injectable } from '@nestjs/common';
+import type { RequestContext } from '../common/http/request-context';
+import { configs } from '../configs/configs.table';
+import { ConsensusService } from '../consensus/consensus.service';
+import { History } from '../consensus/history';
+import { projects } from '../projects/projects.table';
+import { protectionOf } from '../projects/protection.rules';
+import { ChangesetHistory } from './changeset-history';
+import { lastVersionOf } from './changeset.rules';
+import type { PartlyUndoneDto } from './changesets.dto';
+import type { DryRunItem } from './dry-run-item';
+import { UndoPlans } from './undo-plans';
+
+/** Selects the approved changeset that created a config version. */
+const approvedChangesetSql = `SELECT c.id FROM config_revisions r JOIN changesets c ON c.index = r.mod_index
+  WHERE r.project_id = $1 AND r.key = $2 AND r.version = $3
+    AND EXISTS (SELECT FROM request_events e WHERE e.request_id = c.id AND e.type = 'approved')`;
+
+/** Warns about writes that undo only part of an approved changeset, and so leave a state that no reviewer has seen. */
+@Injectable()
+export class PartialUndos {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly changesets: ChangesetHistory,
+    private readonly plans: UndoPlans,
+  ) {}
+
+  /** Adds `partlyUndoes` to the results of a dry run that is not an emergency change. */
+  async addWarnings(items: readonly DryRunItem[], context: RequestContext): Promise<readonly DryRunItem[]> {
+    const warnings = new Map<string, PartlyUndoneDto | undefined>();
+    const results: DryRunItem[] = [];
+    for (const item of items) {
+      const id = this.#isUndoWithoutApproval(item) ? await this.#findApprovedChangeset(item, context) : undefined;
+      if (id !== undefined && !warnings.has(id)) warnings.set(id, await this.#findRemainder(id, items, context));
+      const partlyUndoes = id === undefined ? undefined : warnings.get(id);
+      results.push(partlyUndoes ? { ...item, partlyUndoes } : item);
+    }
+    return results;
+  }
+
+  /** The dry run has applied the write policy, which lets nothing but an undo into a protected project. */
+  #isUndoWithoutApproval({ projectId, errors, version, previousVersion }: DryRunItem): boolean {
+    return (
+      errors.length === 0 && version !== previousVersion && protectionOf(this.consensus.state, projectId) !== undefined
+    );
+  }
+
+  async #findApprovedChangeset(item: DryRunItem, { deadline }: RequestContext): Promise<string | undefined> {
+    const { state, appliedIndex } = this.consensus;
+    const version = state.of(configs).get(item.projectId, item.key)?.sameSince ?? lastVersionOf(state, item);
+    const [row] = await this.history.at(appliedIndex, deadline, (transaction) =>
+      transaction.query<{ id: string }[]>(approvedChangesetSql, [item.projectId, item.key, version]),
+    );
+    return row?.id;
+  }
+
+  async #findRemainder(
+    changesetId: string,
+    written: readonly DryRunItem[],
+    context: RequestContext,
+  ): Promise<PartlyUndoneDto | undefined> {
+    const { index, title, items } = await this.changesets.findUnfiltered(changesetId, context.deadline);
+    const others = items.filter(
+      ({ projectId, key }) =>
+        this.consensus.state.of(projects).get(projectId) &&
+        !written.some((item) => item.projectId === projectId && item.key === key),
+    );
+    const remainingConfigs = (await this.plans.plan({ index, changesetId, items: others }, context)).items.length;
+    if (remainingConfigs === 0) return undefined;
+    const remainder = remainingConfigs === 1 ? '1 other config' : `${remainingConfigs} other configs`;
+    const message = `This undoes only part of the approved change "${title}", which stays in ${remainder}. No reviewer has approved that combination.`;
+    return { changesetId, title, remainingConfigs, message };
+  }
+}
