@@ -116,7 +116,28 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
   const projectLabelOf =
     projectLabels.size > 1 ? (projectId: string): string => projectLabels.get(projectId) ?? projectId : undefined;
   const header = lines.map((line) => line.replace(/\s*\n\s*/g, ' '));
-  return [...header, ...describeItems(request.items, projectLabelOf)];
+  const reopenHint = request.actions.includes('reopen')
+    ? [`  To take it over for new approval, run: cg requests reopen ${shortId(request)}`]
+    : [];
+  const approvals = describeProjectApprovals(request, projectLabels);
+  return [...header, ...approvals, ...reopenHint, ...describeItems(request.items, projectLabelOf)];
+}
+
+/** Lists the approvals of each protected project, unless the change request's `problem` already says it all. */
+function describeProjectApprovals(
+  { state, approvals: allApprovals, approvalsNeeded, projectApprovals = [] }: ChangeRequest,
+  projectLabels: ReadonlyMap<string, string>,
+): readonly string[] {
+  if (state !== 'open') return [];
+  const [first, second] = projectApprovals;
+  if (!second && first?.missing === approvalsNeeded - allApprovals.length) return [];
+  return projectApprovals
+    .filter(({ needed }) => needed > 0)
+    .map(({ projectId, needed, missing, approvals }) => {
+      const names = approvals.length === 0 ? '' : ` (${approvals.map(nameOf).join(', ')})`;
+      const status = missing === 0 ? 'approved' : `${approvals.length} of ${needed} approvals`;
+      return `  ${projectLabels.get(projectId) ?? projectId}: ${status}${names}`;
+    });
 }
 
 /** A hint for a change request that is outdated. */

@@ -13,6 +13,7 @@ import { parseSchedule } from './change-options';
 import { formatTime } from './time-arguments';
 import type { ChangeRequestDetails } from './change-request';
 import { shortId, showItems } from './change-request';
+import { confirmPartialUndo } from './partial-undo';
 
 /** A change to one config, as sent in a changeset or change request. */
 export type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
@@ -61,6 +62,7 @@ export async function applyOrOpenRequest<Result>(
     await openChangeRequest(context, await buildDraft(), schedule);
     return undefined;
   }
+  if (options.emergency === undefined) await confirmPartialUndo(context, buildDraft, 'yes' in options);
   try {
     const result = await applyDirectly();
     if (options.emergency !== undefined)

@@ -6,6 +6,7 @@ import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
 import { expireCommand, updateCommand } from './decide-request.commands';
 import { findRequest, listPending } from './find-request';
+import { reopenCommand } from './reopen-request.command';
 import { formatTime } from './time-arguments';
 import type { ChangeRequest } from './change-request';
 import { describeRequest, describeState, shortId } from './change-request';
@@ -31,6 +32,7 @@ export const requestsCommand = (): Command =>
     .alias('request')
     // A hidden alias, for consistency with the other command groups.
     .addCommand(withListAction(defineCommand('list', summary, examples)), { hidden: true })
+    .addCommand(reopenCommand())
     .addCommand(showCommand())
     .addCommand(updateCommand())
     .addCommand(expireCommand());

@@ -49,8 +49,9 @@ export const compareCommand = (): Command =>
       }),
     );
 
-function describeConfig({ key, left, right, changes }: ComparedConfig): readonly string[] {
+function describeConfig({ key, left, right, changes, changedSecrets = [] }: ComparedConfig): readonly string[] {
   const mark = left === null ? '+' : right === null ? '-' : '~';
   const schemas = describeSchemas({ previousSchema: left?.schema ?? null, schema: right?.schema ?? null });
-  return hangingIndent([`${mark} ${key}`, ...schemas, ...describeChanges(changes)], 4);
+  const secrets = changedSecrets.map((name) => `the secret ${name} has a new value`);
+  return hangingIndent([`${mark} ${key}`, ...schemas, ...describeChanges(changes), ...secrets], 4);
 }

@@ -10,6 +10,7 @@ import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '..
 import { abortCommand } from '../command-line/command-error';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
+import { reportChangedSecrets, requireNoLaterRotation, warnAboutChangedSecrets } from '../secrets/changed-secrets';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangesetItem } from '../change-requests/open-request';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
@@ -67,6 +68,7 @@ export const rollbackCommand = (): Command =>
         const project = await currentProject();
         const current = await findConfig(api, project, requireKey(key));
         const config = { projectId: project.id, key };
+        if (current && requestedVersion === undefined) await requireNoLaterRotation(context, project, current);
         if (!current) {
           const { version, content, schemaId } = await findVersionToRestore(api, project, key, requestedVersion);
           const path = `/v1/projects/${project.id}/configs`;
@@ -101,6 +103,7 @@ export const rollbackCommand = (): Command =>
           `Rolled back ${key} to version ${targetVersion}. It is now at version ${updatedConfig.version}.`,
           ...lines,
         ]);
+        await warnAboutChangedSecrets(context, project, updatedConfig, targetVersion);
         await remindToPromote({ api, out }, project, [key]);
       }),
     );
@@ -109,18 +112,25 @@ export const rollbackCommand = (): Command =>
 async function rollBackToTime(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {
   const { id, name } = await context.currentProject();
   const keys = key === undefined ? undefined : [requireKey(key)];
-  const propose = () => context.api.check<Proposal>(`/v1/projects/${id}/restorations`, { at, keys });
+  const changedSecrets = new Set<string>();
+  const propose = async (): Promise<Proposal> => {
+    const path = `/v1/projects/${id}/restorations`;
+    const batch = await context.api.check<ApiSchemas['RestorationDto']>(path, { at, keys });
+    for (const secret of batch.changedSecrets ?? []) changedSecrets.add(secret);
+    return batch;
+  };
   const proposal = await propose();
   const needsYes = key === undefined || proposal.items.some(({ operation }) => operation === 'delete');
   const title = `Roll back ${key ?? name} to ${at}`;
-  const emptyMessage = `${key ?? name} has not changed since then.`;
+  const emptyMessage =
+    changedSecrets.size > 0 ? 'There is nothing to roll back.' : `${key ?? name} has not changed since then.`;
   await applyProposal(context, options, {
     title,
     proposal,
     proposeRest: propose,
     needsConfirmation: needsYes,
     emptyMessage,
-  });
+  }).finally(() => reportChangedSecrets(context, [...changedSecrets]));
 }
 
 /** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this warns. */

@@ -1,6 +1,10 @@
 import type { Command } from 'commander';
+import type { Api } from '../api/api';
+import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
 import { promptFor, readLine } from '../auth/prompt';
+import type { ChangeRequest } from '../change-requests/change-request';
+import { shortId } from '../change-requests/change-request';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
@@ -94,11 +98,27 @@ const deleteCommand = (): Command =>
         const tokens = yes ? [] : await api.list<ApiSchemas['TokenDto']>(`/v1/users/${id}/tokens`);
         const names = tokens.map(({ name }) => name).join(', ');
         const description = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
+        for (const line of await describePendingRequests(api, id)) out.message(line);
         const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description, kind: 'other', yes });
         await api.change('DELETE', `/v1/users/${id}`);
         out.message(`Deleted user ${email}.${describeRestore(preview, `user restore ${id}${targetFlags}`)}`);
       }),
     );
+
+/** Lists the change requests that cannot be published once their author is deleted. */
+async function describePendingRequests(api: Api, createdBy: string): Promise<readonly string[]> {
+  const active = await api.list<ChangeRequest>('/v1/requests', { createdBy }).catch((error: unknown) => {
+    // Older servers do not have this filter.
+    if (error instanceof ApiError && (!error.isTemporary || error.code === 'cluster-upgrading')) return [];
+    throw error;
+  });
+  const pending = active.filter(({ state, isLive }) => !isLive && state !== 'published' && state !== 'ended');
+  if (pending.length === 0) return [];
+  return [
+    'Without their author, these change requests are not published. An editor can take one over with cg requests reopen ID:',
+    ...pending.map((request) => `  ${shortId(request)}  ${request.title}`),
+  ];
+}
 
 const restoreCommand = (): Command =>
   defineCommand('restore', 'Restore a user who was deleted in the last 24 hours, with their password and roles', [

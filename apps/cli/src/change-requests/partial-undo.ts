@@ -1,0 +1,41 @@
+import { ApiError } from '../api/api-error';
+import type { ApiSchemas } from '../api/api-schemas';
+import { confirm } from '../auth/prompt';
+import type { Context } from '../command-line/command';
+import { abortCommand } from '../command-line/command-error';
+
+interface Draft {
+  readonly items?: readonly ApiSchemas['ChangesetItemRequestDto'][];
+}
+type BuildDraft = () => Draft | Promise<Draft>;
+
+/** Warns before a direct write that undoes only part of an approved change. On a terminal it also asks. */
+export async function confirmPartialUndo(
+  { api, out }: Pick<Context, 'api' | 'out'>,
+  buildDraft: BuildDraft,
+  isConfirmed: boolean,
+): Promise<void> {
+  const warnings = await findWarnings(api, buildDraft).catch((error: unknown) => {
+    // The write that follows reports any rejection.
+    if (error instanceof ApiError && !error.isTemporary) return [];
+    throw error;
+  });
+  if (warnings.length === 0) return;
+  out.message(warnings.map((warning) => `Warning: ${warning}`));
+  if (!isConfirmed && process.stdin.isTTY === true && !(await confirm('Undo only this part?')))
+    abortCommand('failed', 'Nothing was changed.');
+}
+
+/** The dry run validates everything a second time, so it is skipped in a project that is not protected. */
+async function findWarnings(api: Context['api'], buildDraft: BuildDraft): Promise<readonly string[]> {
+  const { items = [] } = await buildDraft();
+  const [projectId, ...others] = new Set(items.map((item) => item.projectId));
+  if (projectId === undefined) return [];
+  if (others.length === 0) {
+    const { approvals } = await api.get<ApiSchemas['ProtectionDto']>(`/v1/projects/${projectId}/protection`);
+    if (!approvals) return [];
+  }
+  const body = { title: 'Preview', dryRun: true, items };
+  const dryRun = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body);
+  return dryRun.valid ? [...new Set(dryRun.items.flatMap(({ partlyUndoes }) => partlyUndoes?.message ?? []))] : [];
+}
