@@ -13,6 +13,8 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { RelativeTime } from '../../ui/relative-time';
 import '../config/config.css';
 import { EditRequest } from './edit-request';
+import { ProjectApprovals } from './project-approvals';
+import { ReopenRequest } from './reopen-request';
 import { RequestActions } from './request-actions';
 import { RequestProblem, RequestEvents, RequestDetails } from './request-details';
 import { RequestState } from './request-rows';
@@ -69,7 +71,9 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
       }
     >
       <RequestProblem request={request} />
+      {request.actions.includes('reopen') && <ReopenRequest request={request} />}
       <RequestDetails request={request} />
+      <ProjectApprovals request={request} />
       {items.map((item) => (
         <RequestedItem
           key={`${item.projectId} ${item.key}`}

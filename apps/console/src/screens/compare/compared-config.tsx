@@ -9,7 +9,7 @@ import { TextLink } from '../../ui/links';
 import { describeUnlistedOverrides } from '../../ui/unlisted-overrides';
 import { UserText } from '../../ui/user-text';
 import type { ComparedValue } from './compared-values';
-import { isOverride, listDifferingValues } from './compared-values';
+import { differsOnlyInSecrets, isOverride, listDifferingValues } from './compared-values';
 
 interface ComparedConfigProps {
   readonly config: Compared;
@@ -37,7 +37,7 @@ export const ComparedConfig = memo(
         <tr className="compared-key">
           <th scope="rowgroup">
             <span className="compared-name">
-              {isSelected !== undefined && (
+              {isSelected !== undefined && !differsOnlyInSecrets(config) && (
                 <Checkbox
                   aria-label={key}
                   checked={isSelected}
@@ -67,6 +67,16 @@ export const ComparedConfig = memo(
             </td>
           </tr>
         )}
+        {config.changedSecrets?.map((name) => (
+          <tr key={name}>
+            <th scope="row">
+              secret <UserText isCode>{name}</UserText>
+            </th>
+            <td colSpan={2}>
+              Its value has changed. A rollback does not restore it, so set it again on the Secrets page.
+            </td>
+          </tr>
+        ))}
         {(isExpanded ? values : values.slice(0, maxCollapsedValues)).map(truncateSides).map((value) => (
           <tr key={value.pointer}>
             <th scope="row">

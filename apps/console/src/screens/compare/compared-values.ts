@@ -48,3 +48,7 @@ export function isPromotable({ left, right, changes }: Compared): boolean {
   if (right && left.schema.id !== right.schema.id) return true;
   return changes.some(({ pointer }) => !isOverride(left, pointer) && !isOverride(right, pointer));
 }
+
+/** A rollback has nothing to write to such a config, because it does not restore the values of secrets. */
+export const differsOnlyInSecrets = ({ changedSecrets, changes, left, right }: Compared): boolean =>
+  changedSecrets !== undefined && changes.length === 0 && left?.schema.id === right?.schema.id;

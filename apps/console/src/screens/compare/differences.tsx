@@ -18,7 +18,7 @@ import '../config/config.css';
 import { PromoteDialog } from '../promotion/promote-dialog';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { ComparedConfig } from './compared-config';
-import { isPromotable } from './compared-values';
+import { differsOnlyInSecrets, isPromotable } from './compared-values';
 import { RollbackToTimeDialog } from './rollback-to-time-dialog';
 
 interface DifferencesProps {
@@ -50,7 +50,9 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
       ),
     [],
   );
-  const selectableKeys = (list.data ?? []).filter(canSelect).map(({ key }) => key);
+  const selectableKeys = (list.data ?? [])
+    .filter((config) => canSelect(config) && !differsOnlyInSecrets(config))
+    .map(({ key }) => key);
   const keysToApply = selectableKeys.filter((key) => selectedKeys.has(key));
   const [isSelectingAll, setIsSelectingAll] = useState(false);
   /** Loads the remaining pages first, so that "all" is not just the configs that are shown so far. */

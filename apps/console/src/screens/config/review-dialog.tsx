@@ -17,6 +17,7 @@ import { ChangeList, formatChangePath, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
 import { type Publication, publishText } from './publish-config';
 import { notifyPublished } from './published-version';
+import { ContentUndoWarning } from './undo-warnings';
 
 /** Publishes the draft. While the write is being retried, `retryReason` holds the reason. */
 function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: EditSession, onDone: () => void) {
@@ -83,6 +84,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
   return (
     <Modal opened onClose={onClose} size="xl" title={`Publish ${current.key}`} onKeyDown={onKeyDown}>
       <Stack>
+        <ContentUndoWarning config={current} text={text} />
         <ChangeList
           changes={changes}
           schemas={latestSchema && [currentSchema, { ...currentSchema, version: latestSchema.version }]}

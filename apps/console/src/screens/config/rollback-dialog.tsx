@@ -17,6 +17,7 @@ import { NoteInput } from '../../ui/note-input';
 import { UserText } from '../../ui/user-text';
 import { rollBack, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
+import { ContentUndoWarning, RevisionSecretsWarning } from './undo-warnings';
 
 interface RollbackDialogProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -66,8 +67,10 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   });
   return (
     <Stack>
+      <RevisionSecretsWarning config={current} at={targetRevision.createdAt} text={after.text} />
+      <ContentUndoWarning config={current} text={after.text} />
       {isIdentical ? (
-        <Text>This version is identical to the current one.</Text>
+        <Text>This version has the same content as the current one.</Text>
       ) : (
         <>
           <ChangeList changes={changes} schemas={includesSchema ? [currentSchema, pastSchema] : undefined} />

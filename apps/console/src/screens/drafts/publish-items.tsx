@@ -21,6 +21,7 @@ import { NoteInput } from '../../ui/note-input';
 import { Icon } from '../../ui/icons';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
+import { PartialUndoWarning } from '../config/undo-warnings';
 import { DeletionWarning } from '../promotion/deletion-warning';
 import { wouldBeRejected, needsApproval, ConfigPreview } from '../promotion/config-preview';
 
@@ -271,6 +272,7 @@ function ItemSelection({
           )
         );
       })}
+      {!selectedItems.some(needsApproval) && <PartialUndoWarning items={buildChangesets()[0]?.items ?? []} />}
       {visibleCount < previews.length && (
         <Button variant="subtle" onClick={() => setVisibleCount(visibleCount + pageSize)}>
           Show more

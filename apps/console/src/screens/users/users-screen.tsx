@@ -24,6 +24,7 @@ import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { EditUser } from './edit-user';
+import { PendingRequests } from './pending-requests';
 
 const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
   id,
@@ -149,6 +150,7 @@ function AllUsers() {
             The user is signed out everywhere, and their API tokens stop working. If you restore the user, they get
             their roles back but must sign in again and create new tokens.
           </p>
+          <PendingRequests userId={userToDelete.id} />
         </DeletionDialog>
       )}
       {userToEdit && <EditUser user={userToEdit} onClose={() => setUserToEdit(undefined)} />}

@@ -1,0 +1,16 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { screen } from '@testing-library/react';
+import { mockApi, renderPage } from '../../../test/render-page';
+import { PendingRequests } from './pending-requests';
+
+afterEach(() => jest.restoreAllMocks());
+
+it('lists unpublished change requests, but not temporary changes, which expire without their author', async () => {
+  const items = [
+    { id: '1', title: 'Sale', state: 'approved', isLive: false, publishAt: null },
+    { id: '2', title: 'Debug', state: 'published', isLive: true, publishAt: null },
+  ];
+  mockApi({ 'GET /v1/requests?createdBy=bob&limit=200': { items, nextCursor: null } });
+  renderPage(<PendingRequests userId="bob" />);
+  expect((await screen.findAllByRole('listitem')).map(({ textContent }) => textContent)).toEqual(['Sale']);
+});
