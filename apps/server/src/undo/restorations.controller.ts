@@ -1,5 +1,6 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
+import { ApiBearerAuth, ApiExtraModels, ApiOperation, ApiTags } from '@nestjs/swagger';
+import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 import { Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
@@ -10,6 +11,8 @@ import { RestorationDto, RestoreDto } from './restorations.dto';
 import { RestorationsService } from './restorations.service';
 
 @ApiTags('Changesets')
+// Routes return only its subclasses, but generated clients know the schema by this released name.
+@ApiExtraModels(ProposedChangesDto)
 @ApiBearerAuth()
 @AllowApiTokens()
 @Controller('v1/projects/:projectId/restorations')
