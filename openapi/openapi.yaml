@@ -5557,6 +5557,12 @@ paths:
             type: string
             enum:
               - active
+        - name: createdBy
+          required: false
+          in: query
+          description: Only return active change requests that the user with this ID opened.
+          schema:
+            type: string
         - name: key
           required: false
           in: query
@@ -6294,7 +6300,7 @@ paths:
         - Requests
   /v1/requests/{requestId}/approve:
     post:
-      description: Approves the version identified by `hash`. Requires the same roles as making the changes directly. Authors cannot approve their own change request.
+      description: Approves the version identified by `hash`. The approval counts for each project in which you could make the changes directly, for as long as you can. Authors cannot approve their own change request.
       operationId: approveRequest
       parameters:
         - name: requestId
@@ -6523,7 +6529,7 @@ paths:
         - Requests
   /v1/requests/{requestId}/reject:
     post:
-      description: The author sees the note and can edit the change request to reopen it. Requires the same roles as making the changes directly.
+      description: The author sees the note and can edit the change request to reopen it. Requires the same role as approving it.
       operationId: rejectRequest
       parameters:
         - name: requestId
@@ -7220,6 +7226,249 @@ paths:
       security:
         - bearer: []
       summary: Update an outdated change request
+      tags:
+        - Requests
+  /v1/requests/{requestId}/reopen:
+    post:
+      description: Takes over a change request whose author was deleted or suspended, or has lost a role. Withdraws it and returns a new one with the same changes and times, which needs new approvals. A scheduled time that has passed is dropped. Requires the same roles as making the changes directly.
+      operationId: reopenRequest
+      parameters:
+        - name: requestId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The change request ID.
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DecideRequestDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RequestWithChangesDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`request-not-found`: Change request not found. `project-not-found`: Project not found. `config-not-found`: Config not found. `schema-not-found`: Schema not found. `revision-not-found`: Revision not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-not-found
+                title: Change request not found
+                status: 404
+                detail: No change request has this ID, or you have no access to any project that it changes.
+                instance: /v1/...
+                code: request-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-changed
+                title: Change request was edited
+                status: 409
+                detail: The change request no longer matches the "hash" that you sent. An approval covers only the content you reviewed, so review the change request again.
+                instance: /v1/...
+                code: request-changed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "428":
+          description: "`version-required`: Precondition required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-required
+                title: Precondition required
+                status: 428
+                detail: "Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read."
+                instance: /v1/...
+                code: version-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Reopen a change request as your own
       tags:
         - Requests
   /v1/requests/{requestId}/publish:
@@ -17356,7 +17605,7 @@ paths:
       tags:
         - Projects
     delete:
-      description: A project that has environments can only be deleted with `include=environments`. Its configs, roles, webhooks, API tokens and API keys stop working immediately and can be restored within 24 hours. Audit records and revisions are kept. Available to system administrators. An environment can also be deleted by admins of its base project.
+      description: A project that has environments can only be deleted with `include=environments`. Its configs, roles, webhooks, API tokens and API keys stop working immediately and can be restored within 24 hours. Audit records and revisions are kept. Available to system administrators. An environment can also be deleted by admins of its base project. Temporary changes still expire in their other projects, and unpublished change requests that also affect other projects fail.
       operationId: deleteProject
       parameters:
         - name: projectId
@@ -22896,7 +23145,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/ProposedChangesDto"
+                $ref: "#/components/schemas/RestorationDto"
         "400":
           description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
           content:
@@ -25722,6 +25971,30 @@ components:
       required:
         - id
         - name
+    ProjectApprovalsDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        needed:
+          type: integer
+          example: 2
+          description: The number of approvals that the project requires.
+        missing:
+          type: integer
+          example: 1
+          description: The number of approvals that the project still lacks.
+        approvals:
+          description: The users whose approval counts for the project.
+          type: array
+          items:
+            $ref: "#/components/schemas/PersonDto"
+      required:
+        - projectId
+        - needed
+        - missing
+        - approvals
     RequestDto:
       type: object
       properties:
@@ -25776,7 +26049,12 @@ components:
         approvalsNeeded:
           type: integer
           example: 1
-          description: The number of approvals required.
+          description: The number of approvals required. It grows if approvals count for only some of the projects.
+        projectApprovals:
+          description: The approvals of each affected project that you can access. Empty once the change request is closed.
+          type: array
+          items:
+            $ref: "#/components/schemas/ProjectApprovalsDto"
         publishAt:
           type: string
           format: date-time
@@ -25845,6 +26123,7 @@ components:
               - publish
               - seen
               - expire
+              - reopen
       required:
         - id
         - title
@@ -25855,6 +26134,7 @@ components:
         - authors
         - approvals
         - approvalsNeeded
+        - projectApprovals
         - publishAt
         - until
         - timeZone
@@ -26369,7 +26649,12 @@ components:
         approvalsNeeded:
           type: integer
           example: 1
-          description: The number of approvals required.
+          description: The number of approvals required. It grows if approvals count for only some of the projects.
+        projectApprovals:
+          description: The approvals of each affected project that you can access. Empty once the change request is closed.
+          type: array
+          items:
+            $ref: "#/components/schemas/ProjectApprovalsDto"
         publishAt:
           type: string
           format: date-time
@@ -26438,6 +26723,7 @@ components:
               - publish
               - seen
               - expire
+              - reopen
         note:
           type: string
           nullable: true
@@ -26472,6 +26758,7 @@ components:
         - authors
         - approvals
         - approvalsNeeded
+        - projectApprovals
         - publishAt
         - until
         - timeZone
@@ -27025,6 +27312,28 @@ components:
         - title
         - publishAt
         - pointer
+    PartlyUndoneDto:
+      type: object
+      properties:
+        changesetId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        title:
+          type: string
+          example: Move the database
+        remainingConfigs:
+          type: integer
+          example: 1
+          description: The number of configs that keep their part of the change.
+        message:
+          type: string
+          example: This undoes only part of the approved change "Move the database".
+          description: The warning to show.
+      required:
+        - changesetId
+        - title
+        - remainingConfigs
+        - message
     DryRunItemDto:
       type: object
       properties:
@@ -27090,6 +27399,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/AffectedRequestDto"
+        partlyUndoes:
+          description: Present if the items undo only part of an approved changeset, which needs no approval.
+          allOf:
+            - $ref: "#/components/schemas/PartlyUndoneDto"
         errors:
           description: The reasons why the item cannot be applied. Empty if it is valid.
           type: array
@@ -28836,6 +29149,10 @@ components:
           type: string
           example: checkout
           description: The name of the config's project. Present only if that project is deleted and can still be restored.
+        afterExpiryOf:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The ID of a temporary change. Present if the config would become invalid only when that expires.
         errors:
           type: array
           items:
@@ -30068,7 +30385,7 @@ components:
         differs:
           type: boolean
           example: true
-          description: Whether the content or the schema differs. Version numbers are not compared.
+          description: Whether the content, the schema or the value of a secret differs. Version numbers are not compared.
         left:
           nullable: true
           description: Null if the config does not exist on this side.
@@ -30086,6 +30403,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
+        changedSecrets:
+          example:
+            - database-password
+          description: "If the sides are two points in time of one project: the secrets that both reference, and whose value changed in between. Absent if there are none."
+          type: array
+          items:
+            type: string
       required:
         - key
         - differs
@@ -30431,25 +30755,6 @@ components:
         - hasMore
         - reverts
         - leftAlone
-    RestoreDto:
-      type: object
-      properties:
-        at:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00Z
-          description: The point in time to restore to.
-        keys:
-          minItems: 1
-          maxItems: 1000
-          example:
-            - database.primary
-          description: The keys to restore. Defaults to all configs that have changed since.
-          type: array
-          items:
-            type: string
-      required:
-        - at
     ProposedChangesDto:
       type: object
       properties:
@@ -30469,6 +30774,55 @@ components:
           type: boolean
           example: false
           description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
+      required:
+        - items
+        - preview
+        - hasMore
+    RestoreDto:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00Z
+          description: The point in time to restore to.
+        keys:
+          minItems: 1
+          maxItems: 1000
+          example:
+            - database.primary
+          description: The keys to restore. Defaults to all configs that have changed since.
+          type: array
+          items:
+            type: string
+      required:
+        - at
+    RestorationDto:
+      type: object
+      properties:
+        items:
+          maxItems: 200
+          description: The proposed changes. Send all or some of them as `items` to `POST /v1/changesets` or `POST /v1/requests`.
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangesetItemRequestDto"
+        preview:
+          maxItems: 200
+          description: The diff or errors of each item, in the same order as `items`.
+          type: array
+          items:
+            $ref: "#/components/schemas/DryRunItemDto"
+        hasMore:
+          type: boolean
+          example: false
+          description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
+        changedSecrets:
+          example:
+            - database-password
+          description: The secrets that the configs referenced then, and whose value has changed since. Earlier values of secrets are not stored, so the items do not restore them. Absent if there are none.
+          type: array
+          items:
+            type: string
       required:
         - items
         - preview

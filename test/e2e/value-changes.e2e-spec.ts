@@ -302,7 +302,7 @@ describe('in a protected project', () => {
     expect((await requests.decide(other, 'publish', ada)).status).toBe(200);
     expectProblem(await requests.decide(same, 'publish', ada), 409, 'version-conflict');
     expect(await menu.request(same)).toMatchObject({ isBehind: true, problem: expect.stringContaining('/discount') });
-    expect((await requests.decide(same, 'update', ada)).body).toMatchObject({ isBehind: false, approvals: [] });
+    expectProblem(await requests.decide(same, 'update', ada), 409, 'version-conflict');
   });
 
   it('nobody makes a temporary value permanent alone', async () => {

@@ -2,9 +2,10 @@ import { Injectable } from '@nestjs/common';
 import { JsonText, shorten } from '@config-guardian/values';
 import type { ChangeInput } from '../changesets/change-input';
 import { findBaseItem, isUnchangedSince } from '../changesets/changeset.rules';
+import { ItemValidator } from '../changesets/item-validator';
 import type { RequestContext } from '../common/http/request-context';
 import { ErrorList } from '../common/problems/input-errors';
-import { reject } from '../common/problems/rejected';
+import { Rejected, reject } from '../common/problems/rejected';
 import type { InputError } from '../common/problems/rejected';
 import { ConfigHistory } from '../configs/config-history';
 import { configs } from '../configs/configs.table';
@@ -21,6 +22,7 @@ export class ChangeRequestRebaser {
     private readonly consensus: ConsensusService,
     private readonly history: ConfigHistory,
     private readonly textMerge: TextMerge,
+    private readonly validator: ItemValidator,
   ) {}
 
   /** If another user has changed the same values, rejects with a list of them, because conflicts need a manual edit. */
@@ -33,7 +35,12 @@ export class ChangeRequestRebaser {
     const rebasedItems: ChangeInput[] = [];
     const baseItems = new Set(items.map((item) => findBaseItem(this.consensus.state, item, items)));
     for (const [position, item] of items.entries()) {
-      // A patch applies to any version. Opening it again records new guards.
+      const conflict = item.patch && (await this.#findPatchConflict(toChangeInput(item, changeRequest), context));
+      if (conflict) {
+        errors.add({ pointer: `/items/${position}`, message: `${item.key}: ${conflict}; edit the change request` });
+        continue;
+      }
+      // A patch whose guards hold applies to any version.
       const isBehind = !item.patch && !isUnchangedSince(this.consensus.state, item, item.expectedVersion);
       if (isBehind && baseItems.has(item)) {
         const message = `${item.key} has changed in the base project; withdraw the change request and open a new one`;
@@ -48,6 +55,17 @@ export class ChangeRequestRebaser {
     if (rebasedItems.length === 0)
       reject('request-not-ready', 'All of its changes have already been made. Withdraw the change request.');
     return rebasedItems;
+  }
+
+  /** A patch must not overwrite a value that someone else has changed, or hit another list entry. */
+  async #findPatchConflict(patch: ChangeInput, context: RequestContext): Promise<string | undefined> {
+    try {
+      await this.validator.validate(patch, undefined, context, []);
+      return undefined;
+    } catch (error) {
+      if (error instanceof Rejected && error.code === 'version-conflict') return error.detail.errors?.[0]?.message;
+      throw error;
+    }
   }
 
   /** Returns undefined if the config already contains the item's change. */

@@ -57,7 +57,7 @@ export class OutdatedItems {
       maxDepth: this.settings.maxDepth,
       guards: guarding,
     });
-    return 'error' in result ? `${key}: ${result.error.message}. ${updateHint}` : undefined;
+    return 'error' in result ? `${key}: ${result.error.message}. Edit the change request.` : undefined;
   }
 
   /** Checks what the guards of a patch cannot see: a deletion, another schema, and an emergency write to a scheduled path. */
