@@ -87,7 +87,7 @@ describeUnless(withoutProc ?? withoutTools('python3', 'sh'), 'agents for a Pytho
           const writtenValues = writers.map(({ acknowledged }) => acknowledged);
           await waitForValues(writtenValues);
           console.log(
-            `seed ${seed}: ${changes()} changes, of which the services saw ${services.map(({ seenCount: seen }) => seen).join(' and ')}`,
+            `seed ${seed}: ${changes()} changes, of which the services saw ${services.map(({ seenCount }) => seenCount).join(' and ')}`,
           );
 
           const { bytes } = await takeBackup(cluster, await cluster.leader());

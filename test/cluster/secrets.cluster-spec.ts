@@ -94,9 +94,10 @@ it('SECRETS_KEYS can be rotated while services read, and clients fail over from 
       const failures = [...(await shop.stop())];
       await Promise.all(readers.map((reader) => reader.stop()));
       failures.push(...readers.flatMap((reader) => reader.failures));
-      expect([...failures, ...(await shop.findViolations(readers.flatMap(({ observations: seen }) => seen)))]).toEqual(
-        [],
-      );
+      expect([
+        ...failures,
+        ...(await shop.findViolations(readers.flatMap(({ observations }) => observations))),
+      ]).toEqual([]);
       console.log(
         `slowest read during nine restarts: ${Math.round(Math.max(...readers.map(({ slowestMs }) => slowestMs)))} ms`,
       );

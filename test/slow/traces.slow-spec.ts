@@ -80,7 +80,7 @@ describe("a single node's traces", () => {
     expect(propose.parent).toBe(request.id);
     expect(propose.attributes).toMatchObject({ 'config_guardian.command': 'config.update' });
     for (const name of ['sync', 'replicate', 'apply', 'persist']) expect(findSpan(spans, name).parent).toBe(propose.id);
-    expect(spans.every(({ durationMs: ms }) => ms >= 0)).toBe(true);
+    expect(spans.every(({ durationMs }) => durationMs >= 0)).toBe(true);
   });
 
   it('include the read barrier and history queries', async () => {

@@ -84,10 +84,10 @@ describe.each(kinds)('a node whose external services are all %s', (kind) => {
   }
   const deadDatabaseUrl = (): string => `postgresql://nobody@127.0.0.1:${endpoint.port}/nothing`;
 
-  function expectCleanShutdown({ code, signal, elapsedMs: ms }: NodeExit, { output }: NodeProcess): void {
-    console.log(`${expect.getState().currentTestName}: exited with ${code} after ${Math.round(ms)} ms`);
+  function expectCleanShutdown({ code, signal, elapsedMs }: NodeExit, { output }: NodeProcess): void {
+    console.log(`${expect.getState().currentTestName}: exited with ${code} after ${Math.round(elapsedMs)} ms`);
     expect({ code, signal, output }).toEqual({ code: 0, signal: null, output });
-    expect(ms).toBeLessThan(maxShutdownMs);
+    expect(elapsedMs).toBeLessThan(maxShutdownMs);
     expect(output).toMatch(/shutdown completed in \d+ ms/);
     const errors = output
       .split('\n')

@@ -67,9 +67,9 @@ describe('a node that receives SIGTERM', () => {
     return { ...end, logged };
   }
 
-  function expectCleanShutdown({ code, elapsedMs: ms, logged }: NodeExit & { readonly logged: string }): void {
+  function expectCleanShutdown({ code, elapsedMs, logged }: NodeExit & { readonly logged: string }): void {
     expect({ code, logged }).toEqual({ code: 0, logged });
-    expect(ms).toBeLessThan(maxShutdownMs);
+    expect(elapsedMs).toBeLessThan(maxShutdownMs);
     expect(logged).toMatch(/received SIGTERM; shutting down/);
     expect(logged).toMatch(/shutdown completed in \d+ ms/);
   }
@@ -162,10 +162,10 @@ describe('a node that receives SIGTERM', () => {
       const before = starting.output.length;
       starting.launch();
       await eventually(`${stageMarker} exists`, findMarker);
-      const { code, elapsedMs: ms } = await starting.stop();
+      const { code, elapsedMs } = await starting.stop();
       const output = starting.output.slice(before);
-      console.log(`stopped at ${stageMarker}: exited with ${code} after ${Math.round(ms)} ms`);
-      expect({ stageMarker, code, output, late: ms >= maxShutdownMs }).toEqual({
+      console.log(`stopped at ${stageMarker}: exited with ${code} after ${Math.round(elapsedMs)} ms`);
+      expect({ stageMarker, code, output, late: elapsedMs >= maxShutdownMs }).toEqual({
         stageMarker,
         code: 0,
         output,

@@ -95,8 +95,8 @@ function configureApp(app: NestExpressApplication, { settings }: AppOptions, log
   app.set('etag', false);
   app.set('trust proxy', typeof settings.trustProxy === 'object' ? [...settings.trustProxy] : settings.trustProxy);
   app.use(securityHeaders());
-  const { fingerprinter: marks } = app.get(AccessTokenSecrets, { strict: false });
-  app.use(contextMiddleware(settings.requestTimeoutMs, marks), accessLog(logger));
+  const { fingerprinter } = app.get(AccessTokenSecrets, { strict: false });
+  app.use(contextMiddleware(settings.requestTimeoutMs, fingerprinter), accessLog(logger));
   if (settings.corsOrigins) app.enableCors(corsOptions(settings.corsOrigins));
   // After CORS, so that pages from allowed origins can read the error and Retry-After.
   app.use(app.get(AddressLimit, { strict: false }).rejectionMiddleware());

@@ -15,11 +15,11 @@ export class AppliedIndex {
   ) {}
 
   get value(): number {
-    const { index, lastChangeIndex: changedAt, generation: history } = this.values;
+    const { index, lastChangeIndex, generation } = this.values;
     if (!this.isManual) return index;
-    const confirmed = this.#confirmedGeneration === history ? this.#confirmedIndex : 0;
+    const confirmed = this.#confirmedGeneration === generation ? this.#confirmedIndex : 0;
     // If no value has changed since the confirmed index, later indexes need no confirmation.
-    return confirmed >= changedAt ? index : confirmed;
+    return confirmed >= lastChangeIndex ? index : confirmed;
   }
 
   /**

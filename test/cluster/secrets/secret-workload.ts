@@ -77,7 +77,7 @@ export class SecretWorkload {
       const histories = new Map<string, readonly Revision[]>();
       for (const key of keys) histories.set(key, await this.#revisions(project, key));
       const oracle = new SecretOracle(histories, this.#puts.get(project.id) ?? []);
-      violations.push(...oracle.findViolations(seen.filter(({ reader: by }) => by.endsWith(` of ${project.name}`))));
+      violations.push(...oracle.findViolations(seen.filter(({ reader }) => reader.endsWith(` of ${project.name}`))));
     }
     return violations;
   }

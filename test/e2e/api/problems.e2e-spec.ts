@@ -27,11 +27,11 @@ const problemCases = [...badRequests, ...accessProblems, ...conflicts, ...unacce
 describe('a problem document', () => {
   it.each(problemCases.map((row) => [row.status, row.code, row.description, row] as const))(
     '%i %s: %s',
-    async (status, code, _name, { send, errorLocations: at }) => {
+    async (status, code, _name, { send, errorLocations }) => {
       const { errors = [] } = expectProblem(await send(shop), status, code);
-      if (!at) return;
-      expect(errors).toHaveLength(at.length);
-      for (const location of at) expect(errors).toContainEqual(expect.objectContaining(location));
+      if (!errorLocations) return;
+      expect(errors).toHaveLength(errorLocations.length);
+      for (const location of errorLocations) expect(errors).toContainEqual(expect.objectContaining(location));
     },
   );
 

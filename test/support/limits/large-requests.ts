@@ -52,19 +52,16 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   watchByHeader: withApiKey,
   watchByPath: () => [{ headers: { 'last-event-id': '0' } }],
   watchProject: () => [{ headers: { 'last-event-id': '0' } }],
-  listConfigs: ({ earlierTime: earlier }) => [
-    { query: 'include=content&q=2' },
-    { query: `include=content&at=${earlier}` },
-  ],
-  getConfig: ({ earlierTime: earlier }) => [{}, { query: `at=${earlier}` }],
+  listConfigs: ({ earlierTime }) => [{ query: 'include=content&q=2' }, { query: `include=content&at=${earlierTime}` }],
+  getConfig: ({ earlierTime }) => [{}, { query: `at=${earlierTime}` }],
   findConfigs: queries('q=2&limit=200', 'q=2%20nnn&match=words&limit=2'),
   listRevisions: queries('changes=true&limit=200'),
   getRevision: plain,
   diffRevisions: queries('from=1&to=2'),
   listOverrides: (state) => [{ at: inEnvironment(state) }],
-  compareConfigs: ({ projectId, environmentId, earlierTime: earlier }) => [
+  compareConfigs: ({ projectId, environmentId, earlierTime }) => [
     { query: `left=${projectId}&right=${environmentId}` },
-    { query: `left=${environmentId}&right=${projectId}@${earlier}&differing=true` },
+    { query: `left=${environmentId}&right=${projectId}@${earlierTime}&differing=true` },
   ],
   listActivity: ({ projectId }) => [{ query: `projectId=${projectId}&limit=200` }],
   proposeUndo: plain,
@@ -72,7 +69,7 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
     ['7', '7'.repeat(1_000)].map((replace) => ({
       body: JSON.stringify({ find: '2', replace, projectIds: [projectId] }),
     })),
-  proposeRestoration: ({ earlierTime: earlier }) => [{ body: `{"at":"${earlier}"}` }],
+  proposeRestoration: ({ earlierTime }) => [{ body: `{"at":"${earlierTime}"}` }],
   listChangesets: queries('limit=200'),
   getChangeset: plain,
   listRequests: queries('limit=200'),

@@ -22,7 +22,7 @@ const minEntriesForSearch = 8;
  * A list of objects, one row per entry. The selected entry opens next to the table, or replaces it on narrow screens.
  */
 export function EntryTable({ path, name, items, subschema, value, visibleCount }: ItemsProps) {
-  const { edit, isReadOnly, justAdded: added } = useForm();
+  const { edit, isReadOnly, justAdded } = useForm();
   const { keys, reorder } = useRowKeys(items.map(textOf));
   const [openRowKey, setOpenRowKey] = useState(items.length === 1 ? keys[0] : undefined);
   const [openedBy, setOpenedBy] = useState<OpenedBy>('start');
@@ -41,9 +41,9 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
   });
 
   useEffect(() => {
-    const row = keys.find((_row, index) => pointerOf([...path, index]) === added.pointer);
+    const row = keys.find((_row, index) => pointerOf([...path, index]) === justAdded.pointer);
     if (row === undefined) return;
-    added.pointer = undefined;
+    justAdded.pointer = undefined;
     setQuery('');
     setOpenRowKey(row);
     setOpenedBy('adding');
@@ -67,7 +67,7 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
   };
   const duplicate = (index: number): void => {
     const item = items[index];
-    added.pointer = pointerOf([...path, index + 1]);
+    justAdded.pointer = pointerOf([...path, index + 1]);
     if (item) edit((text) => insertItem(text, [...path, index + 1], textOf(item)));
   };
   const closeEntry = (next: number | undefined): void => {

@@ -54,14 +54,14 @@ export const Field = memo(function Field(props: FieldProps) {
   /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
   const [focusedControl, setFocusedControl] = useState<Control>();
   const bestControl = controlFor(json, subschema);
-  const { justAdded: added, isNew = false } = useForm();
+  const { justAdded, isNew = false } = useForm();
   /**
    * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
    */
   const [infersType, setInfersType] = useState(
     () =>
       textOf(json) === '""' &&
-      (added.pointer === pointerOf(path) ? added.untypedPointer === added.pointer : isNew) &&
+      (justAdded.pointer === pointerOf(path) ? justAdded.untypedPointer === justAdded.pointer : isNew) &&
       !isConfidential(subschema) &&
       inferableKinds(subschema).length > 0,
   );

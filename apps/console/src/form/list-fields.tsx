@@ -44,7 +44,7 @@ export const containsObjects = (list: JsonNode): boolean =>
   itemsOf(list).some((item) => kindOf(item) === 'object' && referencedSecret(item) === undefined);
 
 export function ListFields({ path, label, json, subschema, isRemovable, kinds }: TypedFieldProps) {
-  const { edit, isReadOnly, justAdded: added } = useForm();
+  const { edit, isReadOnly, justAdded } = useForm();
   const [visibleCount, setVisibleCount] = useState(pageSize);
   const error = useErrorAt(path);
   const items = itemsOf(json);
@@ -52,8 +52,9 @@ export function ListFields({ path, label, json, subschema, isRemovable, kinds }:
   const { description } = keywordsOf(subschema);
   const add = (initial: string, isTypeChosen: boolean): void => {
     const itemPath = [...path, items.length];
-    added.pointer = pointerOf(itemPath);
-    added.untypedPointer = isTypeChosen || items.some((item) => kindOf(item) === 'string') ? undefined : added.pointer;
+    justAdded.pointer = pointerOf(itemPath);
+    justAdded.untypedPointer =
+      isTypeChosen || items.some((item) => kindOf(item) === 'string') ? undefined : justAdded.pointer;
     setVisibleCount(Math.max(visibleCount, items.length + 1));
     edit((text) => insertItem(text, itemPath, initial));
   };

@@ -14,12 +14,12 @@ const MoveToSecret = lazy(async () => ({ default: (await import('../secrets/move
 /** Offers to move a string to a secret. If the schema marks it as sensitive, also warns who can read it. */
 export function MoveToSecretButton({ path, label, json, subschema, isConfidential }: Omit<TypedFieldProps, 'kinds'>) {
   const projectSecrets = useProjectSecrets();
-  const { edit, isReadOnly, justAdded: added } = useForm();
+  const { edit, isReadOnly, justAdded } = useForm();
   const [isOpen, setIsOpen] = useState(false);
   if (!projectSecrets || isReadOnly) return null;
   const text = String(json.node.value);
   const setReference = (name: string): void => {
-    added.pointer = pointerOf(path);
+    justAdded.pointer = pointerOf(path);
     edit((source) => setValue(source, path, referenceTo(name)));
   };
   return (

@@ -17,7 +17,7 @@ interface NewFieldProps {
 
 /** Adds a field that the schema does not define, if it allows additional properties. */
 export function NewField({ path, subschema, existingNames }: NewFieldProps) {
-  const { edit, isReadOnly, justAdded: added } = useForm();
+  const { edit, isReadOnly, justAdded } = useForm();
   const [name, setName] = useState<string>();
   const [kind, setKind] = useState<Kind>();
   const { additionalProperties, unevaluatedProperties, patternProperties } = keywordsOf(subschema);
@@ -35,8 +35,8 @@ export function NewField({ path, subschema, existingNames }: NewFieldProps) {
   const add = (): void => {
     if (name === '' || isDuplicate) return;
     const fieldPath = [...path, name];
-    added.pointer = pointerOf(fieldPath);
-    added.untypedPointer = kind === undefined ? added.pointer : undefined;
+    justAdded.pointer = pointerOf(fieldPath);
+    justAdded.untypedPointer = kind === undefined ? justAdded.pointer : undefined;
     const initial = initialValue(fieldSchema, { kind: allowed.length > 0 ? undefined : kind, isForm: true });
     edit((text) => setValue(text, fieldPath, initial));
     setName(undefined);

@@ -9,9 +9,9 @@ import { nonNullKinds } from './value-kinds';
 /** A field for `null`. */
 export function NullField(props: TypedFieldProps) {
   const { path, fullSubschema } = props;
-  const { edit, isReadOnly, justAdded: added } = useForm();
+  const { edit, isReadOnly, justAdded } = useForm();
   const setInitialValue = (initial: string): void => {
-    added.pointer = pointerOf(path);
+    justAdded.pointer = pointerOf(path);
     edit((text) => setValue(text, path, initial));
   };
   const kinds = nonNullKinds(fullSubschema);

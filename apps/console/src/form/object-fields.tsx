@@ -122,13 +122,13 @@ interface UnsetFieldsProps extends Pick<TypedFieldProps, 'path' | 'subschema'> {
 
 /** Fields that the schema defines but the text lacks. They are never added automatically. */
 function UnsetFields({ path, subschema, names, onAddNumber }: UnsetFieldsProps) {
-  const { edit, isReadOnly, justAdded: added } = useForm();
+  const { edit, isReadOnly, justAdded } = useForm();
   const { required } = keywordsOf(subschema);
   if (names.length === 0 || isReadOnly) return null;
   const add = (name: string, initial: string, isTypeChosen: boolean): void => {
     const fieldPath = [...path, name];
-    added.pointer = pointerOf(fieldPath);
-    added.untypedPointer = isTypeChosen ? undefined : added.pointer;
+    justAdded.pointer = pointerOf(fieldPath);
+    justAdded.untypedPointer = isTypeChosen ? undefined : justAdded.pointer;
     if (isBlankNumber(childSubschema(subschema, name, {}))) onAddNumber(name);
     else edit((text) => setValue(text, fieldPath, initial));
   };

@@ -19,11 +19,11 @@ const longTextLength = 80;
 /** Focuses a field that was just added, and selects its initial value so that typing replaces it. */
 export function useFocusWhenAdded<Control extends HTMLElement>({ path }: Pick<TypedFieldProps, 'path'>) {
   const control = useRef<Control>(null);
-  const { justAdded: added } = useForm();
+  const { justAdded } = useForm();
   useEffect(() => {
-    if (added.pointer !== pointerOf(path)) return;
-    added.pointer = undefined;
-    added.untypedPointer = undefined;
+    if (justAdded.pointer !== pointerOf(path)) return;
+    justAdded.pointer = undefined;
+    justAdded.untypedPointer = undefined;
     control.current?.focus();
     if (control.current instanceof HTMLInputElement) control.current.select();
     // oxlint-disable-next-line react/exhaustive-deps -- Only a newly mounted field takes the focus.

@@ -21,13 +21,13 @@ interface SecretFieldProps extends FieldProps {
 /** A secret reference. Shows the secret's name, never its value. */
 export function SecretField({ projectSecrets: { projectId, secrets }, name, ...props }: SecretFieldProps) {
   const { path } = props;
-  const { edit, isReadOnly, justAdded: added } = useForm();
+  const { edit, isReadOnly, justAdded } = useForm();
   const control = useFocusWhenAdded<HTMLSelectElement>(props);
   const [isDialogOpen, setIsDialogOpen] = useState(false);
   const hasError = useErrorsIn(path) !== undefined;
   const existing = secrets.find((secret) => secret.name === name);
   const change = (next: string): void => {
-    added.pointer = pointerOf(path);
+    justAdded.pointer = pointerOf(path);
     edit((text) => setValue(text, path, next === '' ? '""' : referenceTo(next)));
   };
   return (

@@ -42,16 +42,12 @@ const currentExactIntegers = new Map<number, string>();
 export const toExactJson = (value: unknown): string =>
   writeJson(value, (number) => currentExactIntegers.get(number) ?? String(number));
 
-export function compileBundle({
-  root,
-  referencedSchemas: others,
-  exactIntegers: rounded = new Map(),
-}: SchemaBundle): Subschema {
+export function compileBundle({ root, referencedSchemas, exactIntegers = new Map() }: SchemaBundle): Subschema {
   currentExactIntegers.clear();
-  for (const [value, token] of rounded) currentExactIntegers.set(value, token);
+  for (const [value, token] of exactIntegers) currentExactIntegers.set(value, token);
   return tryNode(() => {
     const node = compileSchema(upgradeDraft(root));
-    for (const { uri, schema } of others) node.addRemoteSchema(uri, upgradeDraft(schema) as JsonSchema);
+    for (const { uri, schema } of referencedSchemas) node.addRemoteSchema(uri, upgradeDraft(schema) as JsonSchema);
     return node;
   });
 }

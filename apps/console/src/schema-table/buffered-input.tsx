@@ -14,7 +14,7 @@ interface BufferedInputProps {
 
 /** An input in the schema table that buffers its text until it is valid for the schema. */
 export function BufferedInput({ label, value, onType, className, placeholder, pointer }: BufferedInputProps) {
-  const { isReadOnly, justAdded: added } = useForm();
+  const { isReadOnly, justAdded } = useForm();
   const control = useRef<HTMLInputElement>(null);
   const id = useId();
   const [buffered, setBuffered] = useState<{
@@ -26,8 +26,8 @@ export function BufferedInput({ label, value, onType, className, placeholder, po
   const invalidInput = buffered?.baseValue === value ? buffered : undefined;
   useIncompleteInput(invalidInput !== undefined);
   useEffect(() => {
-    if (pointer === undefined || added.pointer !== pointer) return;
-    added.pointer = undefined;
+    if (pointer === undefined || justAdded.pointer !== pointer) return;
+    justAdded.pointer = undefined;
     control.current?.focus();
     control.current?.select();
     // oxlint-disable-next-line react/exhaustive-deps -- Only a newly mounted input takes the focus.

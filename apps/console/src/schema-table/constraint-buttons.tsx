@@ -20,9 +20,9 @@ interface ConstraintButtonsProps {
 export function ConstraintButtons({ rule, name, isOpen, onOpen }: ConstraintButtonsProps) {
   const { isReadOnly } = useForm();
   const { showJson } = useTable();
-  const { kind, constraintsPath: corePath, path, hiddenKeywords: hidden } = rule;
+  const { kind, constraintsPath, path, hiddenKeywords } = rule;
   const summary = summarizeConstraints(rule);
-  const [firstHiddenKeyword] = hidden;
+  const [firstHiddenKeyword] = hiddenKeywords;
   return (
     <>
       {kind && (
@@ -43,9 +43,9 @@ export function ConstraintButtons({ rule, name, isOpen, onOpen }: ConstraintButt
         <button
           type="button"
           className="quiet written-in-json"
-          title={hidden.join(', ')}
+          title={hiddenKeywords.join(', ')}
           aria-label={`Defined in JSON: ${name}`}
-          onClick={() => showJson(firstHiddenKeyword === undefined ? path : [...corePath, firstHiddenKeyword])}
+          onClick={() => showJson(firstHiddenKeyword === undefined ? path : [...constraintsPath, firstHiddenKeyword])}
         >
           Defined in JSON
         </button>

@@ -7,13 +7,13 @@ import { useTable } from './table-context';
 /** Selects a field's type: text, number, object and so on, or a shared definition. */
 export function KindSelect({ rule, name }: { readonly rule: Rule; readonly name: string }) {
   const { edit, isReadOnly } = useForm();
-  const { sharedDefinitions: shared } = useTable();
+  const { sharedDefinitions } = useTable();
   const { kind = '', definition } = rule;
   const change = (next: string): void => {
     if (next.startsWith('#')) edit(changeKind(rule, 'shared', next));
     else edit(changeKind(rule, next as RuleKind));
   };
-  const reference = shared.find((each) => each.name === definition)?.reference;
+  const reference = sharedDefinitions.find((each) => each.name === definition)?.reference;
   return (
     <select
       aria-label={`Type of ${name}`}
@@ -28,9 +28,9 @@ export function KindSelect({ rule, name }: { readonly rule: Rule; readonly name:
           {label}
         </option>
       ))}
-      {shared.length > 0 && (
+      {sharedDefinitions.length > 0 && (
         <optgroup label="Shared definitions">
-          {shared.map((each) => (
+          {sharedDefinitions.map((each) => (
             <option key={each.name} value={each.reference}>
               {each.name}
             </option>

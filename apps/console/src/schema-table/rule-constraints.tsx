@@ -32,9 +32,9 @@ interface RuleConstraintsProps {
 /** The inputs for a rule's constraints and annotations. */
 export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
   const { edit, isReadOnly } = useForm();
-  const { kind, constraintsPath: corePath, constraints, path, json } = rule;
+  const { kind, constraintsPath, constraints, path, json } = rule;
   const renderInput = (label: string, keyword: string, parse: Parser, isConstraint = true) => {
-    const [targetPath, target] = isConstraint ? [corePath, constraints] : [path, json];
+    const [targetPath, target] = isConstraint ? [constraintsPath, constraints] : [path, json];
     const onType = (text: string): string | undefined => {
       const parsed = text === '' ? undefined : parse(text);
       if (parsed && 'error' in parsed) return parsed.error;
@@ -62,7 +62,9 @@ export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
   );
   const isOn = (keyword: string, value: boolean): boolean => fieldOf(constraints, keyword)?.node.value === value;
   const toggleAdditionalFields = (): void =>
-    edit(setKeyword(corePath, 'additionalProperties', isOn('additionalProperties', false) ? undefined : 'false'));
+    edit(
+      setKeyword(constraintsPath, 'additionalProperties', isOn('additionalProperties', false) ? undefined : 'false'),
+    );
   return (
     <div className="rule-limits">
       {kind === 'text' && [
@@ -80,7 +82,7 @@ export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
         renderInput('Minimum items', 'minItems', parseCount),
         renderInput('Maximum items', 'maxItems', parseCount),
         renderCheckbox('Unique items', isOn('uniqueItems', true), (isSet) =>
-          edit(setKeyword(corePath, 'uniqueItems', isSet ? 'true' : undefined)),
+          edit(setKeyword(constraintsPath, 'uniqueItems', isSet ? 'true' : undefined)),
         ),
       ]}
       {kind === 'group' &&
@@ -89,7 +91,7 @@ export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
       {(kind === 'text' || kind === 'choice') && renderInput('Default', 'default', parseText, false)}
       {(kind === 'whole' || kind === 'number') && renderInput('Default', 'default', parseNumber, false)}
       {renderInput('Form label', 'title', parseText, false)}
-      {corePath === path &&
+      {constraintsPath === path &&
         fieldOf(constraints, 'type') &&
         renderCheckbox('Nullable', rule.isNullable, (isSet) => edit(setNullable(rule, isSet)))}
     </div>
@@ -101,7 +103,7 @@ const additionalPropertiesKind = ({ constraints }: Rule) => {
   return additional && kindOf(additional);
 };
 
-function FormatChoice({ rule: { constraintsPath: corePath, constraints }, name }: RuleConstraintsProps) {
+function FormatChoice({ rule: { constraintsPath, constraints }, name }: RuleConstraintsProps) {
   const { edit, isReadOnly } = useForm();
   const current = keywordText(constraints, 'format');
   const formats = Object.entries(formatDescriptions);
@@ -113,7 +115,7 @@ function FormatChoice({ rule: { constraintsPath: corePath, constraints }, name }
         disabled={isReadOnly}
         value={current}
         onChange={({ currentTarget: { value } }) =>
-          edit(setKeyword(corePath, 'format', value === '' ? undefined : JSON.stringify(value)))
+          edit(setKeyword(constraintsPath, 'format', value === '' ? undefined : JSON.stringify(value)))
         }
       >
         <option value="">any text</option>
@@ -128,7 +130,7 @@ function FormatChoice({ rule: { constraintsPath: corePath, constraints }, name }
   );
 }
 
-function Choices({ rule: { constraintsPath: corePath, constraints }, name }: RuleConstraintsProps) {
+function Choices({ rule: { constraintsPath, constraints }, name }: RuleConstraintsProps) {
   const { edit, isReadOnly } = useForm();
   const list = fieldOf(constraints, 'enum');
   const values = (list?.node.children ?? []).map(({ value }) => String(value));
@@ -141,7 +143,7 @@ function Choices({ rule: { constraintsPath: corePath, constraints }, name }: Rul
         spellCheck={false}
         rows={Math.min(8, values.length + 1)}
         value={values.join('\n')}
-        onChange={({ currentTarget }) => edit(setChoices(corePath, currentTarget.value.split('\n')))}
+        onChange={({ currentTarget }) => edit(setChoices(constraintsPath, currentTarget.value.split('\n')))}
       />
     </label>
   );

@@ -102,7 +102,7 @@ const initialKeywords: Readonly<Record<RuleKind, readonly (readonly [keyword: st
  * is for shared definitions.
  */
 export const changeKind = (
-  { constraintsPath: corePath, kind: previousKind }: Rule,
+  { constraintsPath, kind: previousKind }: Rule,
   kind: RuleKind,
   reference?: string,
 ): SchemaChange => {
@@ -111,27 +111,27 @@ export const changeKind = (
     (validationKeywords.has(name) || name === 'default' || name === 'examples') &&
     !(isNumber(kind) && isNumber(previousKind) && editableKeywords[kind].includes(name));
   const clearKeywords: SchemaChange = (text) => {
-    const constraints = nodeAt(text, corePath);
+    const constraints = nodeAt(text, constraintsPath);
     const obsolete = constraints ? fieldsOf(constraints).filter(({ name }) => shouldRemove(name)) : [];
     return combineEdits(
       text,
       obsolete.map(
         ({ name }) =>
           (current) =>
-            removeValue(current, [...corePath, name]),
+            removeValue(current, [...constraintsPath, name]),
       ),
     );
   };
   const keywords = reference === undefined ? initialKeywords[kind] : ([['$ref', JSON.stringify(reference)]] as const);
   const hasType = keywords.some(([keyword]) => keyword === 'type');
   return sequence(
-    ensureObject(corePath),
+    ensureObject(constraintsPath),
     clearKeywords,
-    (text) => (hasType ? [] : removeValue(text, [...corePath, 'type'])),
+    (text) => (hasType ? [] : removeValue(text, [...constraintsPath, 'type'])),
     ...keywords.map(
       ([keyword, value]): SchemaChange =>
         (text) =>
-          setValue(text, [...corePath, keyword], value),
+          setValue(text, [...constraintsPath, keyword], value),
     ),
   );
 };
@@ -161,7 +161,7 @@ export const setChoices =
 
 /** Allows or forbids `null`. Only for rules that express this through `type`. */
 export const setNullable =
-  ({ constraintsPath: corePath, constraints }: Rule, isAllowed: boolean): SchemaChange =>
+  ({ constraintsPath, constraints }: Rule, isAllowed: boolean): SchemaChange =>
   (text) => {
     const type = fieldOf(constraints, 'type');
     const names = type
@@ -170,5 +170,5 @@ export const setNullable =
         : [type.node.value]
       : [];
     const others = names.filter((name) => name !== 'null');
-    return setValue(text, [...corePath, 'type'], JSON.stringify(isAllowed ? [...others, 'null'] : others[0]));
+    return setValue(text, [...constraintsPath, 'type'], JSON.stringify(isAllowed ? [...others, 'null'] : others[0]));
   };

@@ -63,8 +63,8 @@ export function RuleRow({
   ...actions
 }: RuleRowProps) {
   const { edit, isReadOnly } = useForm();
-  const { startsExpanded: isShort } = useTable();
-  const [isOpen, setIsOpen] = useState(isShort || depth === 0);
+  const { startsExpanded } = useTable();
+  const [isOpen, setIsOpen] = useState(startsExpanded || depth === 0);
   const [showsConstraints, setShowsConstraints] = useState(false);
   const hasChildren = rule.kind === 'group' || rule.kind === 'list';
   const rename = (next: string): string | undefined => {
@@ -159,7 +159,7 @@ interface ChildRowsProps {
 
 /** The rows for an object's fields or a list's items. */
 function ChildRows({ rule, name, depth }: ChildRowsProps) {
-  const { edit, isReadOnly, justAdded: added } = useForm();
+  const { edit, isReadOnly, justAdded } = useForm();
   const children = childRulesOf(rule);
   const fields = children.flatMap((each) => (each.name === undefined ? [] : { ...each, name: each.name }));
   const siblingNames = fields.map((each) => each.name);
@@ -174,7 +174,7 @@ function ChildRows({ rule, name, depth }: ChildRowsProps) {
   };
   const add = (): void => {
     const next = unusedName(siblingNames);
-    added.pointer = pointerOf([...rule.constraintsPath, 'properties', next]);
+    justAdded.pointer = pointerOf([...rule.constraintsPath, 'properties', next]);
     edit(addRule(rule.constraintsPath, next));
   };
   return (

@@ -51,8 +51,7 @@ export class JoinHandler implements OnModuleInit {
    */
   async #requireReachable({ nodeId, incarnation, raftAddress }: JoinRequest): Promise<void> {
     const reason = await this.network.requestAt<JoinRequest>(raftAddress, waitingMethod, {}, requestTimeoutMs).then(
-      ({ from, response: answer }) =>
-        answer.incarnation === incarnation ? undefined : `${from.nodeId} responded instead`,
+      ({ from, response }) => (response.incarnation === incarnation ? undefined : `${from.nodeId} responded instead`),
       (error: Error) => error.message,
     );
     if (reason !== undefined)

@@ -111,13 +111,13 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   async #askWhetherRemoved(): Promise<void> {
     const requests = this.directory.addresses.map(async (address) => {
-      const { from, response: answer } = await this.network.requestAt<DesiredRoleResponse>(
+      const { from, response } = await this.network.requestAt<DesiredRoleResponse>(
         address,
         desiredRoleMethod,
         {},
         requestTimeoutMs,
       );
-      return from.clusterId === this.network.identity.clusterId && answer.standing === 'removed';
+      return from.clusterId === this.network.identity.clusterId && response.standing === 'removed';
     });
     const results = await Promise.all(requests.map((request) => request.catch(() => false)));
     if (!results.includes(true)) return;

@@ -46,13 +46,13 @@ export class WaitingNodes {
   ): Promise<{ readonly from: PeerIdentity } & Pick<JoiningNode, 'incarnation' | 'role'>> {
     const { clusterId } = this.network.identity;
     try {
-      const { from, response: answer } = await this.network.requestAt<JoinRequest>(
+      const { from, response } = await this.network.requestAt<JoinRequest>(
         address,
         waitingMethod,
         {},
         requestTimeoutMs,
       );
-      return { from, incarnation: answer.incarnation, role: answer.role };
+      return { from, incarnation: response.incarnation, role: response.role };
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
       if (error.code !== 'formed') return reject('node-not-joinable', `No waiting node responded: ${error.message}.`);

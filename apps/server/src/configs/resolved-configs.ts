@@ -59,9 +59,9 @@ export class ConfigResolver {
     config: CheckedConfig,
     { schemaId, bundle: { root, references } }: ChangedSchema,
   ): ValidationGroup | undefined {
-    const { content, undecryptable: lost } = this.secrets.resolvePartially(config);
+    const { content, undecryptable } = this.secrets.resolvePartially(config);
     const fields = [...locateReferences(config.content)]
-      .filter(({ name }) => lost.has(name))
+      .filter(({ name }) => undecryptable.has(name))
       .map(({ topLevel }) => topLevel?.toString());
     const { content: before } = requireSchema(this.consensus.state, schemaId);
     const topLevelFields = fields.filter((field) => field !== undefined);

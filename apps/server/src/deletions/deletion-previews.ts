@@ -86,7 +86,7 @@ export class DeletionPreviews {
   ): Promise<Pick<DeletionPreviewDto, 'environments' | 'instances' | 'unreachableNodes'>> {
     const ids = [projectId, ...environments.map((environment) => environment.projectId)];
     const usages = await Promise.all(ids.map((id) => this.#countInstances(id)));
-    const unreachableNodes = [...new Set(usages.flatMap(({ unreachableNodeIds: unreachable }) => unreachable))].sort();
+    const unreachableNodes = [...new Set(usages.flatMap(({ unreachableNodeIds }) => unreachableNodeIds))].sort();
     return {
       environments: environments.map(({ projectId: id, name, configs: count }, index) => ({
         projectId: id,

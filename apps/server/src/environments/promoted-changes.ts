@@ -55,14 +55,14 @@ export class PromotedChanges {
     versions: ProjectVersionLookup,
     maxBytes: number | undefined,
   ): Promise<PromotedConfig> {
-    const { key, sourceVersion, current, isExplicitlyRequested: isNamed } = planned;
+    const { key, sourceVersion, current, isExplicitlyRequested } = planned;
     const source = versions(key, sourceVersion);
     const base = versions(key, planned.baseVersion);
     const [sourceContent, baseContent] = [source?.content ?? null, base?.content ?? null];
     const noChange = { key, change: null, kept: [], ended: [] };
     const target = { projectId, key, baseVersion: sourceVersion };
     if (!current) {
-      const wasDeletedInEnvironment = baseContent !== null && !isNamed;
+      const wasDeletedInEnvironment = baseContent !== null && !isExplicitlyRequested;
       if (!source || sourceContent === null || wasDeletedInEnvironment) return noChange;
       const { schemaId } = source;
       return {

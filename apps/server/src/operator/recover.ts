@@ -31,8 +31,10 @@ async function recoverStopped(node: StoppedNode, isConfirmed: boolean, invocatio
   );
 }
 
-function printStatus({ identity, stored, lastIndex, lastTerm, term, lastAt, otherMembers: others }: Recovery): void {
-  const members = others.map(({ nodeId, row }) => (row ? `${nodeId} (${row.standing}, ${row.raftAddress})` : nodeId));
+function printStatus({ identity, stored, lastIndex, lastTerm, term, lastAt, otherMembers }: Recovery): void {
+  const members = otherMembers.map(({ nodeId, row }) =>
+    row ? `${nodeId} (${row.standing}, ${row.raftAddress})` : nodeId,
+  );
   printLines(
     `Node ${identity.nodeId} of cluster ${identity.clusterId}:`,
     `  last index     ${lastIndex} (term ${lastTerm}), written at ${lastAt}`,
@@ -43,8 +45,8 @@ function printStatus({ identity, stored, lastIndex, lastTerm, term, lastAt, othe
   );
 }
 
-function printWarnings({ identity, lastIndex, otherMembers: others }: Recovery): void {
-  const names = others.map(({ nodeId }) => nodeId).join(', ');
+function printWarnings({ identity, lastIndex, otherMembers }: Recovery): void {
+  const names = otherMembers.map(({ nodeId }) => nodeId).join(', ');
   printLines(
     'Use this only if the cluster has permanently lost its quorum. If you can restart enough nodes, do that ' +
       'instead: it loses nothing.',

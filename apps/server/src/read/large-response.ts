@@ -92,8 +92,8 @@ export class LargeResponse {
     return deflating;
   }
 
-  async #deflate({ nextRow: next, crc, textBytes }: Omit<DeflatedChunk, 'bytes'>): Promise<DeflatedChunk> {
-    const text = this.#textFrom(next);
+  async #deflate({ nextRow, crc, textBytes }: Omit<DeflatedChunk, 'bytes'>): Promise<DeflatedChunk> {
+    const text = this.#textFrom(nextRow);
     const bytes = await compress(text.bytes, independentChunkOptions);
     return { nextRow: text.nextRow, bytes, crc: crc32(text.bytes, crc), textBytes: textBytes + text.bytes.length };
   }

@@ -11,11 +11,11 @@ interface AnyJsonOptions {
 }
 
 /** Documents a field that holds any JSON value, including null. */
-export const AnyJson = ({ omittedBy: leftOutBy, required = leftOutBy === undefined, ...options }: AnyJsonOptions) =>
+export const AnyJson = ({ omittedBy, required = omittedBy === undefined, ...options }: AnyJsonOptions) =>
   ApiProperty({
     ...options,
     required,
-    ...(leftOutBy !== undefined && { 'x-left-out-by': leftOutBy }),
+    ...(omittedBy !== undefined && { 'x-left-out-by': omittedBy }),
     anyOf: [
       { type: 'object', additionalProperties: true, nullable: true },
       { type: 'array', items: {} },

@@ -186,7 +186,7 @@ function requireWithinSize(text: string, maxBytes: number, setting: string): str
 
 function requireDoubleSafeNumbers(text: string): void {
   const rounded = findRawNumbers(text)
-    .map(({ start: at, end }) => text.slice(at, end))
+    .map(({ start, end }) => text.slice(start, end))
     .find((token) => !isExactNumber(token));
   if (rounded === undefined) return;
   const detail =

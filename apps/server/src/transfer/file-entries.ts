@@ -53,7 +53,7 @@ export async function* parseEntries(
   if (!errors.isEmpty) reject('validation-failed', { errors: errors.toArray() });
 }
 
-async function parsePart({ path, text, position: place }: FilePart, limits: ParseLimits): Promise<JsonValue> {
+async function parsePart({ path, text, position }: FilePart, limits: ParseLimits): Promise<JsonValue> {
   try {
     // A config entry has the same shape as a request body, so a large entry is parsed by the worker that parses large
     // bodies, and its content stays text.
@@ -61,7 +61,7 @@ async function parsePart({ path, text, position: place }: FilePart, limits: Pars
     if (isLongConfig) return (await largeBodyParser.read({ bytes: Buffer.from(text), ...limits })) as JsonValue;
     return parseReceived(text, limits);
   } catch (error) {
-    if (error instanceof Rejected && error.code === 'malformed-json') assertValidSyntax(text, place);
+    if (error instanceof Rejected && error.code === 'malformed-json') assertValidSyntax(text, position);
     throw error;
   }
 }

@@ -22,8 +22,8 @@ async function* inChunks(text: string, size: number): AsyncGenerator<string, voi
 
 async function read(text: string, size = 7, type = ''): Promise<readonly (readonly [string, string, number])[]> {
   const parts: [string, string, number][] = [];
-  for await (const { path, text: value, position: place } of splitFile(inChunks(text, size), type, thread))
-    parts.push([path.join(' / '), value, place.line]);
+  for await (const { path, text: value, position } of splitFile(inChunks(text, size), type, thread))
+    parts.push([path.join(' / '), value, position.line]);
   return parts;
 }
 

@@ -41,9 +41,9 @@ class JsonStreamReader {
     if ((await this.peek()) === '}') return this.#advance();
     for (;;) {
       if ((await this.peek()) !== '"') await this.fail('a member name in double quotes');
-      const { text, position: place } = await this.value([]);
+      const { text, position } = await this.value([]);
       await this.#expect(':', "':'");
-      assertValidSyntax(text, place);
+      assertValidSyntax(text, position);
       yield JSON.parse(text) as string;
       if ((await this.peek()) === '}') return this.#advance();
       await this.#expect(',', "',' or '}'");

@@ -41,13 +41,13 @@ export function readYaml(text: string, earlierAnchors: EarlierAnchors = new Map(
   } catch (error) {
     if (!(error instanceof YAMLException) || error.reason !== 'deficient indentation') throw toYamlError(error, text);
   }
-  const { indented, addedSpacesByLine: added } = indentFlows(text);
+  const { indented, addedSpacesByLine } = indentFlows(text);
   try {
     return new YamlReader(indented, earlierAnchors).read();
   } catch (error) {
     const yamlError = toYamlError(error, indented);
     if (!(yamlError instanceof YamlSyntaxError)) throw yamlError;
-    const column = Math.max(1, yamlError.column - (added.get(yamlError.line) ?? 0));
+    const column = Math.max(1, yamlError.column - (addedSpacesByLine.get(yamlError.line) ?? 0));
     throw new YamlSyntaxError(yamlError.message, yamlError.line, column);
   }
 }

@@ -106,10 +106,13 @@ interface ProjectSelectProps {
 }
 
 /** Lists this project's environments first, then other projects. */
-function ProjectSelect({ label, family: { current, parent, accessible: all }, value, onChange }: ProjectSelectProps) {
+function ProjectSelect({ label, family: { current, parent, accessible }, value, onChange }: ProjectSelectProps) {
   const { data: allProjects = [] } = useInfiniteQuery(projectsQuery());
-  const familyOptions = all.map(({ id, name, environment }) => ({ value: id, label: environment ?? `${name} (base)` }));
-  const others = allProjects.filter(({ id }) => !all.some((each) => each.id === id));
+  const familyOptions = accessible.map(({ id, name, environment }) => ({
+    value: id,
+    label: environment ?? `${name} (base)`,
+  }));
+  const others = allProjects.filter(({ id }) => !accessible.some((each) => each.id === id));
   const listedOptions = [...familyOptions, ...others.map(({ id, name }) => ({ value: id, label: name }))];
   const isListed = listedOptions.some((each) => each.value === value);
   const unlistedProject = useProjectInfos(isListed ? [] : [value]).get(value);

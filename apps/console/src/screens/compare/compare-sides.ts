@@ -28,11 +28,11 @@ export const hoursAgo = (hours: number, now = Date.now()): string => new Date(no
  * promotion towards production.
  */
 export function resolveSides(
-  { current, accessible: all }: Pick<ProjectFamily, 'current' | 'accessible'>,
+  { current, accessible }: Pick<ProjectFamily, 'current' | 'accessible'>,
   { left, right }: CompareSearch,
 ): Sides {
-  const index = all.findIndex(({ id }) => id === current.id);
-  const next = Math.min(index > 0 ? index + 1 : all.length - 1, all.length - 1);
-  const [source, target] = [all[next - 1] ?? current, all[next] ?? current];
+  const index = accessible.findIndex(({ id }) => id === current.id);
+  const next = Math.min(index > 0 ? index + 1 : accessible.length - 1, accessible.length - 1);
+  const [source, target] = [accessible[next - 1] ?? current, accessible[next] ?? current];
   return { left: left ?? source.id, right: right ?? (left === undefined ? target.id : current.id) };
 }

@@ -29,7 +29,7 @@ export function EnvironmentsScreen() {
   const [promotionTargets, setPromotionTargets] = useState<readonly Project[]>([]);
   const targets = usePromotionTargets(family);
   if (!family) return <Skeleton h={240} />;
-  const { current, parent, accessible: all, inaccessible } = family;
+  const { current, parent, accessible, inaccessible } = family;
   if (!parent)
     return (
       <Empty icon="environments" title="You only have access to this environment">
@@ -41,7 +41,7 @@ export function EnvironmentsScreen() {
       Create environment
     </Button>
   );
-  const environments = all.filter(({ id }) => id !== parent.id);
+  const environments = accessible.filter(({ id }) => id !== parent.id);
   const hasNoEnvironments = inaccessible.length === 0 && access?.permissions.includes('role.grant') === true;
   const inaccessibleNames = inaccessible.map(({ environment }) => environment).join(', ');
   return (
@@ -88,7 +88,7 @@ export function EnvironmentsScreen() {
               ))
             )}
           </Group>
-          <ProtectionOverview projects={all} />
+          <ProtectionOverview projects={accessible} />
           <ConfigGrid currentProjectId={projectId} parent={parent} environments={environments} />
           {inaccessibleNames && <p>You have no role in {inaccessibleNames}. Ask an administrator there to add you.</p>}
         </>

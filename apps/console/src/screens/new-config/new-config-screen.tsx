@@ -73,7 +73,7 @@ export function NewConfigScreen() {
   };
   const disabledReason = !key ? 'Enter a key' : !schemaId ? 'Select a schema' : validity.disabledReason;
   const isValidated = !key || !schemaId || validity.isValidated;
-  const { contentRef: above, buttonRowProps: buttons } = useSteadyHeight();
+  const { contentRef, buttonRowProps } = useSteadyHeight();
   const { root } = editSession?.document.view.get().parsed ?? {};
   if (isGeneratingSchema && root)
     return (
@@ -125,7 +125,7 @@ export function NewConfigScreen() {
           </Text>
         )}
         {schemaId && (
-          <div ref={above}>
+          <div ref={contentRef}>
             <SecretsProvider projectId={projectId}>
               <InitialContent
                 key={schemaId}
@@ -138,7 +138,7 @@ export function NewConfigScreen() {
             </SecretsProvider>
           </div>
         )}
-        <Stack {...buttons}>
+        <Stack {...buttonRowProps}>
           <PublishActions
             projectId={projectId}
             label="Create config"

@@ -58,15 +58,15 @@ const toSelectOptions = (projects: readonly Project[]) =>
 
 /** Previews a promotion, including the overrides that the target keeps, and promotes the selected configs. */
 export function PromoteDialog({ family, targets, keys, source: fixedSource, onPromoted, onClose }: PromoteDialogProps) {
-  const { current, accessible: all } = family;
+  const { current, accessible } = family;
   const [targetId, setTargetId] = useState(targets[0]?.id ?? '');
   const target = targets.find(({ id }) => id === targetId);
   /** Undefined until the user picks a source other than the default. */
   const [selectedSourceId, setSelectedSourceId] = useState(fixedSource?.id);
-  const possibleSources = all.filter(({ id }) => id !== targetId);
+  const possibleSources = accessible.filter(({ id }) => id !== targetId);
   const source =
     possibleSources.find(({ id }) => id === selectedSourceId) ??
-    (target ? defaultSourceFor(target, current, all) : current);
+    (target ? defaultSourceFor(target, current, accessible) : current);
   const from = source.environment;
   const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const [note, setNote] = useState('');
@@ -99,7 +99,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
   const subject = describeKeys(keys ?? selectedItems.map(({ key }) => key));
   // The screens of the base project and the other environments also show the target's configs, so refetch their data
   // too.
-  const affectedQueryKeys = all.map(({ id }) => ['project', id]);
+  const affectedQueryKeys = accessible.map(({ id }) => ['project', id]);
   const promotion = useChange(
     (emergency: string | undefined, header) => {
       // Makes the promotion fail if a config has changed since the preview.

@@ -129,7 +129,7 @@ function Editor({ current, editSession }: EditorProps) {
   const { trigger, isWaiting } = useDeferredAction(impact.isValidated, () => {
     if (disabledReason === undefined) save.mutate(undefined);
   });
-  const { contentRef: above, buttonRowProps: buttons } = useSteadyHeight();
+  const { contentRef, buttonRowProps } = useSteadyHeight();
   const canPublish = schemaPermissions.canEdit(owner);
   // Stay editable while the user's permissions load, so that no keystrokes are lost.
   const isReadOnly = schemaPermissions.isLoaded && !canPublish;
@@ -182,12 +182,12 @@ function Editor({ current, editSession }: EditorProps) {
       {canPublish && (
         <Stack>
           {isChanged && (
-            <div ref={above}>
+            <div ref={contentRef}>
               <SchemaImpact schemaId={schemaId} text={text} onChecked={setImpact} />
             </div>
           )}
           {save.error && <ErrorAlert error={save.error} />}
-          <Group align="flex-end" {...buttons}>
+          <Group align="flex-end" {...buttonRowProps}>
             <TextInput
               label="Reason"
               placeholder="Optional"

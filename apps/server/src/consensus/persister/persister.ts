@@ -219,10 +219,10 @@ export class Persister {
 
   /** Waits for a batch to accumulate, because round trips cost more than rows. */
   async #waitForBatch(): Promise<void> {
-    const { batchDelayMs: gatherMs, batchTargetEntries: gatherEntries, clock } = this.#options;
-    const [unsent, pauseMs] = [this.#queue.unsentEntries, this.#batchStartedAtMs + gatherMs - clock.monotonic()];
+    const { batchDelayMs, batchTargetEntries, clock } = this.#options;
+    const [unsent, pauseMs] = [this.#queue.unsentEntries, this.#batchStartedAtMs + batchDelayMs - clock.monotonic()];
     if (pauseMs <= 0 || this.#flushWaiters.size > 0 || this.#isSyncRequested || this.#isStopping) return;
-    if (unsent > 0 && unsent < gatherEntries) await this.#batchAlarm.sleep(pauseMs);
+    if (unsent > 0 && unsent < batchTargetEntries) await this.#batchAlarm.sleep(pauseMs);
   }
 
   async #connect(): Promise<DatabaseSession> {

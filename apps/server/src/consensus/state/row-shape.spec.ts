@@ -10,10 +10,14 @@ type Table = TableDefinition<object, string>;
 
 /** Returns the table's violations of the rules in CONTRIBUTING.md for adding columns. */
 function findViolations(table: Table): readonly string[] {
-  const { originalColumns: first, addedColumns: later } = shapeOf(table);
+  const { originalColumns, addedColumns } = shapeOf(table);
   return [
-    ...later.filter((name) => !isNullable(table.entity, name)).map((name) => `${table.name}.${name} is not nullable`),
-    ...first.filter((name) => !columnOf(table.entity, name)).map((name) => `${table.name}.${name} is missing`),
+    ...addedColumns
+      .filter((name) => !isNullable(table.entity, name))
+      .map((name) => `${table.name}.${name} is not nullable`),
+    ...originalColumns
+      .filter((name) => !columnOf(table.entity, name))
+      .map((name) => `${table.name}.${name} is missing`),
   ];
 }
 

@@ -27,19 +27,19 @@ const toRepresentation = ({ etag, body }: CachedResponse, coding: Coding | null,
  */
 export function readyRepresentation(
   response: CachedResponse,
-  { preferred, acceptsIdentity: takesPlain }: AcceptedCodings,
+  { preferred, acceptsIdentity }: AcceptedCodings,
 ): SentRepresentation | undefined {
-  if (takesPlain && (preferred.length === 0 || response.body.length < minCompressedBytes))
+  if (acceptsIdentity && (preferred.length === 0 || response.body.length < minCompressedBytes))
     return toRepresentation(response, null);
   const [best] = preferred;
   // A client that accepts nothing gets the uncompressed body: the server may disregard the header (RFC 9110, section
   // 12.4.1).
   if (best === undefined) return toRepresentation(response, null);
-  const coding = takesPlain
+  const coding = acceptsIdentity
     ? response.compressed.findReadyCoding(preferred)
     : preferred.find((candidate) => response.compressed.get(candidate));
   if (coding !== undefined) return toRepresentation(response, coding, response.compressed.get(coding));
-  return takesPlain ? toRepresentation(response, null) : undefined;
+  return acceptsIdentity ? toRepresentation(response, null) : undefined;
 }
 
 /** Like `readyRepresentation`, but waits for an accepted coding. */

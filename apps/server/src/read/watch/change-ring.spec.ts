@@ -93,8 +93,8 @@ describe('ChangeRing', () => {
         }
         for (const project of ['p0', 'p1', 'p2', 'p3'])
           for (const from of [ring.floorOf(project), ring.floorOf(project) + 3, index]) {
-            const returned = changesAfter(ring, project, from).flatMap(({ index: at, changes }) =>
-              changes.map(({ version }) => [at, project, version]),
+            const returned = changesAfter(ring, project, from).flatMap(({ index, changes }) =>
+              changes.map(({ version }) => [index, project, version]),
             );
             expect(returned).toEqual(added.filter(([at, projectId]) => projectId === project && at > from));
           }

@@ -117,10 +117,10 @@ export class LinkedSchemaWriter {
     }
   }
 
-  private writeReference({ keyword, isDynamic: dynamic }: SchemaReference, referred: SchemaNode): [string, string] {
-    const target = dynamic ? referred : resolveAlias(referred);
+  private writeReference({ keyword, isDynamic }: SchemaReference, referred: SchemaNode): [string, string] {
+    const target = isDynamic ? referred : resolveAlias(referred);
     const uri = this.uriOf(target.resource);
-    if (dynamic) return keyword === '$recursiveRef' ? [keyword, '#'] : [keyword, `${uri}#${target.dynamicAnchor}`];
+    if (isDynamic) return keyword === '$recursiveRef' ? [keyword, '#'] : [keyword, `${uri}#${target.dynamicAnchor}`];
     const path = this.pathOf(target);
     return ['$ref', path.length === 0 ? uri : `${uri}#${encodeURI(pointerOf(path))}`];
   }

@@ -37,7 +37,7 @@ export function analyzeSchema(
 
 function needsHyperjump(node: SchemaNode): boolean {
   return (
-    node.references.some(({ isDynamic: dynamic }) => dynamic) ||
+    node.references.some(({ isDynamic }) => isDynamic) ||
     node.keywords.some(
       ({ keyword, value }) =>
         keyword === 'unevaluatedItems' || keyword === 'unevaluatedProperties' || usesUnsafeFieldName(keyword, value),
@@ -114,7 +114,7 @@ export function findExcessiveRecursion(
 
 /** Yields the subschemas that apply to the same value as the node. */
 function* schemasInPlace(node: SchemaNode): Generator<SchemaNode> {
-  for (const { target, isDynamic: dynamic } of node.references) if (target && !dynamic) yield target;
+  for (const { target, isDynamic } of node.references) if (target && !isDynamic) yield target;
   for (const { keyword, children } of node.keywords) {
     if (inPlaceKeywords.has(keyword)) for (const child of children) yield child.node;
   }
