@@ -18,9 +18,7 @@ const updatesPerRound = 5_000;
 const withoutProtectionCheck: Mutant = {
   name: 'no protection check',
   file: 'apps/server/src/configs/config.rules.ts',
-  find: `  const after = content === null ? undefined : { schemaId, content };
-  enforceProtection(state, { projectId, key, version, before, after, ...(emergency && { emergency }) }, context);
-`,
+  find: 'enforceProtection(state, write, context);',
   replace: '',
 };
 
