@@ -28,7 +28,7 @@ const itemsTimeoutMs = 30_000;
 @Injectable()
 export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   readonly name = 'publish and expire change requests';
-  #isRunning = false;
+  #pass: Promise<void> | undefined;
   #nextTokenCheckAt = 0;
   /** When to retry each failed expiry. A change to the request's row makes it a new key, and so retries it at once. */
   readonly #retryTimes = new WeakMap<ChangeRequestEntity, number>();
@@ -48,11 +48,15 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
 
   /** Starts the work without awaiting it, because publishing large configs would delay the leader's other tasks. */
   async perform(): Promise<void> {
-    if (this.#isRunning) return;
-    this.#isRunning = true;
-    void this.#processDue()
+    void this.runPass();
+  }
+
+  /** Starts a pass over the due work unless one is running, and resolves when it ends. */
+  runPass(): Promise<void> {
+    this.#pass ??= this.#processDue()
       .catch((error: unknown) => this.logger.warn({ err: error }, 'failed to process change requests; will retry'))
-      .finally(() => (this.#isRunning = false));
+      .finally(() => (this.#pass = undefined));
+    return this.#pass;
   }
 
   async #processDue(): Promise<void> {
