@@ -1,0 +1,281 @@
+// The reference model: configs, their temporary values, and the write policy. It imports nothing from the server.
+import { changedCells, changedPaths, filterCells, isSame, pathOf, pick, withCells, withPaths } from './content';
+import type { Cells, MaybeContent } from './content';
+import type { ChangeRequest } from './request-model';
+
+export const minuteMs = 60_000;
+export const undoWindowMs = 60 * minuteMs;
+export const keys = ['menu', 'sale'];
+export const secretNames = ['one', 'two'];
+/** Everybody has the same role in the project and its environments. */
+export const roles = { ann: 'admin', bob: 'admin', cat: 'editor' } as const;
+export type Person = keyof typeof roles;
+
+/** The model predicts that the server rejects the operation and changes nothing. */
+export class Refusal extends Error {}
+export function refuse(reason: string): never {
+  throw new Refusal(reason);
+}
+
+export class Project {
+  readonly configs = keys.map((key) => new Config(this, key));
+  readonly secrets = new Map(secretNames.map((name) => [name, `initial-${name}`]));
+  isProtected = false;
+  protectedAt = 0;
+  isDeleted = false;
+
+  constructor(
+    readonly name: string,
+    readonly base?: Project,
+  ) {}
+}
+
+interface Version {
+  readonly at: number;
+  content: MaybeContent;
+  /** The version of the base project's config that was promoted last. */
+  readonly baseVersion: number;
+}
+
+/** The values that an expiry restores, and the base version from before the temporary change. */
+export interface Owned {
+  readonly request: ChangeRequest;
+  readonly originals: Cells;
+  readonly baseVersion: number;
+}
+
+export class Config {
+  /** Indexed by version. Version 0 is the config before it was created. */
+  readonly versions: Version[] = [{ at: 0, content: undefined, baseVersion: 0 }];
+  readonly writes: Written[] = [];
+  owned: readonly Owned[] = [];
+
+  constructor(
+    readonly project: Project,
+    readonly key: string,
+  ) {}
+
+  get name(): string {
+    return `${this.project.name}/${this.key}`;
+  }
+  get version(): number {
+    return this.versions.length - 1;
+  }
+  get content(): MaybeContent {
+    return this.versions.at(-1)!.content;
+  }
+  get baseVersion(): number {
+    return this.versions.at(-1)!.baseVersion;
+  }
+  /** The content after all temporary changes have expired. */
+  get permanent(): MaybeContent {
+    return this.owned.reduce((content, { originals }) => withCells(content, originals), this.content);
+  }
+  get base(): Config | undefined {
+    return this.project.base?.configs.find(({ key }) => key === this.key);
+  }
+
+  /** Restores old values. One that came from the base project follows the promotions since `baseVersion`. */
+  restore(originals: Cells, baseVersion: number): MaybeContent {
+    const restored = withCells(this.content, originals);
+    const [old, current] = [baseVersion, this.baseVersion].map((version) => this.base?.versions[version]?.content);
+    if (!restored && !old && current && this.content && '' in originals)
+      return { ...current, schema: this.content['schema'] };
+    if (!restored || !old || !current || '' in originals) return restored;
+    const overridden = changedPaths(old, restored);
+    const paths = Object.keys(originals)
+      .map(pathOf)
+      .filter((path) => path !== 'schema' && !overridden.includes(path));
+    return withPaths(restored, current, paths);
+  }
+}
+
+export interface Write {
+  readonly config: Config;
+  readonly after: MaybeContent;
+  readonly baseVersion?: number;
+  /** The cells that a patch names. */
+  readonly named?: readonly string[];
+  readonly isRollback?: boolean;
+  /** The routes of a single config add a version even if the content is the same. */
+  readonly isForced?: boolean;
+  /** The earlier write that this one undoes or expires. */
+  readonly reverses?: Written;
+  readonly ends?: ChangeRequest;
+  readonly restores?: readonly Owned[];
+}
+
+export interface Written extends Write {
+  readonly at: number;
+  readonly version: number;
+  readonly before: MaybeContent;
+  readonly baseBefore: number;
+  readonly taken: readonly Owned[];
+  /** Whether protection allows undoing it without approval. */
+  readonly isUndoable: boolean;
+}
+
+/** An activity entry. */
+export interface Change extends Intent {
+  readonly writes: readonly Written[];
+  readonly projects: readonly Project[];
+  /** The number of writes of each config afterwards, including configs whose item had no effect. */
+  readonly writeCounts?: ReadonlyMap<Config, number>;
+}
+
+export interface Intent {
+  /** Undefined for the scheduler. */
+  readonly by?: Person;
+  readonly isEmergency?: boolean;
+  /** The change request that is published. */
+  readonly request?: ChangeRequest;
+  readonly undoes?: { readonly change: Change; readonly isComplete: boolean };
+}
+
+const hasCells = ({ originals }: Owned): boolean => Object.keys(originals).length > 0;
+
+/** Splits the temporary values of a config into those that a write takes over and those that it leaves. */
+function splitOwned({ config, after, named = [], ends }: Write): { taken: Owned[]; kept: Owned[] } {
+  const written = [...changedCells(config.content, after), ...named];
+  const isTaken = (cell: string): boolean =>
+    written.some((other) => other === '' || other === cell || (cell === '' && other !== 'schema'));
+  const part = (keep: (cell: string) => boolean): Owned[] =>
+    config.owned
+      .filter(({ request }) => request !== ends)
+      .map((owned) => ({ ...owned, originals: filterCells(owned.originals, keep) }))
+      .filter(hasCells);
+  return { taken: part(isTaken), kept: part((cell) => !isTaken(cell)) };
+}
+
+export const withOriginals = (content: MaybeContent, owned: readonly Owned[]): MaybeContent =>
+  owned.reduce((result, { originals }) => withCells(result, originals), content);
+
+export const hasEffect = (write: Write): boolean =>
+  write.isForced === true ||
+  !isSame(write.config.content, write.after) ||
+  (write.after !== undefined && (write.baseVersion ?? write.config.baseVersion) !== write.config.baseVersion) ||
+  splitOwned(write).taken.length > 0 ||
+  write.config.owned.some(({ request }) => request === write.ends) ||
+  (write.restores ?? []).length > 0;
+
+export const needsAdmin = ({ config: { content }, after, isRollback }: Write): boolean =>
+  isRollback === true || content?.['schema'] !== after?.['schema'];
+
+export class Model {
+  readonly base = new Project('shop');
+  readonly allProjects = [this.base, new Project('staging', this.base), new Project('production', this.base)];
+  readonly requests: ChangeRequest[] = [];
+  readonly activity: Change[] = [];
+  /** The schema `bounded` limits `/limit` to this. The schema `open` accepts anything. */
+  maxLimit = 2;
+
+  constructor(public now: number) {}
+
+  get projects(): Project[] {
+    return this.allProjects.filter(({ isDeleted }) => !isDeleted);
+  }
+  /** The activity entries other than secret rotations. */
+  get changes(): Change[] {
+    return this.activity.filter(({ writes }) => writes.length > 0);
+  }
+  get configs(): Config[] {
+    return this.projects.flatMap(({ configs }) => configs);
+  }
+
+  fitsSchema(content: MaybeContent, maxLimit = this.maxLimit): boolean {
+    return content?.['schema'] !== 'bounded' || Number(content['/limit']) <= maxLimit;
+  }
+
+  isValid({ project }: Config, content: MaybeContent): boolean {
+    return !content || (this.fitsSchema(content) && project.secrets.has(String(content['/password'])));
+  }
+
+  validate(writes: readonly Write[], by: Person | undefined): void {
+    if (by && roles[by] !== 'admin' && writes.some(needsAdmin)) refuse('needs the admin role');
+    if (writes.some(({ config, after }) => !this.isValid(config, after))) refuse('invalid content');
+  }
+
+  /** Only the last change of a config can be undone alone, and never so that a temporary value becomes permanent. */
+  isUndoInWindow(write: Write): boolean {
+    const { config, after, reverses } = write;
+    const last = config.writes.at(-1);
+    if (!last?.isUndoable || this.now >= last.at + undoWindowMs) return false;
+    if (!config.content && config.project.protectedAt > last.at) return false;
+    const { taken } = splitOwned(write);
+    if (!isSame(withOriginals(after, taken), after)) return false;
+    return reverses === last || (last.taken.length === 0 && isSame(after, last.before));
+  }
+
+  needsApproval(write: Write): boolean {
+    return write.config.project.isProtected && !this.isUndoInWindow(write);
+  }
+
+  /** Applies the writes atomically. Returns undefined if they change nothing. */
+  commit(proposed: readonly Write[], intent: Intent): Change | undefined {
+    const { by, isEmergency, request } = intent;
+    this.validate(proposed, by);
+    const writes = proposed.filter(hasEffect);
+    const bypasses = by !== undefined && !request && writes.some((write) => this.needsApproval(write));
+    if (bypasses && !isEmergency) refuse('needs approval');
+    const isProtected = proposed.some(({ config }) => config.project.isProtected);
+    // A changeset with a reason is an emergency as a whole, even if it would not need approval.
+    const isFlagged = bypasses || (isEmergency === true && isProtected && !proposed[0]?.isForced);
+    if (isFlagged && roles[by!] !== 'admin') refuse('emergencies need the admin role');
+    if (writes.length === 0) return undefined;
+    const written = writes.map((write) => this.#write(write, request, isFlagged));
+    const writeCounts = new Map(proposed.map(({ config }) => [config, config.writes.length]));
+    const change = { ...intent, writeCounts, writes: written, projects: writes.map(({ config }) => config.project) };
+    this.activity.push(change);
+    return change;
+  }
+
+  #write(write: Write, request: ChangeRequest | undefined, isEmergency: boolean): Written {
+    const { config, after, restores = [] } = write;
+    const { content: before, baseVersion: baseBefore } = config;
+    const { taken, kept } = splitOwned(write);
+    config.owned = kept;
+    for (const restored of restores) {
+      const current = config.owned.find((owned) => owned.request === restored.request);
+      const originals = { ...current?.originals, ...restored.originals };
+      config.owned = [...config.owned.filter((owned) => owned !== current), { ...restored, originals }];
+    }
+    if (request?.until !== undefined) {
+      const original = withOriginals(before, taken);
+      const originals = pick(original, changedCells(original, after));
+      config.owned = [...config.owned, { request, originals, baseVersion: taken[0]?.baseVersion ?? baseBefore }].filter(
+        hasCells,
+      );
+    }
+    if (isEmergency && config.project.isProtected)
+      for (const pending of this.requests) pending.noteEmergency(config, changedCells(before, after));
+    config.versions.push({ at: this.now, content: after, baseVersion: write.baseVersion ?? baseBefore });
+    const isUndoable = config.project.isProtected && (isEmergency || request !== undefined);
+    const written = { ...write, at: this.now, version: config.version, before, baseBefore, taken, isUndoable };
+    config.writes.push(written);
+    return written;
+  }
+
+  /** A rotation gives each config that refers to the secret a new version, but is not a write. */
+  putSecret(project: Project, name: string, value: string): void {
+    project.secrets.set(name, value);
+    const users = project.configs.filter(({ content }) => content?.['/password'] === name);
+    for (const { content, baseVersion, versions } of users) versions.push({ at: this.now, content, baseVersion });
+    if (users.length > 0) this.activity.push({ writes: [], projects: [project] });
+  }
+
+  deleteSecret(project: Project, name: string): void {
+    const contents = project.configs.flatMap(({ content, permanent }) => [content, permanent]);
+    if (contents.some((content) => content?.['/password'] === name)) refuse('the secret is in use');
+    if (!project.secrets.delete(name)) refuse('no such secret');
+  }
+
+  /** The configs of a deleted project still count, because it can be restored. */
+  changeSchema(maxLimit: number): void {
+    const contents = this.allProjects
+      .flatMap(({ configs }) => configs)
+      .flatMap(({ content, permanent }) => [content, permanent]);
+    if (maxLimit !== this.maxLimit && contents.some((content) => !this.fitsSchema(content, maxLimit)))
+      refuse('the schema is in use');
+    this.maxLimit = maxLimit;
+  }
+}

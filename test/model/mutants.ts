@@ -1,0 +1,71 @@
+import type { Mutant } from '../sim/mutants';
+
+const planner = 'apps/server/src/undo/core/undo-planner.ts';
+const policy = 'apps/server/src/change-requests/core/write-policy.rules.ts';
+const gate = 'apps/server/src/change-requests/core/enforce-protection.rules.ts';
+const ownership = 'apps/server/src/change-requests/core/temporary-values.rules.ts';
+const scheduler = 'apps/server/src/change-requests/change-request-scheduler.ts';
+
+/** Mutants of the undo planner, the write policy and the scheduler. The model test must detect each one. */
+export const mutants: readonly Mutant[] = [
+  {
+    name: 'undoes values that were written later',
+    file: planner,
+    find: 'const isExact = current.content === after.content && ',
+    replace: 'const isExact = ',
+  },
+  {
+    name: 'keeps the base version when it undoes a promotion',
+    file: planner,
+    find: '(restoresBase ? before : current).baseVersion',
+    replace: 'current.baseVersion',
+  },
+  {
+    name: 'does not restore the expiry when it undoes a takeover',
+    file: planner,
+    find: 'running.flatMap(',
+    replace: 'running.slice(0, 0).flatMap(',
+  },
+  {
+    name: 'keeps a temporary schema',
+    file: planner,
+    find: '(owned.schemaId ?? current.schemaId)',
+    replace: '(current.schemaId ?? owned.schemaId)',
+  },
+  {
+    name: 'allows an undo after the undo window',
+    file: policy,
+    find: 'write, circumstances.atMs)',
+    replace: 'write, 0)',
+  },
+  {
+    name: 'treats any write after an approved change as its undo',
+    file: policy,
+    find: 'if (!isExactUndo && undoable.replaced !== hashValue(after)) return false;',
+    replace: '',
+  },
+  {
+    name: 'lets a secret rotation close the undo window',
+    file: gate,
+    find: 'return advanceUndoVersion(state, change, context);',
+    replace: 'return;',
+  },
+  {
+    name: 'returns an extended temporary change to the temporary value',
+    file: ownership,
+    find: 'serializeOrNull(inverseOf(original, after))',
+    replace: 'serializeOrNull(inverseOf(before, after))',
+  },
+  {
+    name: 'runs due work in opening order instead of by time',
+    file: scheduler,
+    find: 'a.atMs - b.atMs || rank(a) - rank(b) || ',
+    replace: '',
+  },
+  {
+    name: 'publishes before it expires when both are due at the same time',
+    file: scheduler,
+    find: 'rank(a) - rank(b)',
+    replace: 'rank(b) - rank(a)',
+  },
+];

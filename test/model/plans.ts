@@ -1,0 +1,85 @@
+// The writes that the reference model expects from an undo and from a promotion.
+import { changedCells, changedPaths, filterCells, hasSameValues, isSame, pick, withPaths } from './content';
+import type { MaybeContent } from './content';
+import { hasEffect, withOriginals } from './model';
+import type { Change, Config, Model, Project, Write, Written } from './model';
+
+export interface UndoPlan {
+  readonly writes: readonly Write[];
+  /** The configs in which a part of the change stays. */
+  readonly leftAlone: readonly Config[];
+}
+
+export function planUndo(model: Model, change: Change): UndoPlan {
+  const plans = change.writes
+    .filter(({ config }) => !config.project.isDeleted)
+    .map((written) => planUndoOfWrite(model, change, written));
+  return {
+    writes: plans.map(({ write }) => write).filter(hasEffect),
+    leftAlone: plans.filter(({ isComplete }) => !isComplete).map(({ write }) => write.config),
+  };
+}
+
+export function planUndoOfWrite(
+  { now }: Model,
+  { request }: Change,
+  written: Written,
+): { write: Write; isComplete: boolean } {
+  const { config, before, after, taken, baseBefore } = written;
+  const current = config.content;
+  const running = taken.filter((owned) => owned.request.isRunning(now));
+  const original = withOriginals(
+    before,
+    taken.filter((owned) => !running.includes(owned)),
+  );
+  const holds = (content: MaybeContent, cell: string, other = current): boolean =>
+    cell === '' ? hasSameValues(other, content) : other !== undefined && other[cell] === content?.[cell];
+  const changed = changedCells(original, after);
+  const reversible = changed.filter((cell) => holds(after, cell));
+  const isComplete = changed.every(
+    (cell) =>
+      holds(after, cell) ||
+      (cell === '' ? isSame(original, current) : holds(original, cell)) ||
+      (cell === 'schema' && !current),
+  );
+  const baseAfter = written.baseVersion ?? baseBefore;
+  const target = config.restore(pick(original, reversible), baseAfter === baseBefore ? baseBefore : config.baseVersion);
+  const restores = running
+    .map((owned) => ({ ...owned, originals: filterCells(owned.originals, (cell) => holds(before, cell, target)) }))
+    .filter(({ originals, request: owner }) =>
+      Object.keys(originals).some(
+        (cell) => !config.owned.some((owned) => owned.request === owner && cell in owned.originals),
+      ),
+    );
+  const staysWhole = !isComplete && (changed.includes('') || !current);
+  const baseVersion = config.baseVersion === baseAfter && !staysWhole ? baseBefore : config.baseVersion;
+  const ends = isComplete ? request : undefined;
+  return { write: { config, after: target, baseVersion, reverses: written, ends, restores }, isComplete };
+}
+
+/** Promotes the newest versions of the base project, or the ones that the environment `from` has. */
+export function planPromotion(target: Project, from: Project | undefined): { writes: Write[]; skipped: string[] } {
+  const writes: Write[] = [];
+  const skipped: string[] = [];
+  for (const config of target.configs) {
+    const base = config.base!;
+    const source = from?.configs.find(({ key }) => key === config.key) ?? base;
+    const baseVersion = from ? source.baseVersion : (base.writes.at(-1)?.version ?? 0);
+    const [old, promoted] = [config.baseVersion, baseVersion].map((version) => base.versions[version]!.content);
+    if (baseVersion === 0 || baseVersion === config.baseVersion) continue;
+    if (source.owned.length > 0) skipped.push(config.key);
+    else if (!isSame(old, promoted)) {
+      const after = merge(old, promoted, config.content);
+      // A config that is deleted on only one side stays as it is.
+      if (!after === !promoted && (after ?? config.content)) writes.push({ config, after, baseVersion });
+    }
+  }
+  return { writes, skipped };
+}
+
+function merge(old: MaybeContent, promoted: MaybeContent, current: MaybeContent): MaybeContent {
+  if (!promoted && hasSameValues(old, current)) return undefined;
+  if (isSame(old, current)) return promoted;
+  if (!old || !promoted || !current) return current;
+  return withPaths(promoted, current, changedPaths(old, current));
+}

@@ -1,0 +1,131 @@
+import { Random } from '../sim/random';
+import { unique } from '../support/world';
+import { toDocument, toPatch } from './content';
+import { Model, Refusal, roles } from './model';
+import type { Change, Config, Person, Project } from './model';
+import type { ControlledNode, Response } from './node';
+import type { ChangeRequest, Item } from './request-model';
+
+export type Caller = Person | 'root';
+export const people = Object.keys(roles) as Person[];
+/** Any other error means that the test sent a malformed request, or that the node failed. */
+const refusalStatuses = [403, 404, 409, 422];
+const password = 'correct horse battery';
+
+export const boundedSchema = (maximum: number): object => ({ properties: { limit: { maximum } } });
+
+/** One random sequence: a new model, its counterpart on the node, and the IDs that connect them. */
+export class Scenario {
+  readonly model: Model;
+  readonly random: Random;
+  readonly startedAt: number;
+  /** How likely an operation is to target the config that was written last. */
+  readonly focus: number;
+  readonly scheduledShare: number;
+  readonly steps: string[] = [];
+  readonly projects = new Map<Project, { id: string; apiKey: string }>();
+  readonly schemas = new Map<unknown, { id: string; name: string }>();
+  readonly requests = new Map<ChangeRequest, { id: string; hash: string }>();
+  readonly changes = new Map<Change, { index: number; changesetId: string | null }>();
+  readonly #sessions = new Map<Caller, Record<string, string>>();
+  checkedEntryCount = 0;
+
+  constructor(
+    readonly node: ControlledNode,
+    seed: number,
+  ) {
+    this.model = new Model(node.now);
+    this.startedAt = node.now;
+    this.random = new Random(seed);
+    this.focus = this.random.pick([0.5, 0.95])!;
+    this.scheduledShare = this.random.pick([0.1, 0.35, 0.8])!;
+  }
+
+  async setUp(): Promise<void> {
+    const { node, model } = this;
+    this.#sessions.set('root', await node.logIn());
+    for (const [name, content] of Object.entries({ open: {}, bounded: boundedSchema(model.maxLimit) }))
+      this.schemas.set(name, await this.call('root', 'POST', '/v1/schemas', { name: unique(name), content }));
+    for (const project of model.allProjects) {
+      const [path, name] = project.base
+        ? [`${this.pathOf(project.base)}/environments`, project.name]
+        : ['/v1/projects', unique('shop')];
+      this.projects.set(project, await this.call('root', 'POST', path, { name }));
+      for (const [secret, value] of project.secrets)
+        await this.call('root', 'PUT', `${this.pathOf(project)}/secrets/${secret}`, { value });
+      // Environments start with a copy of the project's roles.
+      if (!project.base) for (const person of people) await this.#addMember(person);
+    }
+  }
+
+  async #addMember(person: Person): Promise<void> {
+    const email = `${unique(person)}@example.com`;
+    await this.call('root', 'POST', '/v1/users', { email, password });
+    await this.call('root', 'POST', `${this.pathOf(this.model.base)}/roles`, { email, role: roles[person] });
+    this.#sessions.set(person, await this.node.logIn(email, password));
+  }
+
+  /** Deletes the projects, so that their scheduled and temporary changes do not slow down later sequences. */
+  async tearDown(): Promise<void> {
+    for (const project of this.model.projects) await this.send('root', 'DELETE', `${this.pathOf(project)}/protection`);
+    await this.call('root', 'DELETE', `${this.pathOf(this.model.base)}?include=environments`);
+  }
+
+  idOf(project: Project): string {
+    return this.projects.get(project)!.id;
+  }
+
+  pathOf(target: Project | Config): string {
+    return 'key' in target
+      ? `${this.pathOf(target.project)}/configs/${target.key}`
+      : `/v1/projects/${this.idOf(target)}`;
+  }
+
+  /** Builds the item of a changeset or change request. */
+  toItem({ config, after, patch }: Item) {
+    const name = { projectId: this.idOf(config.project), key: config.key };
+    if (patch) return { ...name, operation: 'patch', patch: toPatch(config.content, patch) };
+    if (!after) return { ...name, operation: 'delete', expectedVersion: config.version };
+    const values = { content: toDocument(after), schemaId: this.schemas.get(after['schema'])!.id };
+    return config.content
+      ? { ...name, operation: 'update', expectedVersion: config.version, ...values }
+      : { ...name, operation: 'create', ...values };
+  }
+
+  send<Body>(by: Caller, method: string, path: string, input?: object): Promise<Response<Body>> {
+    return this.node.send(this.#sessions.get(by)!, method, path, input);
+  }
+
+  /** Sends a request that must succeed. */
+  async call<Body>(by: Caller, method: string, path: string, input?: object): Promise<Body> {
+    const { status, body } = await this.send<Body>(by, method, path, input);
+    if (status >= 300) throw new Error(`${method} ${path} returned ${status} ${JSON.stringify(body)}`);
+    return body;
+  }
+
+  /**
+   * Performs one operation on the node and on the model, which must both accept it or both refuse it. Returns the
+   * response if they accept it.
+   */
+  async perform<Body>(
+    description: string,
+    [by, method, path, input]: readonly [Caller, string, string, object?],
+    applyToModel: () => unknown,
+  ): Promise<Body | undefined> {
+    const isEmergency = /emergency/.test(path + JSON.stringify(input)) && !path.endsWith('/protection');
+    const { status, body } = await this.send<Body>(by, method, path, input);
+    this.steps.push(`${by}: ${description}${isEmergency ? ' (emergency)' : ''} -> ${status}`);
+    let refusal: string | undefined;
+    try {
+      applyToModel();
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      refusal = error.message;
+    }
+    if (refusal === undefined ? status >= 300 : !refusalStatuses.includes(status))
+      throw new Error(
+        `The model ${refusal ? `refuses (${refusal})` : 'accepts'}, but the node returned ${status} ${JSON.stringify(body)}`,
+      );
+    return refusal === undefined ? body : undefined;
+  }
+}
