@@ -7,18 +7,16 @@ import type { Proposal } from '../changesets/proposed-changes';
 import { inBatches } from '../common/batches';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
+import { baseVersionOf } from '../configs/config-base.rules';
 import { ConfigVersions } from '../configs/config-versions';
-import type { ConfigEntity } from '../configs/config.entity';
 import { configs, configTombstones } from '../configs/configs.table';
 import { HistoricalConfigs } from '../configs/point-in-time/historical-configs';
-import type { HistoricalConfig } from '../configs/point-in-time/historical-configs';
 import { take, listKeysAt, classifyKeyAt, joinByKey } from '../configs/point-in-time/historical-keys';
 import type { HistoricalKey, ProjectAtTime } from '../configs/point-in-time/historical-keys';
 import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
 import type { PointInTime } from '../configs/point-in-time/point-in-time';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
-import type { StateView } from '../consensus/state/state';
 import { findChangedSecrets } from '../secrets/changed-secrets';
 import type { RestoreDto } from './restorations.dto';
 
@@ -109,6 +107,12 @@ export class RestorationsService {
         keys.flatMap(({ past }) => past ?? []),
         context,
       );
+      const promotedSince = keys
+        .map(({ key }) => key)
+        .filter(
+          (key) => !pastConfigsByKey.has(key) && baseVersionOf(this.consensus.state, { projectId, key }) !== null,
+        );
+      const baseVersions = await this.historicalConfigs.findBaseVersions(project, promotedSince, context);
       for (const batch of inBatches(keys, batchLimits, ({ key }) => pastConfigsByKey.get(key)?.bytes ?? 0)) {
         const pastConfigs = batch.flatMap(({ key }) => pastConfigsByKey.get(key) ?? []);
         const contents = await this.versions.read(
@@ -119,23 +123,12 @@ export class RestorationsService {
           const past = pastConfigsByKey.get(key);
           const content = past && contents(key, past.version)?.content;
           onPastContent(content ?? null);
-          const change = toRestoreChange(this.consensus.state, { projectId, key }, past, content ?? null);
-          if (change) yield change;
+          const { schemaId = null, baseVersion = baseVersions.get(key) ?? null } = past ?? {};
+          const restored = { content: content ?? null, schemaId, baseVersion };
+          const current = currentStateOf(this.consensus.state, { projectId, key });
+          if (!isSameState(current, restored)) yield changeToState({ projectId, key }, current, restored);
         }
       }
     }
   }
-}
-
-/** Returns the change that restores one config, including its base version, or undefined if it is unchanged. */
-function toRestoreChange(
-  state: StateView,
-  target: Pick<ConfigEntity, 'projectId' | 'key'>,
-  past: HistoricalConfig | undefined,
-  text: string | null,
-): ChangeInput | undefined {
-  const current = currentStateOf(state, target);
-  const { schemaId, baseVersion } = past ?? current;
-  const restored = { content: text, schemaId, baseVersion };
-  return isSameState(current, restored) ? undefined : changeToState(target, current, restored);
 }

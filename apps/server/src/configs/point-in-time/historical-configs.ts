@@ -70,6 +70,12 @@ const revisionsAtIndexSql = `
   ) AS creation ON true
   WHERE revision.operation <> 'delete'`;
 
+const lastBaseVersionsSql = `
+  SELECT requested.key, revision.* FROM unnest($2::text[]) AS requested(key), LATERAL (
+    SELECT base_version AS "baseVersion" FROM config_revisions
+      WHERE project_id = $1 AND key = requested.key AND mod_index <= $3 ORDER BY version DESC LIMIT 1
+  ) AS revision`;
+
 const initialStep = (newestVersion: number): number => 2 ** (31 - Math.clz32(newestVersion));
 
 const toIsoString = (time: Date | string): string => new Date(time).toISOString();
@@ -121,6 +127,19 @@ export class HistoricalConfigs {
       });
     }
     return configsByKey;
+  }
+
+  /** Returns the base versions of keys that had no config at that time. A key has one if it was deleted after a promotion. */
+  async findBaseVersions(
+    { projectId, pointInTime }: ProjectAtTime,
+    keys: readonly string[],
+    { deadline }: Pick<RequestContext, 'deadline'>,
+  ): Promise<ReadonlyMap<string, number | null>> {
+    if (!pointInTime || keys.length === 0) return new Map();
+    const rows = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<Pick<Row, 'key' | 'baseVersion'>[]>(lastBaseVersionsSql, [projectId, keys, pointInTime.index]),
+    );
+    return new Map(rows.map(({ key, baseVersion }) => [key, baseVersion]));
   }
 
   #lookUp(
