@@ -15,7 +15,20 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [simulators, clusters-1, clusters-2, clusters-3, histories, cases, kills, model, model-mutants, coverage]
+        part:
+          [
+            simulators,
+            clusters-1,
+            clusters-2,
+            clusters-3,
+            histories,
+            cases,
+            kills,
+            model-1,
+            model-2,
+            model-mutants,
+            coverage,
+          ]
         node: ['20.19', '24']
         exclude:
           - { part: simulators, node: '20.19' }
