@@ -164,7 +164,7 @@ interface Snapshot {
 }
 
 /**
- * Checks the promise of protection from the states alone, without the model's write policy. A mistake that the model
+ * Checks the promise of protection on the states that both agree on, without the model's write policy. A mistake that the model
  * and the server share therefore still fails.
  */
 export class ProtectionInvariant {

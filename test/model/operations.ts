@@ -1,10 +1,10 @@
 // Every way to write. To add one, give the model its rule and add an entry to `operations`.
 import { expectEqual } from './checks';
-import { isSame, tagsOf, toDocument, withCells } from './content';
+import { tagsOf, toDocument, withCells } from './content';
 import type { Cells, Content } from './content';
-import { hasEffect, minuteMs, refuse, roles, secretNames, undoWindowMs } from './model';
+import { hasEffect, minuteMs, refuse, secretNames, undoWindowMs } from './model';
 import type { Config, Intent, Person, Project, Write } from './model';
-import { planPromotion, planUndo, planUndoOfWrite } from './plans';
+import { hasAmbiguousList, planPromotion, planUndo, planUndoOfWrite } from './plans';
 import { ChangeRequest, patchItem, runDueWork } from './request-model';
 import type { Item, RequestOptions } from './request-model';
 import { boundedSchema, people } from './scenario';
@@ -304,6 +304,7 @@ export const operations: Readonly<Record<string, Operation>> = {
       const { model, random } = scenario;
       const change = chooseRecent(scenario, model.changes);
       if (!change || change.writes.every(({ config }) => config.project.isDeleted)) return;
+      if (change.writes.some(hasAmbiguousList)) return;
       const { writes, leftAlone } = planUndo(model, change);
       const proposal = await scenario.call<Proposal>(
         'ann',
@@ -332,6 +333,7 @@ export const operations: Readonly<Record<string, Operation>> = {
       const id = change && scenario.changes.get(change)!.changesetId;
       const counts = [...(change?.writeCounts ?? [])];
       if (!change || !id || counts.some(([config]) => config.project.isDeleted)) return;
+      if (change.writes.some(hasAmbiguousList)) return;
       const { intent, fields } = anIntent(scenario);
       await scenario.perform(
         `revert change ${model.changes.indexOf(change)}`,
@@ -425,8 +427,7 @@ export const operations: Readonly<Record<string, Operation>> = {
   replace: {
     weight: 2,
     async run(scenario) {
-      const { model, random } = scenario;
-      const [find, replace] = random.shuffle(hosts);
+      const [find, replace] = scenario.random.shuffle(hosts);
       const project = aProject(scenario);
       const writes = project.configs
         .filter(({ content }) => content?.['/host'] === find)

@@ -1,5 +1,5 @@
 // The writes that the reference model expects from an undo and from a promotion.
-import { changedCells, changedPaths, filterCells, hasSameValues, isSame, pick, withPaths } from './content';
+import { changedCells, changedPaths, filterCells, hasSameValues, isSame, pick, tagsOf, withPaths } from './content';
 import type { MaybeContent } from './content';
 import { hasEffect, withOriginals } from './model';
 import type { Change, Config, Model, Project, Write, Written } from './model';
@@ -8,6 +8,20 @@ export interface UndoPlan {
   readonly writes: readonly Write[];
   /** The configs in which a part of the change stays. */
   readonly leftAlone: readonly Config[];
+}
+
+/**
+ * The design defines the undo of list entries only where it is unambiguous. It is not if the write moved entries, or if
+ * it replaced entries in a list that has changed again.
+ */
+export function hasAmbiguousList({ config, before, after }: Written): boolean {
+  const [old, written] = [tagsOf(before), tagsOf(after)];
+  const [keptOfOld, keptOfWritten] = [
+    old.filter((tag) => written.includes(tag)),
+    written.filter((tag) => old.includes(tag)),
+  ];
+  const hasReplaced = keptOfOld.length < Math.min(old.length, written.length);
+  return keptOfOld.join() !== keptOfWritten.join() || (hasReplaced && tagsOf(config.content).join() !== written.join());
 }
 
 export function planUndo(model: Model, change: Change): UndoPlan {

@@ -3,6 +3,9 @@ const Module = require('node:module');
 const { load } = require('../sim/register.cjs');
 require('../support/low-bcrypt-cost.cjs');
 
+// Source maps of the whole server make every rejection slow.
+process.setSourceMapsEnabled(false);
+
 // Dynamic imports name the compiled file.
 const resolve = Module._resolveFilename;
 Module._resolveFilename = (name, ...rest) => resolve(name.replace(/^(\..*\.(?:module|later))\.js$/, '$1'), ...rest);

@@ -3,36 +3,45 @@ const { load } = require('./register.cjs');
 const { releaseTestServer, useTestServer } = require('../support/postgres-server.ts');
 const { mutants } = require('./mutants.ts');
 
+const firstSeed = Number(process.env.MODEL_SEED ?? 1);
 const maxSteps = Number(process.env.MODEL_STEPS ?? 20_000);
+const print = (line) => process.stdout.write(`${line}\n`);
 
-/** Returns the report of the first sequence that fails. */
-async function findFailure(mutant, firstSeed, stepCount) {
-  const { runSequences } = load(require.resolve('./run-sequence.ts'), mutant);
-  const node = await require('./node.ts').ControlledNode.start();
+/** Reloads the server with the mutant, or with none, and runs the action on a new node. */
+async function withNode(mutant, action) {
+  const { ControlledNode } = load(require.resolve('./node.ts'), mutant);
+  const { runSequences } = require('./run-sequence.ts');
+  const node = await ControlledNode.start();
   try {
-    return await runSequences(node, firstSeed, stepCount);
+    return await action((seed, stepCount) => runSequences(node, seed, stepCount));
   } finally {
     await node.close();
   }
 }
 
-async function run(only = '') {
-  await useTestServer();
-  try {
-    for (const mutant of mutants.filter(({ name }) => name.includes(only))) {
-      const report = await findFailure(mutant, 1, maxSteps);
-      const seed = report && Number(/^Seed (\d+)/.exec(report)[1]);
-      // A sequence that also fails without the mutant proves nothing.
-      const isDetected = report !== undefined && (await findFailure(null, seed, 1)) === undefined;
-      process.stdout.write(`${isDetected ? `detected by seed ${seed}` : 'NOT DETECTED'}: ${mutant.name}\n`);
-      if (!isDetected) process.exitCode = 1;
-    }
-  } finally {
-    await releaseTestServer();
+async function run(filter = '') {
+  const seeds = new Set();
+  for (const mutant of mutants.filter(({ name }) => new RegExp(filter).test(name))) {
+    const report = await withNode(mutant, (runFrom) => runFrom(firstSeed, maxSteps));
+    const seed = report && Number(/^Seed (\d+)/.exec(report)[1]);
+    print(`${report ? `detected by seed ${seed}` : 'NOT DETECTED'}: ${mutant.name}`);
+    if (report) seeds.add(seed);
+    else process.exitCode = 1;
   }
+  // A sequence that also fails without the mutant proves nothing.
+  await withNode(null, async (runFrom) => {
+    for (const seed of seeds) {
+      const report = await runFrom(seed, 1);
+      if (report) throw new Error(`Without a mutant: ${report}`);
+    }
+  });
 }
 
-run(process.argv[2]).catch((error) => {
-  process.stderr.write(`${error.stack}\n`);
-  process.exitCode = 1;
-});
+// oxlint-disable-next-line react/rules-of-hooks -- `useTestServer` sets up PostgreSQL; it is not a React hook.
+useTestServer()
+  .then(() => run(process.argv[2]))
+  .catch((error) => {
+    process.stderr.write(`${error.stack}\n`);
+    process.exitCode = 1;
+  })
+  .finally(releaseTestServer);

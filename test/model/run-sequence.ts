@@ -17,7 +17,7 @@ const chooseMix = (random: Random): Operation[] =>
   );
 
 /** Runs the sequence of one seed. Returns a report with all its steps if the node and the model disagree. */
-export async function runSequence(node: ControlledNode, seed: number): Promise<string | undefined> {
+async function runSequence(node: ControlledNode, seed: number): Promise<string | undefined> {
   await node.advanceTo((Math.floor(node.now / slotMs) + 1) * slotMs);
   const scenario = new Scenario(node, seed);
   const { model, random, steps } = scenario;
