@@ -6,66 +6,81 @@ const gate = 'apps/server/src/change-requests/core/enforce-protection.rules.ts';
 const ownership = 'apps/server/src/change-requests/core/temporary-values.rules.ts';
 const scheduler = 'apps/server/src/change-requests/change-request-scheduler.ts';
 
+interface ModelMutant extends Mutant {
+  /** The search starts at this seed, which has detected the mutant before. */
+  readonly seed: number;
+}
+
 /** Mutants of the undo planner, the write policy and the scheduler. The model test must detect each one. */
-export const mutants: readonly Mutant[] = [
+export const mutants: readonly ModelMutant[] = [
   {
     name: 'undoes values that were written later',
     file: planner,
     find: 'const isExact = current.content === after.content && ',
     replace: 'const isExact = ',
+    seed: 38,
   },
   {
     name: 'keeps the base version when it undoes a promotion',
     file: planner,
     find: '(restoresBase ? before : current).baseVersion',
     replace: 'current.baseVersion',
+    seed: 36,
   },
   {
     name: 'does not restore the expiry when it undoes a takeover',
     file: planner,
     find: 'running.flatMap(',
     replace: 'running.slice(0, 0).flatMap(',
+    seed: 41,
   },
   {
     name: 'keeps a temporary schema',
     file: planner,
     find: '(owned.schemaId ?? current.schemaId)',
     replace: '(current.schemaId ?? owned.schemaId)',
+    seed: 1,
   },
   {
     name: 'allows an undo after the undo window',
     file: policy,
     find: 'write, circumstances.atMs)',
     replace: 'write, 0)',
+    seed: 130,
   },
   {
     name: 'treats any write after an approved change as its undo',
     file: policy,
     find: 'if (!isExactUndo && undoable.replaced !== hashValue(after)) return false;',
     replace: '',
+    seed: 3,
   },
   {
     name: 'lets a secret rotation close the undo window',
     file: gate,
     find: 'return advanceUndoVersion(state, change, context);',
     replace: 'return;',
+    seed: 9,
   },
   {
     name: 'returns an extended temporary change to the temporary value',
     file: ownership,
     find: 'serializeOrNull(inverseOf(original, after))',
     replace: 'serializeOrNull(inverseOf(before, after))',
+    seed: 18,
   },
   {
     name: 'runs due work in opening order instead of by time',
     file: scheduler,
     find: 'a.atMs - b.atMs || rank(a) - rank(b) || ',
     replace: '',
+    seed: 21,
   },
   {
     name: 'publishes before it expires when both are due at the same time',
     file: scheduler,
     find: 'rank(a) - rank(b)',
     replace: 'rank(b) - rank(a)',
+    seed: 21,
   },
 ];

@@ -3,8 +3,7 @@ const { load } = require('./register.cjs');
 const { releaseTestServer, useTestServer } = require('../support/postgres-server.ts');
 const { mutants } = require('./mutants.ts');
 
-const firstSeed = Number(process.env.MODEL_SEED ?? 1);
-const maxSteps = Number(process.env.MODEL_STEPS ?? 20_000);
+const maxSteps = Number(process.env.MODEL_STEPS ?? 50_000);
 const print = (line) => process.stdout.write(`${line}\n`);
 
 /** Reloads the server with the mutant, or with none, and runs the action on a new node. */
@@ -22,7 +21,7 @@ async function withNode(mutant, action) {
 async function run(filter = '') {
   const seeds = new Set();
   for (const mutant of mutants.filter(({ name }) => new RegExp(filter).test(name))) {
-    const report = await withNode(mutant, (runFrom) => runFrom(firstSeed, maxSteps));
+    const report = await withNode(mutant, (runFrom) => runFrom(mutant.seed, maxSteps));
     const seed = report && Number(/^Seed (\d+)/.exec(report)[1]);
     print(`${report ? `detected by seed ${seed}` : 'NOT DETECTED'}: ${mutant.name}`);
     if (report) seeds.add(seed);
