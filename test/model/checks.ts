@@ -52,6 +52,19 @@ async function checkReads(scenario: Scenario, project: Project): Promise<void> {
   }
 }
 
+async function checkSchemaAndExpiry(scenario: Scenario, config: Config): Promise<void> {
+  const { content, owned } = config;
+  if (!content) return;
+  const { schemaId, until } = await scenario.call<{ schemaId: string; until?: string }>(
+    'cat',
+    'GET',
+    scenario.pathOf(config),
+  );
+  expectEqual(`The schema of ${config.name}`, schemaId, scenario.schemas.get(content['schema'])!.id);
+  const expiries = owned.map(({ request }) => new Date(request.until!).toISOString()).sort();
+  expectEqual(`The next expiry of ${config.name}`, until, expiries[0]);
+}
+
 async function checkOverrides(scenario: Scenario, config: Config): Promise<void> {
   const { content, base, baseVersion } = config;
   if (!content || !base) return;
@@ -146,12 +159,14 @@ async function checkActivity(scenario: Scenario): Promise<void> {
 
 export async function compareWithModel(scenario: Scenario): Promise<void> {
   const { allProjects, configs, activity } = scenario.model;
-  // Overrides and activity cost the most to read, and cannot change without a new version, which the reads would show.
+  // Schemas, expiries, overrides and activity cannot change without a new version, which the reads would show.
   const written = activity.slice(scenario.checkedEntryCount).flatMap(({ projects }) => projects);
   scenario.checkedEntryCount = activity.length;
   await Promise.all(allProjects.map((project) => checkReads(scenario, project)));
   await Promise.all([
-    ...configs.filter(({ project }) => written.includes(project)).map((config) => checkOverrides(scenario, config)),
+    ...configs
+      .filter(({ project }) => written.includes(project))
+      .flatMap((config) => [checkSchemaAndExpiry(scenario, config), checkOverrides(scenario, config)]),
     checkRequests(scenario),
     written.length > 0 && checkActivity(scenario),
   ]);

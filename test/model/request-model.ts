@@ -118,8 +118,10 @@ export class ChangeRequest {
     const { now } = this.model;
     const { publishAt = now } = this.options;
     if (by) this.#requireRole(by);
-    if (this.stage !== 'pending' || !this.isApproved) refuse('not approved');
-    if (now < publishAt || now > publishAt + maxDelayMs || now >= (this.until ?? Infinity)) refuse('not its time');
+    if ((this.stage !== 'pending' && this.stage !== 'failed') || !this.isApproved) refuse('not approved');
+    // A person can still publish a late change, unless it is a patch, whose approval covers any value at that time.
+    const isLate = now > publishAt + maxDelayMs && (!by || this.items.some(({ patch }) => patch));
+    if (now < publishAt || isLate || now >= (this.until ?? Infinity)) refuse('not its time');
     if (this.isBehind) refuse('behind');
     const writes = this.items.map((item) => (item.patch ? patchItem(item.config, item.patch) : item));
     if (writes.some(({ restores = [] }) => restores.some(({ request }) => !request.isRunning(now))))
