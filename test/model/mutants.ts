@@ -46,7 +46,7 @@ export const mutants: readonly ModelMutant[] = [
     file: policy,
     find: 'write, circumstances.atMs)',
     replace: 'write, 0)',
-    seed: 130,
+    seed: 205,
   },
   {
     name: 'treats any write after an approved change as its undo',
