@@ -46,14 +46,14 @@ export function planUndoOfWrite(
     before,
     taken.filter((owned) => !running.includes(owned)),
   );
-  const holds = (content: MaybeContent, cell: string, other = current): boolean =>
+  const holds = (content: MaybeContent, cell: string, other: MaybeContent): boolean =>
     cell === '' ? hasSameValues(other, content) : other !== undefined && other[cell] === content?.[cell];
   const changed = changedCells(original, after);
-  const reversible = changed.filter((cell) => holds(after, cell));
+  const reversible = changed.filter((cell) => holds(after, cell, current));
   const isComplete = changed.every(
     (cell) =>
-      holds(after, cell) ||
-      (cell === '' ? isSame(original, current) : holds(original, cell)) ||
+      holds(after, cell, current) ||
+      (cell === '' ? isSame(original, current) : holds(original, cell, current)) ||
       (cell === 'schema' && !current),
   );
   const baseAfter = written.baseVersion ?? baseBefore;
