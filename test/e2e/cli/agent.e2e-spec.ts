@@ -124,6 +124,10 @@ describe('cg agent', () => {
   it('--once writes the files and exits, or reports why it cannot', async () => {
     await fixture.create('app', { port: 80, limits: { burst: 5 } });
     expect(await shell.cg('agent', '--once', '--write-dir', 'etc')).toMatchObject({ code: 0, out: '' });
+    expect(await shell.cg('agent', '--once', '--write-dir', 'etc', '--keys', 'ap')).toMatchObject({
+      code: 2,
+      err: like(/--keys includes ap, but the project has no such config[^]*No files were changed/),
+    });
     expect(shell.read('etc/app.json')).toContain('"burst": 5');
     expect(await shell.cg('agent', '--once', '--write', 'app=app.env', '--write', 'other=other.json')).toMatchObject({
       code: 2,

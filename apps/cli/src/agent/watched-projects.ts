@@ -63,6 +63,13 @@ export class WatchedProjects implements AgentValues {
     return { ...combined, ...(unavailable.length > 0 && { unavailable }) };
   }
 
+  /** The `--keys` of each project in which none of them exists. */
+  get unmatchedKeys(): readonly string[] {
+    return this.settings.projects.flatMap(({ keys = [] }, n) =>
+      keys.every((key) => this.#isUnknown(key, n)) ? keys : [],
+    );
+  }
+
   get positions(): LogPositions {
     return this.#projects.map(({ status }) => status.index);
   }
@@ -85,6 +92,7 @@ export class WatchedProjects implements AgentValues {
       return false;
     }
     this.#projects = connectedProjects;
+    this.#warnAboutUnknownKeys();
     this.#warnAboutDuplicateKeys();
     for (const project of connectedProjects)
       project.on(() => {
@@ -156,6 +164,17 @@ export class WatchedProjects implements AgentValues {
       ...(keys !== undefined && { keys }),
       ...(cacheDir !== undefined && { cacheFile: join(cacheDir, cacheFileName(apiKeyFile, keys)) }),
     };
+  }
+
+  #isUnknown(key: string, projectIndex: number): boolean {
+    const live = this.#projects[projectIndex];
+    return !live?.has(key) && !live?.status.unavailable?.includes(key);
+  }
+
+  #warnAboutUnknownKeys(): void {
+    for (const [n, { keys = [] }] of this.settings.projects.entries())
+      for (const key of keys)
+        if (this.#isUnknown(key, n)) this.log.warn(`--keys includes ${key}, but the project has no such config.`);
   }
 
   #warnAboutDuplicateKeys(): void {

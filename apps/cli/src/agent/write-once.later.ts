@@ -23,6 +23,13 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
     );
     return files.allFilesExist ? 0 : exitCodes.failed;
   }
+  const { unmatchedKeys } = projects;
+  // A directory without a list of files mirrors the watched configs, so a misspelled key would empty it.
+  if (settings.folder && !settings.folder.files && unmatchedKeys.length > 0) {
+    log.warn(`No files were changed, because none of these configs exists: ${unmatchedKeys.join(', ')}. Check --keys.`);
+    await projects.close();
+    return exitCodes.failed;
+  }
   const { problems, hasMissingConfig } = await files.write(projects);
   for (const problem of problems) log.warn(problem);
   await projects.close();

@@ -109,7 +109,7 @@ export class WrittenFolder implements Output {
         .slice(0, maxLoggedChanges)
         .map((name) => (texts.has(name) ? versions.get(name) : `${name} removed`));
       if (changedNames.length > maxLoggedChanges) summary.push(`${changedNames.length - maxLoggedChanges} more`);
-      if (!isSame) this.log.info(`Wrote ${this.#path}: ${summary.join(', ')}.`, { path: this.#path });
+      if (!isSame) this.log.info(`Wrote ${this.#path}: ${summary.join(', ') || 'no configs'}.`, { path: this.#path });
       await this.#updateLinks(links, texts);
       await this.#removeOldGenerations(newGeneration, currentGeneration);
     } else await this.#updateLinks(links, texts);
