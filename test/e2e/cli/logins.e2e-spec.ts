@@ -31,7 +31,10 @@ describe('a session', () => {
     expect(readFileSync(loginsFile(), 'utf8')).not.toContain(ada.password);
     expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} on ${world.url}\n`, err: '' });
     const { refreshToken } = JSON.parse(readFileSync(loginsFile(), 'utf8')).default;
-    expect(await shell.cg('logout')).toMatchObject({ code: 0, err: like(/^Logged out/) });
+    expect(await shell.with({ CG_URL: world.url, CG_TOKEN: ada.accessToken }, '', 'logout')).toMatchObject({
+      code: 0,
+      err: like(/^Logged out .*\nCG_TOKEN is set and still authenticates/),
+    });
     expect((await shell.cg('whoami')).code).toBe(4);
     await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
   });

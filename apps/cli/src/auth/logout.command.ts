@@ -9,7 +9,7 @@ export const logoutCommand = (): Command =>
     'cg logout',
     'cg logout --profile staging',
   ]).action(
-    withContext(async ({ out, sessions, profile }) => {
+    withContext(async ({ out, env, sessions, profile }) => {
       try {
         await sessions.update(profile, async (session) => {
           if (!session) out.message('You are not logged in.');
@@ -26,6 +26,9 @@ export const logoutCommand = (): Command =>
         if (!session || !(await revokeSession(session))) throw error;
         const warning = 'The tokens are revoked, but could not be removed because the session file is not writable.';
         abortCommand('failed', `Logged out of ${session.url}. ${warning}`);
+      } finally {
+        if (env['CG_TOKEN'])
+          out.message('CG_TOKEN is set and still authenticates your commands. To stop using it, run: unset CG_TOKEN');
       }
     }),
   );
