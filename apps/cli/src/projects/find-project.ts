@@ -23,12 +23,9 @@ export async function findProject(
   if (nameOrId === undefined) return findOnlyProject(api);
   if (isId(nameOrId)) return api.get(`/v1/projects/${nameOrId}`);
   const match = await findByName(api, nameOrId);
-  if (match) return match;
-  // Try every slash, because project names may contain slashes too.
-  for (let slash = nameOrId.lastIndexOf('/'); slash > 0; slash = nameOrId.lastIndexOf('/', slash - 1)) {
-    const parent = await findByName(api, nameOrId.slice(0, slash));
-    if (parent) return findEnvironment(api, parent, nameOrId.slice(slash + 1));
-  }
+  if (match) return requireUnambiguous(api, match);
+  const parent = await findProjectInName(api, nameOrId);
+  if (parent) return findEnvironment(api, parent, nameOrId.slice(parent.name.length + 1));
   const environment = (await listOwnProjects(api)).find(
     (project) => labelOf(project) === nameOrId || (options.acceptsBaseName && project.parentName === nameOrId),
   );
@@ -36,6 +33,29 @@ export async function findProject(
   return abortCommand(
     'failed',
     `Project "${nameOrId}" was not found, or you have no role in it. ${await describeProjects(api)}`,
+  );
+}
+
+/** Returns the project `shop` for the name `shop/production`, whether or not it has that environment. */
+export async function findProjectInName(api: Api, name: string): Promise<Project | undefined> {
+  // Try every slash, because project names may contain slashes too.
+  for (let slash = name.lastIndexOf('/'); slash > 0; slash = name.lastIndexOf('/', slash - 1)) {
+    const project = await findByName(api, name.slice(0, slash));
+    if (project) return project;
+  }
+  return undefined;
+}
+
+/** The API allows a project named `shop/production` alongside the environment `production` of `shop`. */
+async function requireUnambiguous(api: Api, project: Project): Promise<Project> {
+  const { id, name } = project;
+  if (!name.includes('/')) return project;
+  const environment = (await listVisibleProjects(api)).find((other) => other.id !== id && labelOf(other) === name);
+  if (!environment) return project;
+  return abortCommand(
+    'failed',
+    `"${name}" is both a project (${id}) and an environment (${environment.id}). Specify one by ID, or rename the ` +
+      `project: cg project rename ${id} NAME`,
   );
 }
 
@@ -75,7 +95,7 @@ export async function findEnvironment(api: Api, parent: Project, name: string): 
  */
 export async function findProjectOrEnvironment(api: Api, current: Project, nameOrId: string): Promise<Project> {
   const project = isId(nameOrId) ? undefined : await findByName(api, nameOrId);
-  if (project) return project;
+  if (project) return requireUnambiguous(api, project);
   const projects = await listVisibleProjects(api);
   const baseProjectId = current.parentId ?? current.id;
   return (

@@ -11,6 +11,7 @@ import type { Instances } from '../configs/wait-for-version.command';
 import { formatProtected } from '../environments/sibling-environments';
 import type { Project } from './find-project';
 import { qualifiedName, findProject, labelOf, listVisibleProjects, withoutNestedEnvironments } from './find-project';
+import { requireProjectName, resolveNewName } from './project-names';
 import { showKey } from './show-key';
 
 const deletedProjects = (api: Api): DeletedResourceType<Project & DeletedResource> => ({
@@ -66,6 +67,7 @@ const createCommand = (): Command =>
     .option('--description <text>', 'Description of the project')
     .action(
       withContext(async ({ api, out }, name: string, { description }: { readonly description?: string }) => {
+        await requireProjectName(api, name);
         const created = await api.change<ApiSchemas['CreatedProjectDto']>('POST', '/v1/projects', {
           name,
           description,
@@ -85,7 +87,8 @@ const renameCommand = (): Command =>
     .action(
       withContext(async ({ api, out }, projectName: string, name: string) => {
         const project = await findProject(api, projectName);
-        out.object(await api.change<Project>('PATCH', projectPath(project), { name }), '');
+        const newName = await resolveNewName(api, project, name);
+        out.object(await api.change<Project>('PATCH', projectPath(project), { name: newName }), '');
         out.message(`Renamed ${projectName} to ${name}.`);
       }),
     );
@@ -99,7 +102,7 @@ const newKeyCommand = (): Command =>
   ])
     .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
     .option('--grace <duration>', 'Keep the old key valid for this long, up to 168h', parseDurationMs)
-    .option('--yes', 'Revoke the old key immediately, even if instances are using it')
+    .option('--yes', 'Without --grace, revoke the old key even if it is in use')
     .addHelpText(
       'after',
       '\nWithout --grace, the old key is revoked immediately, and services that use it stop receiving changes.',
@@ -171,7 +174,8 @@ const restoreCommand = (): Command =>
     .action(
       withContext(async ({ api, out }, projectName: string, { name }: { readonly name?: string }) => {
         const deleted = await findDeleted(api, projectName, deletedProjects(api));
-        const restored = await restoreAs<Project>(api, projectPath(deleted), 'name', name);
+        const newName = name && (await resolveNewName(api, deleted, name));
+        const restored = await restoreAs<Project>(api, projectPath(deleted), 'name', newName);
         out.object(restored, '');
         out.message(`Restored ${restored.name}.`);
       }),
