@@ -175,6 +175,7 @@ it('schema delete lists the configs that use the schema, and schema restore rest
   const deleted = await shell.cg('schema', 'delete', schema.name, '--yes');
   expect(deleted).toMatchObject({ code: 0, err: like(/To restore it before .*, run: cg schema restore/) });
   expect(await cg('schema', 'list', '--deleted')).toContain(schema.name);
+  expect(await cg('schema', 'list', '--deleted', '-p', (await world.aProject()).name)).toBe('');
   await cg('schema', 'restore', schema.name, '--name', `${schema.name} again`);
   expect(await cg('schema', 'list')).toContain(`${schema.name} again`);
   expect(await shell.cg('schema', 'restore', schema.name)).toMatchObject({
@@ -194,6 +195,23 @@ it('project rename changes the name by which the project is found', async () => 
   expect(await shell.cg('list', '-p', old)).toMatchObject({ code: 2, err: like(/Project ".*" was not found/) });
   const otherProject = await world.aProject();
   expect(await shell.cg('project', 'rename', name, otherProject.name)).toMatchObject({ code: 2, out: '' });
+});
+
+it('project create and rename treat PROJECT/NAME as an environment', async () => {
+  const { id, name } = await world.aProject();
+  await world.asAdmin('post', `/v1/projects/${id}/environments`).send({ name: 'prod' }).expect(201);
+  await cg('project', 'rename', `${name}/prod`, `${name}/production`);
+  const { body } = await world.asAdmin('get', `/v1/projects/${id}/environments`).expect(200);
+  expect(body.items).toMatchObject([{ name: 'production' }]);
+  const created = await shell.cg('project', 'create', `${name}/production`);
+  expect(created).toMatchObject({ code: 2, out: '', err: like(/cg env create production/) });
+});
+
+it('schema create and change print the warnings about keywords that have no effect', async () => {
+  const name = unique('typo');
+  const warned = { code: 0, err: 'Warning: /maximun is ignored: unknown keyword. Did you mean maximum?\n' };
+  expect(await shell.cg('schema', 'create', name, '{"maximun": 5}')).toMatchObject(warned);
+  expect(await shell.cg('schema', 'change', name, '{"maximun": 6}')).toMatchObject(warned);
 });
 
 it('user password revokes the old password and its sessions', async () => {

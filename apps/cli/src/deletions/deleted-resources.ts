@@ -14,15 +14,17 @@ export interface DeletedResourceType<Item extends DeletedResource> {
   readonly noun: string;
   /** The API path of the list. */
   readonly path: string;
+  /** Limits the list to the resources that this project owns. */
+  readonly projectId?: string | undefined;
   readonly nameOf: (item: Item) => string | Promise<string>;
 }
 
 /** Fetches all deleted resources with their names. */
 async function fetchDeleted<Item extends DeletedResource>(
   api: Api,
-  { path, nameOf }: DeletedResourceType<Item>,
+  { path, projectId, nameOf }: DeletedResourceType<Item>,
 ): Promise<ReadonlyMap<Item, string>> {
-  const items = await api.list<Item>(path, { deleted: true });
+  const items = await api.list<Item>(path, { deleted: true, projectId });
   return new Map(await Promise.all(items.map(async (item) => [item, await nameOf(item)] as const)));
 }
 

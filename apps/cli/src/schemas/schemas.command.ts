@@ -16,6 +16,9 @@ import { loadProjectLabels } from '../projects/project-labels';
 /** A stored JSON Schema. Older servers do not send `projectId`. */
 type Schema = WithOptional<ApiSchemas['SchemaDto'], 'projectId'>;
 
+/** The response to a write. Older servers do not send `warnings`. */
+type WrittenSchema = Schema & { readonly warnings?: readonly ApiSchemas['ContentErrorDto'][] };
+
 const deletedSchemas: DeletedResourceType<Schema & DeletedResource> = {
   noun: 'schema',
   path: '/v1/schemas',
@@ -54,8 +57,8 @@ const listCommand = (): Command =>
     .action(
       withContext(async (context, { deleted }: { readonly deleted?: true }) => {
         const { api, out, projectFlag } = context;
-        if (deleted) return listDeleted(api, out, deletedSchemas);
         const owner = projectFlag === undefined ? undefined : await findOwner(context);
+        if (deleted) return listDeleted(api, out, { ...deletedSchemas, projectId: owner?.id });
         const items = await api.list<Schema>('/v1/schemas', { projectId: owner?.id });
         if (items.length === 0)
           out.message(owner ? `${owner.name} does not own any schemas.` : 'No schemas exist yet.');
@@ -99,15 +102,24 @@ const writeCommand = (verb: 'create' | 'change', summary: string, examples: Exam
         const { value: content } = await readValue(text, file);
         if (verb === 'create') {
           const created = await createSchema(context, { name, content, note });
-          return out.object(created, `Created schema ${name}.`);
+          out.object(created, `Created schema ${name}.`);
+          return printWarnings(context, created);
         }
         const { id, version: expectedVersion } = await fetchSchema(api, name);
         const updatedSchema = await api
-          .change<Schema>('PUT', `/v1/schemas/${id}`, { content, expectedVersion, note })
+          .change<WrittenSchema>('PUT', `/v1/schemas/${id}`, { content, expectedVersion, note })
           .catch((error: unknown) => rethrowWithBrokenConfigs(api, error));
         out.object(updatedSchema, `Updated schema ${name} to version ${updatedSchema.version}.`);
+        printWarnings(context, updatedSchema);
       }),
     );
+
+function printWarnings({ out }: Context, { warnings = [] }: WrittenSchema): void {
+  for (const { pointer, message } of warnings) {
+    const path = stripContentPrefix(pointer);
+    out.message(`Warning: ${path && `${path} `}${message}`);
+  }
+}
 
 /** Rethrows the error with a list of the configs that the new schema would reject. */
 async function rethrowWithBrokenConfigs(api: Api, error: unknown): Promise<never> {
@@ -129,9 +141,10 @@ async function rethrowWithBrokenConfigs(api: Api, error: unknown): Promise<never
  * Creates a schema. Without `--project`, it first tries to create the schema without an owner, which only system
  * administrators may do. Otherwise the schema belongs to the current project.
  */
-async function createSchema(context: Context, body: object): Promise<Schema> {
+async function createSchema(context: Context, body: object): Promise<WrittenSchema> {
   const { api, projectFlag } = context;
-  const send = (extraFields: object = {}) => api.change<Schema>('POST', '/v1/schemas', { ...body, ...extraFields });
+  const send = (extraFields: object = {}) =>
+    api.change<WrittenSchema>('POST', '/v1/schemas', { ...body, ...extraFields });
   if (projectFlag === undefined) {
     try {
       return await send();
