@@ -65,6 +65,7 @@ describe('reading', () => {
     expect(JSON.parse(listed.out)).toMatchObject([{ key: 'app', version: 1 }, { key: 'gone' }]);
     const { err } = await shell.cg('pull', 'then', '--as-of', then);
     expect(err).toBe(`Wrote 2 files. ${project.name} had 2 configs.\n`);
+    expect((await shell.cg('pull', 'one', 'app', '--as-of', then)).err).toBe('Wrote 1 file.\n');
     expect([shell.read('then/app.json'), shell.read('then/gone.json')].map((text) => JSON.parse(text))).toEqual([
       { port: 1 },
       { port: 1 },

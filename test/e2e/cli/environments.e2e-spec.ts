@@ -35,7 +35,8 @@ describe('environments', () => {
     const inProduction = ['-p', `${project.name}/production`];
     const other = unique('other');
     await world.aSchema({}, other);
-    await shell.cg('set', 'app', '{"port":1}', '--schema', other);
+    const switched = await shell.cg('set', 'app', '{"port":1}', '--schema', other);
+    expect(switched.out).toBe(`Updated app to version 2.\n  schema changed to ${other}\n`);
     const schemaChange = await shell.cg('promote', 'production', '--dry-run');
     expect(schemaChange).toMatchObject({
       code: 0,
@@ -82,11 +83,14 @@ describe('environments', () => {
 
   it('suggests the next command for unpromoted, untested and deleted configs', async () => {
     await createConfig('app', { port: 1 });
-    for (const name of ['staging', 'production']) await shell.cg('env', 'create', name);
+    for (const name of ['production', 'staging']) await shell.cg('env', 'create', name);
     expect(await shell.cg('set', 'app#/port', '2')).toMatchObject({
       code: 0,
-      err: like(new RegExp(`^Not yet promoted to any environment .*: cg promote \\w+ app -p ${project.name}\\n$`)),
+      err: like(new RegExp(`^Not yet promoted to any environment .*: cg promote staging app -p ${project.name}\\n$`)),
     });
+    // An empty environment is not suggested as the source, and neither is production.
+    expect(await shell.cg('promote', 'production', '--dry-run')).toMatchObject({ err: like(/^Dry run/) });
+    expect(await shell.cg('promote', 'staging')).toMatchObject(success);
     expect(await shell.cg('promote', 'production')).toMatchObject({
       code: 0,
       err: like(/versions in staging, use --from staging/),

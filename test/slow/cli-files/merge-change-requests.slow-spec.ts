@@ -180,7 +180,7 @@ describe('a merge that opens a change request', () => {
     const dryRun = {
       code: 0,
       out: webDiff,
-      err: like(/^Dry run: the changes are valid for .*\. Approval is required: use --request/),
+      err: like(/^Dry run: the changes are valid for .*\. The change request will need approval/),
     };
     expect(await runJob(second, first, '--dry-run')).toMatchObject(dryRun);
     expect(await listChangeRequests()).toEqual([]);

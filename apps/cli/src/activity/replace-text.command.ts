@@ -35,7 +35,7 @@ export const replaceCommand = (): Command =>
       'cg replace 10.0.0.1 10.0.0.9 --whole --yes',
     ]),
   )
-    .argument('<find>', 'Literal string to find. A number only matches a whole value')
+    .argument('<find>', 'Literal text to find anywhere in a string, or as the whole value of a number')
     .argument('<replacement>', 'Replacement string')
     .option('--everywhere', 'Search all projects and environments in which you have a role')
     .option('--whole', 'Skip matches inside a longer word or number')

@@ -18,7 +18,7 @@ export interface ChangeOptions {
 export function withChangeOptions(command: Command): Command {
   const heading = 'Approval and scheduling:';
   const requestOptions = [
-    new Option('--request', 'Open a change request instead of applying the change'),
+    new Option('--request', 'Open a change request. If it needs no approval, it is published immediately'),
     new Option('--publish-on-approval', 'Open a change request that its last approval publishes').conflicts('at'),
     new Option('--at <time>', 'Schedule the change for this time: 2026-12-24T18:00, "monday 9:00" or +2h'),
     new Option('--until <time>', 'Make the change temporary: it expires at this time, and the previous values return'),

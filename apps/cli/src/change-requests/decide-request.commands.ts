@@ -28,13 +28,22 @@ type Decision = 'approve' | 'reject' | 'publish' | 'update' | 'withdraw' | 'seen
 const decide = (
   { api }: Pick<Context, 'api'>,
   decision: Decision,
-  { id, hash }: ChangeRequestDetails,
+  { id, hash, state }: ChangeRequestDetails,
   note?: string,
 ): Promise<ChangeRequestDetails> =>
-  api.change('POST', `/v1/requests/${id}/${decision}`, {
-    note,
-    ...(decision !== 'withdraw' && decision !== 'seen' && { hash }),
-  });
+  api
+    .change<ChangeRequestDetails>('POST', `/v1/requests/${id}/${decision}`, {
+      note,
+      ...(decision !== 'withdraw' && decision !== 'seen' && { hash }),
+    })
+    .catch((error: unknown) => {
+      if (error instanceof ApiError && error.code === 'request-not-ready' && state === 'rejected')
+        error.advice = [describeEditHint(api)];
+      throw error;
+    });
+
+const describeEditHint = ({ url }: Context['api']): string =>
+  `cg cannot edit a change request. Its author can edit it in the console at ${url}, or open a new one with --request.`;
 
 function requireUpToDate(request: ChangeRequestDetails): void {
   if (request.isBehind) abortCommand('differs', `${request.problem ?? ''} ${describeUpdateHint(request)}`);
@@ -118,7 +127,7 @@ function describeApproval(request: ChangeRequestDetails): string {
 }
 
 export const rejectCommand = (): Command =>
-  defineDecisionCommand('reject', 'Reject a change request. Its author sees your note and can revise it', [
+  defineDecisionCommand('reject', 'Reject a change request. Its author can revise it in the console', [
     'cg reject 3f2a9c1e --note "Port 9090 is already in use"',
   ])
     .addOption(noteOption())
@@ -190,5 +199,6 @@ export const updateCommand = (): Command =>
       const updated = await decide(context, 'update', original);
       context.out.differences(updated, await describeRequest(context.api, updated));
       if (updated.hash === original.hash) context.out.message('The change request was already up to date.');
+      if (updated.state === 'rejected') context.out.message(`It is still rejected. ${describeEditHint(context.api)}`);
     }),
   );

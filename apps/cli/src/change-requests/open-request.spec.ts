@@ -2,7 +2,7 @@ import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Output } from '../command-line/output';
 import type { RequestDraft } from './open-request';
-import { applyOrOpenRequest } from './open-request';
+import { applyOrOpenRequest, approvalHint } from './open-request';
 
 const config = { projectId: 'shop', key: 'menu' };
 const draft: RequestDraft = {
@@ -31,6 +31,12 @@ it.each([
   ['an older server', 400, { code: 'validation-failed', errors: [{ pointer: '/items/0/operation', message: 'bad' }] }],
 ])('sends the whole content to %s', async (_name, status, problem) => {
   expect(await openWithRejection(status, problem)).toEqual(['patch', 'update']);
+});
+
+it('suggests --request after a dry run only if it was not given', () => {
+  const items = [{ errors: [{ keyword: 'approval-required', message: 'needs approval' }] }];
+  expect(approvalHint(items)).toContain('use --request');
+  expect(approvalHint(items, { request: true })).toBe(' The change request will need approval.');
 });
 
 it('does not send the whole content after a patch that does not fit', async () => {

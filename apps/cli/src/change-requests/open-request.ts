@@ -9,7 +9,7 @@ import { FormatError } from '../files/file-format';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import { checkPendingRequests } from './affected-requests';
 import type { ChangeOptions, Schedule } from './change-options';
-import { parseSchedule } from './change-options';
+import { opensChangeRequest, parseSchedule } from './change-options';
 import { formatTime } from './time-arguments';
 import type { ChangeRequestDetails } from './change-request';
 import { shortId, showItems } from './change-request';
@@ -88,10 +88,15 @@ const approvalRequiredMessage =
 export const isApprovalError = ({ keyword }: InputError): boolean => keyword === 'approval-required';
 
 /** Returns a hint to append to the result of a dry run that needs approval. */
-export const approvalHint = (items: readonly { readonly errors?: readonly InputError[] }[]): string =>
-  items.some(({ errors = [] }) => errors.some(isApprovalError))
-    ? ' Approval is required: use --request to open a change request.'
-    : '';
+export function approvalHint(
+  items: readonly { readonly errors?: readonly InputError[] }[],
+  options: ChangeOptions = {},
+): string {
+  if (!items.some(({ errors = [] }) => errors.some(isApprovalError))) return '';
+  return opensChangeRequest(options)
+    ? ' The change request will need approval.'
+    : ' Approval is required: use --request to open a change request.';
+}
 
 interface ConfigChange extends RequestSummary {
   readonly config: Pick<ChangesetItem, 'projectId' | 'key'>;

@@ -146,7 +146,8 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   );
   if (!updatedConfig) return;
   const appliedChanges = changesBetween(current.content, content);
-  const lines = describeChanges(appliedChanges).map((line) => `  ${line}`);
+  const schemaLines = changesSchema ? [`schema changed to ${options.schema}`] : [];
+  const lines = [...schemaLines, ...describeChanges(appliedChanges)].map((line) => `  ${line}`);
   out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
   warnAboutExposedValues(context, key, appliedChanges);
   await remindToPromote({ api, out }, project, [key]);

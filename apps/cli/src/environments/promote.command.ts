@@ -21,7 +21,7 @@ import { missingSecretHints } from '../secrets/missing-secrets';
 import { localZone } from '../time-zones/local-zone';
 import { describeLeftBehind, describeRemovedOverride, describeKeptOverride } from './describe-overrides';
 import { findBaseProject } from './environments.command';
-import { listEnvironments } from './sibling-environments';
+import { inPromotionOrder, listEnvironments } from './sibling-environments';
 
 interface Options extends ChangeOptions {
   readonly from?: string;
@@ -131,7 +131,7 @@ export const promoteCommand = (): Command =>
         const instanceCount = describeInstances(instances.items.length);
         if (dryRun)
           out.message(
-            `Dry run: the promotion to ${name} is valid${hasInstances ? ` and would affect ${instanceCount}` : ''}.${approvalHint(items)}`,
+            `Dry run: the promotion to ${name} is valid${hasInstances ? ` and would affect ${instanceCount}` : ''}.${approvalHint(items, options)}`,
           );
         else if (hasInstances)
           out.message(
@@ -179,12 +179,17 @@ function describeEmptyPromotion(
 
 /** Points out --from, because versions from the base project may not have been tested in any environment. */
 async function suggestPromotingFrom(context: Context, baseProject: Project, environment: Project): Promise<void> {
-  const [sibling] = (await listEnvironments(context, baseProject)).filter(({ id }) => id !== environment.id);
-  if (!sibling) return;
-  const { name } = sibling;
-  context.out.message(
-    `These versions come directly from ${baseProject.name}. To promote only the versions in ${name}, use --from ${quoteForShell(name)}`,
-  );
+  const environments = inPromotionOrder(await listEnvironments(context, baseProject));
+  const position = environments.findIndex(({ id }) => id === environment.id);
+  for (const { id, name } of environments.slice(0, position).toReversed()) {
+    const { items } = await context.api.get<{ readonly items: readonly object[] }>(`/v1/projects/${id}/configs`, {
+      limit: 1,
+    });
+    if (items.length > 0)
+      return context.out.message(
+        `These versions come directly from ${baseProject.name}. To promote only the versions in ${name}, use --from ${quoteForShell(name)}`,
+      );
+  }
 }
 
 /** `label` names the project of an item that is not in the target environment. */

@@ -5,6 +5,14 @@ import { abortCommand } from '../command-line/command-error';
 import { quoteForShell } from '../command-line/shell-quoting';
 import type { Project } from '../projects/find-project';
 
+const isProduction = ({ name }: Project): boolean => /^(?:prod|production|live)(?![a-z])/i.test(name);
+
+/** Environments have no stored order, so hints assume the order of creation, with production last. */
+export const inPromotionOrder = (environments: readonly Project[]): readonly Project[] =>
+  environments.toSorted(
+    (a, b) => Number(isProduction(a)) - Number(isProduction(b)) || Date.parse(a.createdAt) - Date.parse(b.createdAt),
+  );
+
 /** Lists the project's environments in which the user has a role. */
 export async function listEnvironments(
   { api }: Pick<Context, 'api'>,
@@ -69,7 +77,8 @@ export async function remindToPromote(
   project: Project,
   keys: readonly string[],
 ): Promise<void> {
-  const [first, ...others] = project.parentId === null ? await listEnvironments(context, project) : [];
+  const [first, ...others] =
+    project.parentId === null ? inPromotionOrder(await listEnvironments(context, project)) : [];
   if (!first) return;
   const names = [first, ...others].map(({ name }) => name).join(', ');
   const keyArguments = keys.length > maxListedKeys ? '' : ` ${keys.join(' ')}`;

@@ -133,7 +133,9 @@ async function previewApply({ api, out, targetFlags }: Context, plan: ApplyPlan,
   const result = await withFileLocations(plan.steps, targetFlags, () => sendChangeset(api, body));
   out.differences(plan.differences, describeDifferences(plan.differences));
   warnAboutAffectedRequests({ out }, result.items);
-  out.message(`Dry run: the changes are valid for ${plan.comparison.project.name}.${approvalHint(result.items)}`);
+  out.message(
+    `Dry run: the changes are valid for ${plan.comparison.project.name}.${approvalHint(result.items, options)}`,
+  );
 }
 
 /** Sends the changes. Returns the applied changeset, or undefined if the changes are in a change request instead. */

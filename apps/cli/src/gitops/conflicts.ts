@@ -21,8 +21,8 @@ export function requireNoConflict(
     : `the content in ${project.name} matches neither the base nor the files.`;
   const locationHint = pulledVersions ? '' : 'in a local clone ';
   abortCommand('differs', [
-    `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff\` for details. To take ` +
-      `the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
+    `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${reason} Run \`cg diff ${directory}${targetFlags}\` ` +
+      `for details. To take the server's version and keep a copy of yours in ${backupDirectory(directory)}, run${locationHint}: cg pull ` +
       `${directory} ${keys} --force${targetFlags}`,
     ...conflicts.flatMap((conflict) => describeConflict(conflict, targetFlags)),
     ...(pulledVersions ? [] : ['Then commit the resolution. The next run continues from that commit.']),

@@ -104,9 +104,12 @@ export const pullCommand = (): Command =>
         } catch (error) {
           abortPull(error, writtenCount, comparison, directory);
         }
-        context.out.message(
-          `Wrote ${formatCount(writtenCount, 'file')}. ${project.name} ${asOf === undefined ? 'has' : 'had'} ${formatCount(serverConfigs.size, 'config')}.`,
-        );
+        // With keys, `serverConfigs` holds only those configs.
+        const total =
+          keys.length > 0
+            ? ''
+            : ` ${project.name} ${asOf === undefined ? 'has' : 'had'} ${formatCount(serverConfigs.size, 'config')}.`;
+        context.out.message(`Wrote ${formatCount(writtenCount, 'file')}.${total}`);
         if (!force)
           for (const conflict of plan.conflicts)
             skipReasons.set(conflict.key, [
