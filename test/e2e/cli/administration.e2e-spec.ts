@@ -25,7 +25,7 @@ it('sets up a project for a team: schema, config, user, role and token', async (
   const [shop, schema, ada] = [unique('shop'), unique('service'), `${unique('ada')}@example.com`];
   const apiKey = await cg('project', 'create', shop, '--description', 'sells');
   expect(apiKey).toMatch(/^cfg_.{43}$/);
-  expect(await cg('project', 'list')).toMatch(new RegExp(`^${shop} .* …${apiKey.slice(-4)} +sells$`, 'm'));
+  expect(await cg('project', 'list')).toMatch(new RegExp(`^${shop} .* …${apiKey.slice(-4)} +sells +no$`, 'm'));
   expect(await cg('schema', 'create', schema, '{"properties": {"port": {"type": "integer"}}}')).toContain(schema);
   await cg('set', 'web', '{"port": 1}', '--schema', schema, '-p', shop);
   const read = await world.http('get', '/v1/read/web').set('X-API-Key', apiKey).expect(200);

@@ -132,8 +132,8 @@ describe('a protected project', () => {
     await ada.cg('set', 'web#/port', '6', '--emergency', 'Still down.');
     expect((await ada.cg('requests', 'show', third)).out).toContain('/port has changed since');
     expect(await ada.cg('requests', 'update', third)).toMatchObject({
-      code: 0,
-      out: like(/~ web\n {4}\/port 6 → 7\n {4}\/host \+ "b"\n$/),
+      code: 1,
+      err: like(/web: \/port has changed since/),
     });
     expect(await ada.cg('withdraw', '')).toMatchObject({ code: 2, err: like(/^Change request "" was not found/) });
     expect(await ada.cg('withdraw', second)).toMatchObject({ code: 0 });

@@ -1,6 +1,7 @@
 import { defineCommand, theSystem } from '../../../apps/server/src/consensus/command';
 import { CommandRegistry } from '../../../apps/server/src/consensus/command.registry';
 import { encodeEnvelope } from '../../../apps/server/src/consensus/envelope';
+import { changeRequestCoreFeature } from '../../../apps/server/src/change-requests/core/change-request-core.feature';
 import { changesetsFeature } from '../../../apps/server/src/changesets/changesets.feature';
 import type { ChangesetItem } from '../../../apps/server/src/changesets/changeset.rules';
 import type { ApplyChangeset } from '../../../apps/server/src/changesets/changeset-payload';
@@ -101,9 +102,18 @@ const seed = defineCommand<object, null>({
 });
 
 export const aSimulatedRegistry = (): CommandRegistry =>
-  new CommandRegistry(usersFeature, rolesFeature, projectsFeature, schemasFeature, configsFeature, changesetsFeature, {
-    commands: [shuffle, seed],
-  });
+  new CommandRegistry(
+    usersFeature,
+    rolesFeature,
+    projectsFeature,
+    changeRequestCoreFeature,
+    schemasFeature,
+    configsFeature,
+    changesetsFeature,
+    {
+      commands: [shuffle, seed],
+    },
+  );
 
 /**
  * Creates, updates or deletes several configs. Often one item is invalid, and then none may be applied. The title is

@@ -243,7 +243,7 @@ describeConsole('navigating the console', () => {
     await page.getByRole('button', { name: 'Roll back to version 2' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText(`schema: ${first.name} (version 1) → ${name} (version 1)`).waitFor();
-    await dialog.getByRole('button', { name: 'Publish' }).click();
+    await dialog.getByRole('button', { name: 'Roll back', exact: true }).click();
     await page.getByText('rolled back to version 2').waitFor();
     await page.getByText('Version 4 was published').waitFor();
     await page.getByRole('tab', { name: 'Form' }).click();
