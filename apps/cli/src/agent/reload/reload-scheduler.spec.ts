@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -132,15 +132,15 @@ describe('SignalAction', () => {
 
   itUnless(withoutProc, 'does not send the signal until the process has a handler for it', async () => {
     const name = `cg-${process.pid.toString(36)}-b`;
-    const { output } = await startProgram(
-      name,
-      `echo ready; until [ -e "${folder}/go" ]; do sleep 0.05; done; trap "echo HUP" HUP; echo on`,
-    );
+    // The shell waits without starting programs: it blocks all signals while it forks, which looks like a handler.
+    const gate = join(folder, 'go');
+    execFileSync('mkfifo', [gate]);
+    const { output } = await startProgram(name, `echo ready; read line < "${gate}"; trap "echo HUP" HUP; echo on`);
     const action = new SignalAction({ signal: 'SIGHUP', process: name });
     await expect(action.run(performance.now())).rejects.toThrow(
       'has no handler for SIGHUP, so the signal would kill it.',
     );
-    writeFileSync(join(folder, 'go'), '');
+    writeFileSync(gate, '\n');
     await eventually('the handler is installed', () => output().includes('on\n'));
     await action.run(performance.now());
     await eventually('the signal is received', () => output().includes('HUP'));
