@@ -176,7 +176,13 @@ function checkAtomicChangesets({ applied }: MachineHistory): string[] {
     const all = rowsOf<ChangesetItemEntity>('changeset_items');
     const changing = all.filter(({ version, previousVersion }) => version !== previousVersion);
     const [items, revisions] = [formatVersions(changing), formatVersions(rowsOf('config_revisions'))];
-    return items === revisions && all.length > 0 ? [] : [`${index}: items ${items}, revisions ${revisions}`];
+    // Only an expiry may be empty, if it has nothing to restore.
+    const isExpiry = rowsOf<{ type: string }>('request_events').some(
+      ({ type }) => type === 'ended' || type === 'failed',
+    );
+    return items === revisions && (all.length > 0 || isExpiry)
+      ? []
+      : [`${index}: items ${items}, revisions ${revisions}`];
   });
 }
 

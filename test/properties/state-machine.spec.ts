@@ -80,9 +80,9 @@ describe('the state machine under random commands', () => {
     const { commands, codes } = tally;
     const isComplete = (): boolean => everyCommand().every((name) => commands.has(name));
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
-    // Rarely accepted commands may need more rounds with other seeds.
+    // Rarely accepted commands may need more rounds with other seeds. Shrinking a failed run would take hours.
     for (let rounds = 0; rounds < 30 && !isComplete(); rounds++) {
-      await fc.assert(fc.asyncProperty(bursts(150), run), { numRuns, seed: seed + rounds });
+      await fc.assert(fc.asyncProperty(bursts(150), run), { numRuns, seed: seed + rounds, endOnFailure: true });
       choices = favorUnaccepted(commands);
     }
     const { applied, rejected, repeated, unstorable } = tally;
