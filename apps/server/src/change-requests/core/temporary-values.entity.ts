@@ -3,7 +3,7 @@ import { safeInteger } from '../../database/columns';
 import { ProjectEntity } from '../../projects/project.entity';
 import { ChangeRequestEntity } from './change-request.entity';
 
-/** What a config held before a temporary change. */
+/** The values and schema that a config had before a temporary change. */
 export abstract class OriginalValues {
   /** A serialized `Inverse`. */
   @Column({

@@ -49,7 +49,7 @@ export interface LeftAlone {
 export interface UndoResult {
   readonly target: ConfigState;
   readonly leftAlone: readonly LeftAlone[];
-  /** What the running temporary changes own after the undo, where that differs from now. */
+  /** The values that running temporary changes own after the undo. Lists only those whose ownership changes. */
   readonly restores: readonly OwnedValues[];
 }
 
