@@ -16,11 +16,12 @@ const api = apiWith(shop, blog, production);
 
 describe('project names with a slash', () => {
   it('rejects a project name that addresses an environment', async () => {
-    await expect(requireProjectName(api, 'shop/qa')).rejects.toThrow('cg env create qa -p shop');
-    await expect(resolveNewName(api, blog, 'shop/production')).rejects.toThrow('cg env create production -p shop');
+    await expect(requireProjectName(api, 'shop/production')).rejects.toThrow('is already an environment');
+    await expect(resolveNewName(api, blog, 'shop/production')).rejects.toThrow('is already an environment');
   });
 
-  it('accepts a name that does not start with another project', async () => {
+  it('accepts any other name', async () => {
+    expect(await resolveNewName(api, blog, 'shop/qa')).toBe('shop/qa');
     expect(await resolveNewName(api, blog, 'team/blog')).toBe('team/blog');
     expect(await resolveNewName(api, blog, 'blog/old')).toBe('blog/old');
   });

@@ -1,26 +1,20 @@
 import type { Api } from '../api/api';
 import { abortCommand } from '../command-line/command-error';
-import { quoteForShell } from '../command-line/shell-quoting';
 import type { Project } from './find-project';
-import { findProjectInName, qualifiedName } from './find-project';
+import { findProjectInName, labelOf, listVisibleProjects, qualifiedName } from './find-project';
 
-/** Rejects a name for a base project that would also address an environment of another project. */
-export async function requireProjectName(api: Api, name: string, ownId?: string): Promise<void> {
-  const other = await findProjectInName(api, name);
-  if (!other || other.id === ownId) return;
-  const environmentName = name.slice(other.name.length + 1);
-  abortCommand(
-    'failed',
-    `A project cannot be named "${name}", because that addresses an environment of ${other.name}. To create the ` +
-      `environment, run: cg env create ${quoteForShell(environmentName)} -p ${quoteForShell(other.name)}`,
-  );
+/** Rejects a name for a base project that already addresses an environment. Other names with a slash are allowed. */
+export async function requireProjectName(api: Api, name: string): Promise<void> {
+  if (!name.includes('/')) return;
+  if ((await listVisibleProjects(api)).some((project) => project.parentId !== null && labelOf(project) === name))
+    abortCommand('failed', `"${name}" is already an environment. Choose another name for the project.`);
 }
 
 /** Returns the name to store for a renamed project. An environment accepts `production` and `shop/production`. */
 export async function resolveNewName(api: Api, project: Project, name: string): Promise<string> {
   if (!name.includes('/')) return name;
   if (project.parentId === null) {
-    await requireProjectName(api, name, project.id);
+    await requireProjectName(api, name);
     return name;
   }
   const prefix = (await qualifiedName(api, project)).slice(0, -project.name.length);
