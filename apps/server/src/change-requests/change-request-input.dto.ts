@@ -20,7 +20,7 @@ import { PageQuery } from '../common/http/page';
 import { includeProperty } from '../environments/promotions.dto';
 import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
 import type { PublicChangeRequestState } from './change-request.dto';
-import { EmergencyProperty } from './core/emergency.dto';
+import { ChangeIntentDto } from './core/change-intent.dto';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 
@@ -176,10 +176,7 @@ export class ConfirmRequestDto {
   readonly note?: string | null;
 }
 
-export class ExpireRequestDto extends ConfirmRequestDto {
-  @EmergencyProperty()
-  readonly emergency?: string;
-}
+export class ExpireRequestDto extends ChangeIntentDto {}
 
 export class WithdrawRequestDto extends ConfirmRequestDto {
   @ApiPropertyOptional({

@@ -20,6 +20,7 @@ import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import type { ExpireRequestDto } from './change-request-input.dto';
+import { intentOf } from './core/change-intent';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import { requireChangeRequest } from './core/change-request.rules';
 import { temporaryChanges, temporaryValues } from './core/change-request.table';
@@ -93,7 +94,7 @@ export class TemporaryChangeExpiry {
   }
 
   /** Expires a change early, as the caller and under the rules of undo. */
-  async expireNow(id: string, { note, emergency }: ExpireRequestDto, context: RequestContext): Promise<void> {
+  async expireNow(id: string, dto: ExpireRequestDto, context: RequestContext): Promise<void> {
     this.consensus.requireSupported(valueChanges);
     if (this.consensus.findRepeated(context)) return;
     const changeRequest = requireChangeRequest(this.consensus.state, context, id);
@@ -108,7 +109,7 @@ export class TemporaryChangeExpiry {
       reject('request-closed', 'Later changes have replaced all of its values, so nothing is left to expire.');
     const title = shorten(`Expired: ${changeRequest.title}`, maxTitleLength);
     const items = steps.map(({ change }) => change);
-    await this.changesets.applyOrDryRun({ title, note: note || null, emergency, undo, items }, {}, context);
+    await this.changesets.applyOrDryRun({ title, ...intentOf(dto), undo, items }, {}, context);
   }
 
   /** Returns whether all that the change still owns is in deleted projects, which may be restored. */

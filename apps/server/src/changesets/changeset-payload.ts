@@ -1,10 +1,10 @@
+import type { ChangeIntent } from '../change-requests/core/change-intent.rules';
 import type { ChangesetItemEntity } from './changeset-item.entity';
 import type { ChangesetItem } from './changeset.rules';
 
-export interface ApplyChangeset {
+export interface ApplyChangeset extends ChangeIntent {
   readonly changesetId: string;
   readonly title: string;
-  readonly note: string | null;
   /** The ID of the changeset that this one reverts. */
   readonly reverts: string | null;
   /** The IDs of other projects that the items were derived from. The caller needs the `viewer` role in each. */
@@ -16,8 +16,6 @@ export interface ApplyChangeset {
    * `due` that the scheduler did.
    */
   readonly request?: 'now' | 'due';
-  /** The reason for bypassing approval in protected projects. */
-  readonly emergency?: string;
   /** Set if the items come from the undo planner. */
   readonly undo?: UndoneChange;
 }

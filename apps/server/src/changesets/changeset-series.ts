@@ -1,5 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
+import { bypassesApproval, intentOf } from '../change-requests/core/change-intent';
+import type { ChangeIntent } from '../change-requests/core/change-intent.rules';
 import { enforceEmergencyLimit } from '../change-requests/core/change-request.rules';
 import { Deadline } from '../common/deadline';
 import type { RequestContext } from '../common/http/request-context';
@@ -25,7 +27,7 @@ import { inBatches, withEventLoopBreaks, batchLengths } from './series-batches';
 import type { ChangeInputs } from './series-batches';
 import { SeriesCommands } from './series-commands';
 
-export interface SeriesInput extends Pick<ChangesetInput, 'title' | 'note' | 'emergency' | 'reads'> {
+export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' | 'reads'> {
   /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */
   readonly items: ChangeInputs;
   /** The leading items, if some of them create the base versions of others. They must fit in one changeset. */
@@ -142,7 +144,7 @@ export class ChangesetSeries {
     const projectIds = new Set<string>();
     for await (const [item, pointer] of withPointers(input)) {
       // Checked up front, so that the limit never interrupts a series halfway.
-      if (input.emergency && !isChangeRequest && !projectIds.has(item.projectId))
+      if (bypassesApproval(input) && !isChangeRequest && !projectIds.has(item.projectId))
         enforceEmergencyLimit(this.consensus.state, context, item.projectId);
       projectIds.add(item.projectId);
       try {
@@ -162,20 +164,20 @@ export class ChangesetSeries {
 
   #simulate(input: SeriesInput, item: ChangeInput, context: RequestContext): Promise<SimulatedItem> {
     return (
-      input.attempt?.(item) ??
-      this.writer.simulate(item, this.#withFreshDeadline(context), input.emergency, input.linkedItems)
+      input.attempt?.(item) ?? this.writer.simulate(item, this.#withFreshDeadline(context), input, input.linkedItems)
     );
   }
 
   async #writeOne(
-    { title, note, reads, emergency, items }: SeriesInput & { readonly items: readonly ChangeInput[] },
+    input: SeriesInput & { readonly items: readonly ChangeInput[] },
     context: RequestContext,
   ): Promise<ChangesetResponse> {
+    const { title, reads, items } = input;
     const { result, repeated } = await this.writer.write(
-      { title, note, ...(reads && { reads }), emergency, items },
+      { title, ...intentOf(input), ...(reads && { reads }), items },
       context,
     );
-    const response = repeated ? undefined : toChangesetResponse(this.consensus.state, { title, note }, result, context);
+    const response = repeated ? undefined : toChangesetResponse(this.consensus.state, input, result, context);
     const detail = 'The same request is already in progress. Retry it to get the result.';
     return response ?? reject('outcome-unknown', { detail, retryAfterSeconds: 1 });
   }

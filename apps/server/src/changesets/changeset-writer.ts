@@ -2,7 +2,9 @@ import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { JsonText } from '@config-guardian/values';
-import { toEmergencyFields } from '../change-requests/core/emergency.dto';
+import { needsOnlyApproval, toChangesetFields, toCommandFields } from '../change-requests/core/change-intent';
+import type { IntentInput } from '../change-requests/core/change-intent';
+import type { ChangeIntent } from '../change-requests/core/change-intent.rules';
 import type { RequestContext } from '../common/http/request-context';
 import { ResponseBudget } from '../common/http/response-budget';
 import { limitErrors } from '../common/problems/input-errors';
@@ -14,7 +16,6 @@ import { ConfigHistory } from '../configs/config-history';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { Executed } from '../consensus/consensus.service';
-import { protectionOf } from '../projects/protection.rules';
 import { namedSchema } from '../schemas/named-schema';
 import { validateAndPropose } from '../schemas/validate-and-propose';
 import { storedOperationOf } from './change-input';
@@ -31,21 +32,14 @@ import { baseVersionField, ItemValidator } from './item-validator';
 import { mapItems, asItemRejection } from './map-items';
 import { PendingChanges } from './pending-changes';
 
-/** Why a change is made. It travels unchanged from the request to the command. */
-export interface ChangeIntent {
-  readonly note: string | null;
-  /** The reason for bypassing approval in protected projects. */
-  readonly emergency?: string | undefined;
-  /** The change that the items undo, as verified by `UndoPlans`. */
-  readonly undo?: UndoneChange | undefined;
-}
-
 export interface ChangesetInput extends ChangeIntent {
   readonly title: string;
   /** Other projects that the items were derived from. The caller needs access to them too. */
   readonly reads?: readonly string[];
   /** At most one item per config. */
   readonly items: readonly ChangeInput[];
+  /** The change that the items undo, as verified by `UndoPlans`. */
+  readonly undo?: UndoneChange | undefined;
   /** The change request that this changeset publishes. `verify` runs after each validation of the items, and may reject. */
   readonly request?: { readonly id: string; readonly isDue: boolean; readonly verify: () => Promise<void> };
 }
@@ -72,7 +66,7 @@ export class ChangesetWriter {
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
   async write(input: ChangesetInput, context: RequestContext): Promise<Executed<AppliedChangeset>> {
-    const { items, emergency, request, undo, title, note, reads } = input;
+    const { items, request, undo, title, note, reads } = input;
     const validateItems = await this.prepare(items, context);
     const metadata = {
       changesetId: request?.id ?? randomUUID(),
@@ -81,7 +75,7 @@ export class ChangesetWriter {
       reverts: undo?.isComplete ? undo.changesetId : null,
       ...(reads && { reads }),
       ...(undo && { undo }),
-      ...(emergency && this.#isProtected(items) && { emergency }),
+      ...toChangesetFields(this.consensus.state, input, items),
       ...(request && { request: request.isDue ? ('due' as const) : ('now' as const) }),
     };
     const prepare = async () => {
@@ -126,15 +120,12 @@ export class ChangesetWriter {
     };
   }
 
-  #isProtected(items: readonly ChangeInput[]): boolean {
-    return items.some(({ projectId }) => protectionOf(this.consensus.state, projectId) !== undefined);
-  }
-
   /** Returns the diff or the errors of each item. Rejects if a role is missing or the changeset is too large. */
   async dryRun(
-    { items, emergency }: Pick<ChangesetInput, 'items' | 'emergency'>,
+    input: IntentInput & Pick<ChangesetInput, 'items'>,
     context: RequestContext,
   ): Promise<readonly DryRunItem[]> {
+    const { items } = input;
     this.consensus.requireSupported(applyChangeset);
     enforceChangesetLimits(items.length, 0);
     this.#requireRoles(items, context);
@@ -143,7 +134,7 @@ export class ChangesetWriter {
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const [position, item] of items.entries()) {
       if (context.deadline.isExpired) reject('timeout');
-      const simulation = this.simulate(item, context, emergency, items);
+      const simulation = this.simulate(item, context, input, items);
       const result = await this.dryRunOne(item, `/items/${position}`, budget, context, simulation);
       budget.spend(result.item.changes);
       enforceChangesetLimits(items.length, (bytes += result.bytes));
@@ -184,7 +175,7 @@ export class ChangesetWriter {
   async simulate(
     item: ChangeInput,
     context: RequestContext,
-    emergency?: string,
+    intent: IntentInput = {},
     items: readonly PinnedItem[] = [],
   ): Promise<SimulatedItem> {
     const { projectId, key } = item;
@@ -199,10 +190,10 @@ export class ChangesetWriter {
         const validated = await this.validator.validate(item, this.validator.serializeContent(item), context, items);
         if (current !== state.of(configs).get(projectId, key) && item.operation === 'patch') reject('schema-changed');
         // The command runs the write policy, so the preview cannot disagree with the write.
-        const payload = Object.assign({}, validated, toEmergencyFields(state, projectId, { emergency }));
+        const payload = Object.assign({}, validated, toCommandFields(state, intent, item));
         const outcome = this.consensus.dryRun(commandByOperation[operation] as never, payload, context);
         const rejection = outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : undefined;
-        if (rejection && (rejection.code !== 'approval-required' || emergency)) throw rejection;
+        if (rejection && !needsOnlyApproval(rejection, intent)) throw rejection;
         const isNoOp = state.clusterVersion >= (applyChangesetV2.since ?? 1) && isNoOpItem(state, validated);
         const version = isNoOp && current ? current.version : lastVersionOf(state, item) + 1;
         const content = 'content' in validated ? validated.content : null;

@@ -17,9 +17,8 @@ import {
 } from 'class-validator';
 import type { JsonValue } from '@config-guardian/values';
 import { applyDecorators } from '@nestjs/common';
-import { EmergencyProperty } from '../change-requests/core/emergency.dto';
+import { ChangeIntentDto } from '../change-requests/core/change-intent.dto';
 import { IsName, nameSchema } from '../common/http/is-name';
-import { NoteProperty } from '../common/http/note';
 import { PageQuery } from '../common/http/page';
 import { InputErrorDto } from '../common/http/problem-docs';
 import { nameProperty } from '../common/http/stamped.dto';
@@ -167,16 +166,10 @@ export const RevertsProperty = () =>
     ),
   );
 
-export class CreateChangesetDto {
+export class CreateChangesetDto extends ChangeIntentDto {
   @ApiProperty({ ...titleProperty, description: 'A short description of the changeset.' })
   @IsName()
   readonly title: string;
-
-  @NoteProperty()
-  readonly note?: string | null;
-
-  @EmergencyProperty()
-  readonly emergency?: string;
 
   @ApiPropertyOptional(dryRunProperty)
   @IsOptional()
@@ -197,13 +190,7 @@ export class CreateChangesetDto {
   readonly reverts?: number | string;
 }
 
-export class RevertChangesetDto {
-  @NoteProperty()
-  readonly note?: string | null;
-
-  @EmergencyProperty()
-  readonly emergency?: string;
-
+export class RevertChangesetDto extends ChangeIntentDto {
   @ApiPropertyOptional(dryRunProperty)
   @IsOptional()
   @IsBoolean()

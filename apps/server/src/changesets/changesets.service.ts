@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { shorten } from '@config-guardian/values';
-import { enforceEmergencyLimit } from '../change-requests/core/change-request.rules';
+import { bypassesApproval, enforceIntentLimits, intentOf } from '../change-requests/core/change-intent';
 import type { Page } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
@@ -46,12 +46,11 @@ export class ChangesetsService {
 
   async create(dto: CreateChangesetDto, context: RequestContext): Promise<ChangesetResponse | DryRunResponse> {
     this.consensus.requireSupported(applyChangeset);
-    const { title, note, emergency } = dto;
     const items = await parseChangeInputs(dto.items);
     // A retry must not be verified again, because the first attempt has changed the plan.
     const isUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
     const changes = isUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };
-    return this.applyOrDryRun({ title, note: note || null, emergency, ...changes }, dto, context);
+    return this.applyOrDryRun({ title: dto.title, ...intentOf(dto), ...changes }, dto, context);
   }
 
   /** Applies the inverse of a changeset, provided that none of its configs has changed since. */
@@ -66,11 +65,7 @@ export class ChangesetsService {
     const changeset = await this.history.find(id, context);
     const { title, items, isPartial } = changeset;
     if (isPartial) reject('forbidden', 'This changeset also affects projects that you do not have access to.');
-    const metadata = {
-      title: shorten(`Revert: ${title}`, maxTitleLength),
-      note: dto.note || null,
-      emergency: dto.emergency,
-    };
+    const metadata = { title: shorten(`Revert: ${title}`, maxTitleLength), ...intentOf(dto) };
     const plan = await this.undoPlans.planRevert({ index: changeset.index, changesetId: id, items }, context);
     const explain = (errors: readonly InputError[]) => explainAlreadyReverted(errors, changeset);
     try {
@@ -90,11 +85,10 @@ export class ChangesetsService {
   ): Promise<ChangesetResponse | DryRunResponse> {
     const { title, note } = input;
     const metadata = { title, note, revertedBy: null, createdBy: context.actorId };
-    if (input.emergency && !this.consensus.findStoredOutcome(context))
-      for (const projectId of projectsOf(input.items)) enforceEmergencyLimit(this.consensus.state, context, projectId);
+    enforceIntentLimits(this.consensus, input, projectsOf(input.items), context);
     if (dryRun) {
       const results = await this.writer.dryRun(input, context);
-      const items = input.emergency ? results : await this.partialUndos.addWarnings(results, context);
+      const items = bypassesApproval(input) ? results : await this.partialUndos.addWarnings(results, context);
       const valid = items.every(({ errors }) => errors.length === 0);
       const createdAt = new Date(this.consensus.now).toISOString();
       return withAuthor(this.consensus.state, context, { valid, ...metadata, createdAt, items });

@@ -1,15 +1,11 @@
-import { EmergencyProperty } from '../change-requests/core/emergency.dto';
+import { IntersectionType } from '@nestjs/swagger';
+import type { IntentInput } from '../change-requests/core/change-intent';
+import { ChangeIntentDto, ChangeIntentQuery } from '../change-requests/core/change-intent.dto';
 import type { DeletionOptions } from '../schemas/expected-version';
 import { DeletionBody, DeletionQuery } from '../schemas/expected-version';
 
-export type ConfigDeletionOptions = DeletionOptions & { readonly emergency?: string };
+export type ConfigDeletionOptions = DeletionOptions & IntentInput;
 
-export class ConfigDeletionQuery extends DeletionQuery {
-  @EmergencyProperty()
-  readonly emergency?: string;
-}
+export class ConfigDeletionQuery extends IntersectionType(DeletionQuery, ChangeIntentQuery) {}
 
-export class ConfigDeletionBody extends DeletionBody {
-  @EmergencyProperty()
-  readonly emergency?: string;
-}
+export class ConfigDeletionBody extends IntersectionType(DeletionBody, ChangeIntentDto) {}

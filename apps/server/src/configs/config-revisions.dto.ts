@@ -1,9 +1,8 @@
 import { ApiProperty, ApiPropertyOptional, OmitType } from '@nestjs/swagger';
 import { IsBoolean, IsInt, IsOptional, Max, Min } from 'class-validator';
-import { EmergencyProperty } from '../change-requests/core/emergency.dto';
+import { ChangeIntentDto } from '../change-requests/core/change-intent.dto';
 import { ReadQuery } from '../common/http/read-query';
 import type { JsonValue } from '@config-guardian/values';
-import { NoteProperty } from '../common/http/note';
 import { nameProperty } from '../common/http/stamped.dto';
 import { AnyJson } from '../schemas/any-json';
 import { maxVersion, ExpectedVersionProperty, VersionParameter } from '../schemas/expected-version';
@@ -15,7 +14,7 @@ import type { BooleanString } from '../common/http/boolean-string';
 import { BooleanStringProperty } from '../common/http/boolean-string';
 import { baseVersionDescription, configContentProperty, keyProperty, versionProperty } from './configs.dto';
 
-export class RollbackDto {
+export class RollbackDto extends ChangeIntentDto {
   @ApiProperty({
     ...versionProperty,
     example: 1,
@@ -38,12 +37,6 @@ export class RollbackDto {
 
   @ExpectedVersionProperty()
   readonly expectedVersion?: number;
-
-  @NoteProperty()
-  readonly note?: string | null;
-
-  @EmergencyProperty()
-  readonly emergency?: string;
 }
 
 export class DiffQuery extends ReadQuery {

@@ -1,5 +1,7 @@
+import { policyFieldsOf } from '../change-requests/core/change-intent.rules';
+import type { IntentFields } from '../change-requests/core/change-intent.rules';
 import { enforceProtection } from '../change-requests/core/enforce-protection.rules';
-import type { AuthorizedContext, EmergencyFields } from '../change-requests/core/enforce-protection.rules';
+import type { AuthorizedContext } from '../change-requests/core/enforce-protection.rules';
 import type { OwnershipFields } from '../change-requests/core/temporary-values.rules';
 import type { ExactUndoField } from '../change-requests/core/write-policy.rules';
 import { checkPrecondition } from '../common/http/precondition';
@@ -7,7 +9,6 @@ import type { Precondition } from '../common/http/precondition';
 import { reject } from '../common/problems/rejected';
 import type { ApplyContext } from '../consensus/command';
 import { noteOf } from '../consensus/command-note';
-import type { OptionalNote } from '../consensus/command-note';
 import { stampChange } from '../consensus/stamp';
 import type { StateView } from '../consensus/state/state';
 import type { WritableState } from '../consensus/state/transaction';
@@ -24,8 +25,7 @@ import { configRevisions, configs, configTombstones } from './configs.table';
 export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'>;
 
 /** The optional fields of every command that writes a config. */
-export interface WriteOptions
-  extends OptionalNote, BaseVersionField, EmergencyFields, OwnershipFields, ExactUndoField {}
+export interface WriteOptions extends IntentFields, BaseVersionField, OwnershipFields, ExactUndoField {}
 
 /** Content that was validated before proposing, with the schema versions used. */
 export interface ValidatedContent extends WriteOptions {
@@ -113,17 +113,7 @@ export function appendRevision(
 ): void {
   const { index, at, actorId } = context;
   const { projectId, key, version, schemaId, schemaVersion } = config;
-  const {
-    operation,
-    content,
-    before,
-    emergency,
-    writtenPaths,
-    releases,
-    restores,
-    isExactUndo,
-    targetVersion = null,
-  } = change;
+  const { operation, content, before, writtenPaths, releases, restores, isExactUndo, targetVersion = null } = change;
   const after = content === null ? undefined : { schemaId, content };
   const baseBefore = baseVersionOf(state, config);
   const baseVersions = {
@@ -137,11 +127,11 @@ export function appendRevision(
     before,
     after,
     baseVersions,
-    emergency,
     writtenPaths,
     releases,
     restores,
     isExactUndo,
+    ...policyFieldsOf(change),
   };
   enforceProtection(state, write, context);
   const stamp = { modIndex: index, createdAt: at, createdBy: actorId };
@@ -159,10 +149,6 @@ export function appendRevision(
     ...storeBaseVersion(state, config, change, index),
   });
 }
-
-/** Marks an emergency change in its audit summary. */
-export const withEmergencyNote = (summary: string, { emergency }: EmergencyFields): string =>
-  emergency ? `${summary} in an emergency (${emergency.reason})` : summary;
 
 /** Removes the internal columns. */
 export function toPublicConfig({

@@ -1,13 +1,12 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsOptional, IsString, Length, Matches, MaxLength, ValidateIf } from 'class-validator';
-import { EmergencyProperty } from '../change-requests/core/emergency.dto';
+import { ChangeIntentDto } from '../change-requests/core/change-intent.dto';
 import { IsTimestamp } from '../audit/is-timestamp';
 import { DeletedFlag } from '../common/http/deleted-items';
 import { PageQuery } from '../common/http/page';
 import { ReadQuery } from '../common/http/read-query';
 import { nameProperty, StampedDto } from '../common/http/stamped.dto';
 import type { JsonValue } from '@config-guardian/values';
-import { NoteProperty } from '../common/http/note';
 import { AnyJson, AnyJsonInput } from '../schemas/any-json';
 import { ExpectedVersionProperty } from '../schemas/expected-version';
 import { schemaNameProperty } from '../schemas/named-schema';
@@ -24,7 +23,7 @@ export const versionProperty = { type: 'integer', minimum: 1, example: 3 } as co
 export const baseVersionDescription =
   "Environments only. The version of the base project's config that this config was last promoted from.";
 
-export class CreateConfigDto {
+export class CreateConfigDto extends ChangeIntentDto {
   @ApiProperty({
     ...keyProperty,
     description:
@@ -43,15 +42,9 @@ export class CreateConfigDto {
 
   @AnyJsonInput(configContentProperty)
   readonly content: JsonValue;
-
-  @NoteProperty()
-  readonly note?: string | null;
-
-  @EmergencyProperty()
-  readonly emergency?: string;
 }
 
-export class UpdateConfigDto {
+export class UpdateConfigDto extends ChangeIntentDto {
   @AnyJsonInput(configContentProperty)
   readonly content: JsonValue;
 
@@ -66,12 +59,6 @@ export class UpdateConfigDto {
 
   @ExpectedVersionProperty()
   readonly expectedVersion?: number;
-
-  @NoteProperty()
-  readonly note?: string | null;
-
-  @EmergencyProperty()
-  readonly emergency?: string;
 }
 
 export class FindConfigsQuery extends PageQuery {

@@ -1,15 +1,15 @@
 import { Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { enforceEmergencyLimit } from '../change-requests/core/change-request.rules';
-import { toEmergencyFields } from '../change-requests/core/emergency.dto';
-import type { EmergencyFields } from '../change-requests/core/enforce-protection.rules';
+import { enforceIntentLimits, intentOf, toCommandFields } from '../change-requests/core/change-intent';
+import type { IntentInput } from '../change-requests/core/change-intent';
+import type { IntentFields } from '../change-requests/core/change-intent.rules';
 import { expiryOf } from '../change-requests/core/temporary-values.rules';
 import type { ExpiryFields } from '../change-requests/core/temporary-values.rules';
 import { etagOf } from '../common/http/etag';
 import { requirePrecondition, withEtagInRejection } from '../common/http/precondition';
 import type { RequestContext } from '../common/http/request-context';
-import { withNote, noteOf, commandFor } from '../consensus/command-note';
+import { withNote, commandFor } from '../consensus/command-note';
 import { ConsensusService } from '../consensus/consensus.service';
 import { preconditionFrom } from '../schemas/expected-version';
 import type { ExpectedVersionQuery } from '../schemas/expected-version';
@@ -62,8 +62,7 @@ export class ConfigsService {
     const content = this.validator.serialize(dto.content);
     const prepare = async () => ({
       ...(await this.validator.prepareCreate({ projectId, key: dto.key }, dto.schemaId, content)),
-      ...noteOf(dto),
-      ...this.#emergencyFields(projectId, dto, context),
+      ...this.#intentFields(projectId, dto, context),
     });
     const { result } = await validateAndPropose(this.consensus, commandFor(createConfig, dto), prepare, context);
     // A retried request has the same body, so `dto.content` is also the stored content.
@@ -83,8 +82,7 @@ export class ConfigsService {
     const prepare = async () => ({
       ...(await this.validator.prepareUpdate({ projectId, key }, content, dto.schemaId, context)),
       ...precondition,
-      ...noteOf(dto),
-      ...this.#emergencyFields(projectId, dto, context),
+      ...this.#intentFields(projectId, dto, context),
     });
     const pendingWrite = validateAndPropose(this.consensus, commandFor(updateConfig, dto), prepare, context);
     const { result } = await this.#withEtagInRejection(projectId, key, context, pendingWrite);
@@ -103,8 +101,7 @@ export class ConfigsService {
     const prepare = async () => ({
       ...(await this.validator.prepareRollback({ projectId, key }, dto.targetVersion, context, dto)),
       ...precondition,
-      ...noteOf(dto),
-      ...this.#emergencyFields(projectId, dto, context),
+      ...this.#intentFields(projectId, dto, context),
     });
     const pendingWrite = dto.withSchema
       ? this.#rollbackWithSchema(dto, prepare, context)
@@ -120,11 +117,11 @@ export class ConfigsService {
     query: ConfigDeletionOptions,
     context: RequestContext,
   ): Promise<void> {
-    const noteFields = { note: body.note ?? query.note };
-    const emergencyFields = this.#emergencyFields(projectId, body.emergency ? body : query, context);
+    const intent = intentOf(body, query);
+    const intentFields = this.#intentFields(projectId, intent, context);
     const precondition = preconditionFrom(body, query, context, this.#etag(projectId, key));
-    const payload = { projectId, key, ...precondition, ...noteOf(noteFields), ...emergencyFields };
-    const pendingWrite = this.consensus.execute(commandFor(deleteConfig, noteFields), payload, context);
+    const payload = { projectId, key, ...precondition, ...intentFields };
+    const pendingWrite = this.consensus.execute(commandFor(deleteConfig, intent), payload, context);
     await this.#withEtagInRejection(projectId, key, context, pendingWrite);
   }
 
@@ -153,10 +150,9 @@ export class ConfigsService {
     return withEtagInRejection(context, () => this.#etag(projectId, key), pendingWrite);
   }
 
-  #emergencyFields(projectId: string, dto: { readonly emergency?: string }, context: RequestContext): EmergencyFields {
-    const { state } = this.consensus;
-    if (dto.emergency && !this.consensus.findStoredOutcome(context)) enforceEmergencyLimit(state, context, projectId);
-    return toEmergencyFields(state, projectId, dto);
+  #intentFields(projectId: string, intent: IntentInput, context: RequestContext): IntentFields {
+    enforceIntentLimits(this.consensus, intent, [projectId], context);
+    return toCommandFields(this.consensus.state, intent, { projectId });
   }
 
   #etag(projectId: string, key: string): string | undefined {

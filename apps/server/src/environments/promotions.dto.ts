@@ -14,9 +14,8 @@ import {
   ValidateIf,
 } from 'class-validator';
 import type { JsonValue } from '@config-guardian/values';
-import { EmergencyProperty } from '../change-requests/core/emergency.dto';
+import { ChangeIntentDto } from '../change-requests/core/change-intent.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
-import { NoteProperty } from '../common/http/note';
 import { keyPattern } from '../configs/config.rules';
 import { keyProperty, versionProperty } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
@@ -85,7 +84,7 @@ export const includeProperty = {
     'role and the approval of all three projects.',
 };
 
-export class PromoteDto {
+export class PromoteDto extends ChangeIntentDto {
   @ApiPropertyOptional({
     example: 'staging',
     description:
@@ -128,12 +127,6 @@ export class PromoteDto {
   @ArrayNotEmpty({ message: 'must not be empty; omit it to include no overrides' })
   @ArrayMaxSize(maxIncluded)
   readonly include?: readonly unknown[];
-
-  @NoteProperty()
-  readonly note?: string | null;
-
-  @EmergencyProperty()
-  readonly emergency?: string;
 
   @ApiPropertyOptional({
     description: 'If true, returns the diff and any errors without applying the changes.',

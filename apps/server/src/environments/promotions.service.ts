@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { escapeToken, JsonText } from '@config-guardian/values';
+import { intentOf } from '../change-requests/core/change-intent';
 import { expiriesIn } from '../change-requests/core/temporary-values.rules';
 import type { ChangeInput } from '../changesets/change-input';
 import type { ChangesetResponse } from '../changesets/changeset-history';
@@ -88,8 +89,7 @@ export class PromotionsService {
     };
     const series = {
       title: 'Promotion',
-      note: dto.note || null,
-      emergency: dto.emergency,
+      ...intentOf(dto),
       reads: [...new Set([promotion.parentId, promotion.fromId])],
       items: { [Symbol.asyncIterator]: iterateChanges },
       linkedItems: plan.included.flatMap(({ items }) => items),

@@ -2,6 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { JsonText, MalformedJson, pointerOf } from '@config-guardian/values';
 import { ChangeRequestsService } from '../change-requests/change-requests.service';
+import { bypassesApproval, intentOf, needsOnlyApproval, toCommandFields } from '../change-requests/core/change-intent';
+import type { ChangeIntent } from '../change-requests/core/change-intent.rules';
 import { decideWrite } from '../change-requests/core/write-policy.rules';
 import type { ChangeInput } from '../changesets/change-input';
 import type { ChangesetResponse } from '../changesets/changeset-history';
@@ -120,10 +122,12 @@ export class ProjectImport {
 
   async #run(
     projectId: string,
-    { dryRun = false, onConflict = 'fail', note = null, emergency, request = false }: ImportQuery,
+    query: ImportQuery,
     { file, schemas }: { readonly file: SpooledConfigs; readonly schemas: FileSchemas },
     context: RequestContext,
   ): Promise<ImportResponse> {
+    const { dryRun = false, onConflict = 'fail', request = false } = query;
+    const intent = intentOf(query);
     const missing = await this.missingSchemas.inspect(schemas.requireNoConflicts(), projectId, context);
     const byName = new Map(missing.map((schema) => [schema.name, schema]));
     const plan = new ImportPlan(projectId, file, new Set(byName.keys()), () => this.consensus.state);
@@ -131,12 +135,11 @@ export class ProjectImport {
     if (plan.conflicts.length > 0 && !dryRun) reject('import-differs', { errors: plan.conflicts });
     const series: SeriesInput = {
       title,
-      note: note || null,
-      emergency,
+      ...intent,
       items: plan,
       pointerOf: ({ key }) => pointerOf(['configs', key]),
-      attempt: (item) => this.#simulateWithNewSchema(item, byName, emergency, context),
-      prepare: () => this.missingSchemas.create(missing, projectId, note || null, context),
+      attempt: (item) => this.#simulateWithNewSchema(item, byName, intent, context),
+      prepare: () => this.missingSchemas.create(missing, projectId, intent.note, context),
     };
     const names = [...byName.keys()];
     if (request && !dryRun) return this.#openChangeRequests(names, series, context);
@@ -164,7 +167,7 @@ export class ProjectImport {
   #simulateWithNewSchema(
     item: ChangeInput,
     missing: ReadonlyMap<string, MissingSchema>,
-    emergency: string | undefined,
+    intent: ChangeIntent,
     context: RequestContext,
   ): Promise<SimulatedItem> | undefined {
     if ((item.operation !== 'create' && item.operation !== 'update') || item.schemaId === undefined) return undefined;
@@ -182,13 +185,20 @@ export class ProjectImport {
       const newSchema = { id: null, name: schema.name, version: 1 };
       const version = lastVersionOf(state, item) + 1;
       // The schema does not exist yet, so the command cannot be dry-run, and the write cannot be an undo.
-      const write = { projectId, key, version, before, after: { schemaId: '', content } };
+      const write = {
+        projectId,
+        key,
+        version,
+        before,
+        after: { schemaId: '', content },
+        ...toCommandFields(state, intent, item),
+      };
       const decision = decideWrite(state, write, {
         ...context,
         atMs: this.consensus.now,
-        isEmergency: emergency !== undefined,
+        isEmergency: bypassesApproval(intent),
       });
-      if (decision instanceof Rejected && emergency !== undefined) throw decision;
+      if (decision instanceof Rejected && !needsOnlyApproval(decision, intent)) throw decision;
       const rejection = decision instanceof Rejected ? { rejection: decision } : {};
       return {
         content,

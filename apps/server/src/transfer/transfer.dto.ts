@@ -1,9 +1,8 @@
 import { ApiExtraModels, ApiProperty, ApiPropertyOptional, getSchemaPath } from '@nestjs/swagger';
 import { IsIn, IsOptional, IsString, MaxLength } from 'class-validator';
-import { EmergencyProperty } from '../change-requests/core/emergency.dto';
+import { ChangeIntentQuery } from '../change-requests/core/change-intent.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
 import { IsFlag } from '../common/http/is-flag';
-import { NoteProperty } from '../common/http/note';
 import { ReadQuery } from '../common/http/read-query';
 import type { ConflictRule } from './import-plan';
 import { conflictRules } from './import-plan';
@@ -27,7 +26,7 @@ export class ExportQuery extends ReadQuery {
   readonly format?: FileFormat;
 }
 
-export class ImportQuery {
+export class ImportQuery extends ChangeIntentQuery {
   @ApiPropertyOptional({
     type: Boolean,
     default: false,
@@ -47,9 +46,6 @@ export class ImportQuery {
   @IsIn(conflictRules)
   readonly onConflict?: ConflictRule;
 
-  @NoteProperty()
-  readonly note?: string | null;
-
   @ApiPropertyOptional({
     type: Boolean,
     default: false,
@@ -59,9 +55,6 @@ export class ImportQuery {
   })
   @IsFlag()
   readonly request?: boolean;
-
-  @EmergencyProperty()
-  readonly emergency?: string;
 }
 
 @ApiExtraModels(ChangesetDto, ChangesetDryRunDto)

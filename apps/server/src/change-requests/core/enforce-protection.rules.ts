@@ -4,6 +4,7 @@ import type { ApplyContext } from '../../consensus/command';
 import type { WritableState } from '../../consensus/state/transaction';
 import type { ProtectionEntity } from '../../projects/protection.entity';
 import { protectionOf } from '../../projects/protection.rules';
+import type { Emergency } from './change-intent.rules';
 import { recordEvent } from './change-request.rules';
 import { changeRequests, changeRequestProjects, undoableChanges } from './change-request.table';
 import { transferOwnership } from './temporary-values.rules';
@@ -15,23 +16,13 @@ export interface AuthorizedContext extends OwnershipContext {
   readonly authorization?: ChangeAuthorization;
 }
 
-export interface Emergency {
-  /** The ID of the change request that tracks the emergency until it is acknowledged. */
-  readonly id: string;
-  readonly reason: string;
-}
-
-export interface EmergencyFields {
-  readonly emergency?: Emergency;
-}
-
 /**
  * Every config write goes through this gate. It updates the owners of temporary values, applies the write policy, and
  * keeps the records that the policy needs.
  */
 export function enforceProtection(
   state: WritableState,
-  change: ConfigWrite & EmergencyFields & OwnershipFields,
+  change: ConfigWrite & OwnershipFields,
   context: AuthorizedContext,
 ): void {
   const { authorization } = context;

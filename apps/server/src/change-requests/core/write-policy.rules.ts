@@ -5,6 +5,7 @@ import type { StateView } from '../../consensus/state/state';
 import type { ProtectionEntity } from '../../projects/protection.entity';
 import { protectionOf } from '../../projects/protection.rules';
 import { requireProjectRole } from '../../roles/roles.permissions';
+import type { PolicyFields } from './change-intent.rules';
 import { undoableChanges } from './change-request.table';
 
 /**
@@ -21,7 +22,7 @@ export interface ExactUndoField {
   readonly isExactUndo?: boolean;
 }
 
-export interface ProposedWrite extends ExactUndoField {
+export interface ProposedWrite extends ExactUndoField, PolicyFields {
   readonly projectId: string;
   readonly key: string;
   /** The version that the write creates. */

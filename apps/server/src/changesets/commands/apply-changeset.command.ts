@@ -1,3 +1,5 @@
+import { itemFieldsOf } from '../../change-requests/core/change-intent.rules';
+import type { IntentFields } from '../../change-requests/core/change-intent.rules';
 import type { AuthorizedContext } from '../../change-requests/core/enforce-protection.rules';
 import { release, valueChanges } from '../../change-requests/core/temporary-values.rules';
 import { configsChanged } from '../../configs/config.events';
@@ -145,8 +147,8 @@ export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
   },
 });
 
-const applyUnlessNoOp: typeof applyItem = (state, item, note, context) => {
-  if (!isNoOpItem(state, item)) return applyItem(state, item, note, context);
+const applyUnlessNoOp: typeof applyItem = (state, item, intent, context) => {
+  if (!isNoOpItem(state, item)) return applyItem(state, item, intent, context);
   const { projectId, key, operation } = item;
   const version = lastVersionOf(state, item);
   return { projectId, key, operation, version, previousVersion: version };
@@ -154,11 +156,13 @@ const applyUnlessNoOp: typeof applyItem = (state, item, note, context) => {
 
 function applyAll(
   state: WritableState,
-  { changesetId, title, note, reverts, reads = [], items, undo }: ApplyChangeset,
+  changeset: ApplyChangeset,
   context: AuthorizedContext,
   apply: typeof applyItem,
 ): AppliedChangeset {
+  const { changesetId, title, note, reverts, reads = [], items, undo } = changeset;
   const { index, at, actorId } = context;
+  const intent = itemFieldsOf(changeset);
   for (const projectId of reads) checkProjectRole(state, context, { projectId }, 'viewer');
   if (context.authorization !== 'end')
     tryEach(items, (item) =>
@@ -170,7 +174,7 @@ function applyAll(
   tryEach(items, (item, position) => {
     const events = eventsByProject.get(item.projectId) ?? [];
     eventsByProject.set(item.projectId, events);
-    applied.push(apply(collectEvents(state, events), item, note, context));
+    applied.push(apply(collectEvents(state, events), item, intent, context));
     state.append(changesetItems, { index, place: position, ...(applied.at(-1) as AppliedItem) });
   });
   const undone = undo && { undoesIndex: undo.index, completesUndo: undo.isComplete };
@@ -192,13 +196,13 @@ function applyAll(
 function applyItem(
   state: WritableState,
   item: ChangesetItem,
-  note: string | null,
+  intent: IntentFields,
   context: AuthorizedContext,
 ): AppliedItem {
   const { projectId, key, operation } = item;
   const lastVersion = lastVersionOf(state, item);
   // With a spread followed by a property, V8 would create a new hidden class for every item.
-  const command = Object.assign({}, item, { note });
+  const command = Object.assign({}, item, intent);
   const { version } = commandByOperation[operation].apply(state, command as never, context);
   return { projectId, key, operation, version, previousVersion: operation === 'create' ? null : lastVersion };
 }

@@ -1,17 +1,11 @@
+import { withIntent } from '../../change-requests/core/change-intent.rules';
 import { reject } from '../../common/problems/rejected';
 import { defineCommand } from '../../consensus/command';
 import { stampCreation } from '../../consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';
 import { configCreated } from '../config.events';
 import type { ValidatedContent, ConfigSummary } from '../config.rules';
-import {
-  appendRevision,
-  configSubject,
-  configSummary,
-  firstVersionOf,
-  requireStillValid,
-  withEmergencyNote,
-} from '../config.rules';
+import { appendRevision, configSubject, configSummary, firstVersionOf, requireStillValid } from '../config.rules';
 import { configs, configTombstones } from '../configs.table';
 
 export interface CreateConfig extends ValidatedContent {
@@ -39,7 +33,7 @@ export const createConfig = defineCommand<CreateConfig, ConfigSummary>({
   },
   audit: (payload, result) => ({
     subject: configSubject(payload),
-    summary: withEmergencyNote(`create config ${payload.key}`, payload),
+    summary: withIntent(`create config ${payload.key}`, payload),
     versionAfter: result?.version,
   }),
 });

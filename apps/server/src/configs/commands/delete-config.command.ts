@@ -1,14 +1,9 @@
+import { withIntent } from '../../change-requests/core/change-intent.rules';
 import type { Precondition } from '../../common/http/precondition';
 import { defineCommand } from '../../consensus/command';
 import { projectRole } from '../../roles/roles.permissions';
 import { configDeleted } from '../config.events';
-import {
-  appendRevision,
-  configSubject,
-  requireConfig,
-  requireConfigPrecondition,
-  withEmergencyNote,
-} from '../config.rules';
+import { appendRevision, configSubject, requireConfig, requireConfigPrecondition } from '../config.rules';
 import type { WriteOptions } from '../config.rules';
 import { configs, configTombstones } from '../configs.table';
 
@@ -39,7 +34,7 @@ export const deleteConfig = defineCommand<DeleteConfig, ConfigDeletion>({
   },
   audit: (payload, result) => ({
     subject: configSubject(payload),
-    summary: withEmergencyNote(`delete config ${payload.key}`, payload),
+    summary: withIntent(`delete config ${payload.key}`, payload),
     versionBefore: result && result.version - 1,
     versionAfter: result?.version,
   }),

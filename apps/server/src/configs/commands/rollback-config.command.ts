@@ -1,3 +1,4 @@
+import { withIntent } from '../../change-requests/core/change-intent.rules';
 import type { Precondition } from '../../common/http/precondition';
 import { reject } from '../../common/problems/rejected';
 import { defineCommand } from '../../consensus/command';
@@ -11,7 +12,6 @@ import {
   putNextVersion,
   requireConfig,
   requireConfigPrecondition,
-  withEmergencyNote,
 } from '../config.rules';
 
 /** The in-memory state has no history, so the command carries the old content. */
@@ -39,7 +39,7 @@ export const rollbackConfig = defineCommand<RollbackConfig, ConfigSummary>({
   },
   audit: (payload, result) => ({
     subject: configSubject(payload),
-    summary: withEmergencyNote(`roll config ${payload.key} back to version ${payload.targetVersion}`, payload),
+    summary: withIntent(`roll config ${payload.key} back to version ${payload.targetVersion}`, payload),
     versionBefore: result && result.version - 1,
     versionAfter: result?.version,
   }),

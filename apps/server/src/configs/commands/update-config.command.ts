@@ -1,3 +1,4 @@
+import { withIntent } from '../../change-requests/core/change-intent.rules';
 import type { AuthorizedContext } from '../../change-requests/core/enforce-protection.rules';
 import type { Precondition } from '../../common/http/precondition';
 import { reject } from '../../common/problems/rejected';
@@ -12,7 +13,6 @@ import {
   putNextVersion,
   requireConfig,
   requireConfigPrecondition,
-  withEmergencyNote,
 } from '../config.rules';
 
 export interface UpdateConfig extends ValidatedContent, Precondition {
@@ -45,7 +45,7 @@ export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
   },
   audit: (payload, result) => ({
     subject: configSubject(payload),
-    summary: withEmergencyNote(`update config ${payload.key}`, payload),
+    summary: withIntent(`update config ${payload.key}`, payload),
     versionBefore: result && result.version - 1,
     versionAfter: result?.version,
   }),

@@ -1,0 +1,31 @@
+import type { OptionalNote } from '../../consensus/command-note';
+
+/** Why a change is made, and which checks the caller asks to bypass. Services and commands pass it on as a whole. */
+export interface ChangeIntent {
+  readonly note: string | null;
+  /** The reason for bypassing approval in protected projects. */
+  readonly emergency?: string | undefined;
+}
+
+export interface Emergency {
+  /** The ID of the change request that tracks the emergency until it is acknowledged. */
+  readonly id: string;
+  readonly reason: string;
+}
+
+/** The part of the intent that the write policy reads. */
+export interface PolicyFields extends Omit<ChangeIntent, 'note' | 'emergency'> {
+  readonly emergency?: Emergency | undefined;
+}
+
+/** The intent in the payload of a single-config command. */
+export interface IntentFields extends OptionalNote, PolicyFields {}
+
+export const policyFieldsOf = ({ emergency }: IntentFields): PolicyFields => ({ emergency });
+
+/** Returns the fields that a changeset passes to each item. An emergency authorizes the changeset as a whole instead. */
+export const itemFieldsOf = ({ note }: ChangeIntent): IntentFields => ({ note });
+
+/** Adds the intent to the audit summary of a single-config command. `withNote` appends the note. */
+export const withIntent = (summary: string, { emergency }: IntentFields): string =>
+  emergency ? `${summary} in an emergency (${emergency.reason})` : summary;

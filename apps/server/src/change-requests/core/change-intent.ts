@@ -1,0 +1,54 @@
+import { randomUUID } from 'node:crypto';
+import type { RequestContext } from '../../common/http/request-context';
+import type { Rejected } from '../../common/problems/rejected';
+import { noteOf } from '../../consensus/command-note';
+import type { ConsensusService } from '../../consensus/consensus.service';
+import type { StateView } from '../../consensus/state/state';
+import { protectionOf } from '../../projects/protection.rules';
+import type { ChangeIntent, IntentFields } from './change-intent.rules';
+import { enforceEmergencyLimit } from './change-request.rules';
+
+/** A DTO, or any other object that includes an intent. */
+export type IntentInput = Partial<ChangeIntent>;
+
+interface Target {
+  readonly projectId: string;
+}
+
+/** Extracts the intent. If a route accepts it in both the body and the query, the body takes precedence. */
+export const intentOf = (input: IntentInput, query: IntentInput = {}): ChangeIntent => ({
+  note: (input.note ?? query.note) || null,
+  emergency: input.emergency ?? query.emergency,
+});
+
+/** Returns the intent's fields for a changeset's payload. Fields that would have no effect are omitted. */
+export function toChangesetFields(state: StateView, intent: IntentInput, targets: readonly Target[]): IntentInput {
+  const { emergency } = intent;
+  return {
+    ...noteOf(intent),
+    ...(emergency && targets.some(({ projectId }) => protectionOf(state, projectId)) && { emergency }),
+  };
+}
+
+/** Like `toChangesetFields`, for a single-config command, which has no ID that could identify the emergency. */
+export function toCommandFields(state: StateView, intent: IntentInput, target: Target): IntentFields {
+  const { emergency: reason, ...fields } = toChangesetFields(state, intent, [target]);
+  return reason ? { ...fields, emergency: { id: randomUUID(), reason } } : fields;
+}
+
+export const bypassesApproval = ({ emergency }: IntentInput): boolean => Boolean(emergency);
+
+/** Rejects if the caller has used up their bypasses in one of the projects. A retry of an applied write is exempt. */
+export function enforceIntentLimits(
+  consensus: ConsensusService,
+  intent: IntentInput,
+  projectIds: readonly string[],
+  context: RequestContext,
+): void {
+  if (!bypassesApproval(intent) || consensus.findStoredOutcome(context)) return;
+  for (const projectId of projectIds) enforceEmergencyLimit(consensus.state, context, projectId);
+}
+
+/** Returns whether a preview should still show the write, because a change request could make it. */
+export const needsOnlyApproval = ({ code }: Rejected, intent: IntentInput): boolean =>
+  code === 'approval-required' && !bypassesApproval(intent);
