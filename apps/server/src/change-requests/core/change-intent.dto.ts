@@ -1,6 +1,15 @@
-import { ApiPropertyOptional } from '@nestjs/swagger';
-import { IsOptional, IsString, Matches, MaxLength } from 'class-validator';
+import { applyDecorators } from '@nestjs/common';
+import { ApiPropertyOptional, OmitType } from '@nestjs/swagger';
+import { IsBoolean, IsOptional, IsString, Matches, MaxLength } from 'class-validator';
+import { IsFlag } from '../../common/http/is-flag';
 import { NoteProperty } from '../../common/http/note';
+
+const confirmProperty = {
+  type: Boolean,
+  description: 'If true, confirms a change that the size guard would otherwise reject as suspicious.',
+};
+
+const ConfirmProperty = () => applyDecorators(ApiPropertyOptional(confirmProperty), IsOptional(), IsBoolean());
 
 /** The fields that every request body accepts if it writes configs. */
 export class ChangeIntentDto {
@@ -19,7 +28,14 @@ export class ChangeIntentDto {
   @Matches(/\S/, { message: 'must not be blank' })
   @MaxLength(500)
   readonly emergency?: string;
+
+  @ConfirmProperty()
+  readonly confirm?: boolean;
 }
 
 /** The same fields as query parameters. */
-export class ChangeIntentQuery extends ChangeIntentDto {}
+export class ChangeIntentQuery extends OmitType(ChangeIntentDto, ['confirm']) {
+  @ApiPropertyOptional(confirmProperty)
+  @IsFlag()
+  readonly confirm?: boolean;
+}

@@ -5,6 +5,8 @@ export interface ChangeIntent {
   readonly note: string | null;
   /** The reason for bypassing approval in protected projects. */
   readonly emergency?: string | undefined;
+  /** Confirms a change that the size guard would reject. In a command, it is either true or absent. */
+  readonly confirm?: boolean | undefined;
 }
 
 export interface Emergency {
@@ -21,10 +23,10 @@ export interface PolicyFields extends Omit<ChangeIntent, 'note' | 'emergency'> {
 /** The intent in the payload of a single-config command. */
 export interface IntentFields extends OptionalNote, PolicyFields {}
 
-export const policyFieldsOf = ({ emergency }: IntentFields): PolicyFields => ({ emergency });
+export const policyFieldsOf = ({ emergency, confirm }: IntentFields): PolicyFields => ({ emergency, confirm });
 
 /** Returns the fields that a changeset passes to each item. An emergency authorizes the changeset as a whole instead. */
-export const itemFieldsOf = ({ note }: ChangeIntent): IntentFields => ({ note });
+export const itemFieldsOf = ({ note, confirm }: ChangeIntent): IntentFields => ({ note, confirm });
 
 /** Adds the intent to the audit summary of a single-config command. `withNote` appends the note. */
 export const withIntent = (summary: string, { emergency }: IntentFields): string =>

@@ -19,7 +19,15 @@ interface Target {
 export const intentOf = (input: IntentInput, query: IntentInput = {}): ChangeIntent => ({
   note: (input.note ?? query.note) || null,
   emergency: input.emergency ?? query.emergency,
+  confirm: input.confirm ?? query.confirm,
 });
+
+/** The cluster version that introduces the size guard. Below it there is nothing to confirm. */
+const sizeGuardSince = 4;
+
+/** Omits `confirm` until every node knows the field, so that older nodes receive only the payloads of their release. */
+const confirmationOf = (state: StateView, { confirm }: IntentInput): { readonly confirm?: true } =>
+  confirm && state.clusterVersion >= sizeGuardSince ? { confirm } : {};
 
 /** Returns the intent's fields for a changeset's payload. Fields that would have no effect are omitted. */
 export function toChangesetFields(state: StateView, intent: IntentInput, targets: readonly Target[]): IntentInput {
@@ -27,6 +35,7 @@ export function toChangesetFields(state: StateView, intent: IntentInput, targets
   return {
     ...noteOf(intent),
     ...(emergency && targets.some(({ projectId }) => protectionOf(state, projectId)) && { emergency }),
+    ...confirmationOf(state, intent),
   };
 }
 
