@@ -7,7 +7,7 @@ const commentOwnedValues = (table: string): string => `
   COMMENT ON COLUMN ${table}.schema_id IS 'The original schema, if the change replaced it or deleted the config.';
   COMMENT ON COLUMN ${table}.base_version IS 'In an environment, the base version of the original values.'`;
 const addRequestOptions = (table: string): string => `
-  ALTER TABLE ${table} ADD reverts bigint, ADD publish_on_approval boolean;
+  ALTER TABLE ${table} ADD reverts bigint, ADD publish_on_approval boolean, ADD confirm boolean;
   COMMENT ON COLUMN ${table}.reverts IS 'Log index of the change that the change request undoes.'`;
 
 export class AddTemporaryValues1798200000000 implements MigrationInterface {
@@ -48,8 +48,8 @@ export class AddTemporaryValues1798200000000 implements MigrationInterface {
   async down(queryRunner: QueryRunner): Promise<void> {
     await queryRunner.query(`
       ALTER TABLE changesets DROP undoes_index, DROP completes_undo;
-      ALTER TABLE closed_requests DROP reverts, DROP publish_on_approval;
-      ALTER TABLE change_requests DROP reverts, DROP publish_on_approval;
+      ALTER TABLE closed_requests DROP reverts, DROP publish_on_approval, DROP confirm;
+      ALTER TABLE change_requests DROP reverts, DROP publish_on_approval, DROP confirm;
       ALTER TABLE request_items DROP patch, DROP guards;
       DROP TABLE takeovers, temporary_values`);
   }

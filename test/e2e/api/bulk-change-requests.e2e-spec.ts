@@ -25,6 +25,24 @@ it('closes a temporary change when it is reverted, which allows a new one', asyn
   await requests.open(world.admin, [update(shop, key, 3, 3)], { until }).expect(201);
 });
 
+it('stores a confirmation in a change request, where the approval covers it', async () => {
+  const key = await requests.aConfig(shop);
+  const reviewer = await world.aMember(shop, 'editor');
+  await requests.protect(shop).expect(200);
+  const body = { title: 'Shrink', items: [update(shop, key, 2)] };
+  const opened = (await world.asAdmin('post', '/v1/requests').send(body).expect(201)).body;
+  expect(opened).not.toHaveProperty('confirm');
+  const edited = await world
+    .asAdmin('put', `/v1/requests/${opened.id}`)
+    .send({ ...body, confirm: true })
+    .expect(200);
+  expect(edited.body.confirm).toBe(true);
+  expect(edited.body.hash).not.toBe(opened.hash);
+  expectChangeRequest(await requests.decide(opened.id, 'approve', reviewer));
+  expectChangeRequest(await requests.decide(opened.id, 'publish', world.admin));
+  expect((await requests.get(opened.id)).body).toMatchObject({ state: 'published', confirm: true });
+});
+
 describe('promotions and imports', () => {
   it('can open change requests', async () => {
     const key = await requests.aConfig(shop);

@@ -20,7 +20,7 @@ import { PageQuery } from '../common/http/page';
 import { includeProperty } from '../environments/promotions.dto';
 import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
 import type { PublicChangeRequestState } from './change-request.dto';
-import { ChangeIntentDto } from './core/change-intent.dto';
+import { ChangeIntentDto, ConfirmProperty } from './core/change-intent.dto';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 
@@ -152,6 +152,9 @@ export class CreateRequestDto extends RequestTimesDto {
   @IsOptional()
   @IsBoolean()
   readonly publishOnApproval?: boolean;
+
+  @ConfirmProperty()
+  readonly confirm?: boolean;
 }
 
 export class EditRequestDto extends CreateRequestDto {}

@@ -56,7 +56,7 @@ export class ChangeRequestPublisher {
   }
 
   async #write(changeRequest: ChangeRequestEntity, isDue: boolean, context: RequestContext): Promise<void> {
-    const { id, title, reverts } = changeRequest;
+    const { id, title, reverts, confirm } = changeRequest;
     const { note, items } = await this.contents.read(changeRequest, context.deadline);
     const inputs = items.map((item) => toChangeInput(item, changeRequest));
     const changes = reverts ? await this.undoPlans.verify(reverts, inputs, context) : { items: inputs };
@@ -65,6 +65,9 @@ export class ChangeRequestPublisher {
       const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findVoidingWrite');
       tryEach(reasons, (reason) => reason === undefined || reject('version-conflict', reason));
     };
-    await this.writer.write({ title, note, ...changes, request: { id, isDue, verify } }, context);
+    await this.writer.write(
+      { title, note, confirm: confirm === true, ...changes, request: { id, isDue, verify } },
+      context,
+    );
   }
 }

@@ -133,7 +133,7 @@ export class ChangeRequestReader {
       const { state } = this.consensus;
       // Missing approvals do not count as item errors.
       const input = pending && toChangeInput(item, pending);
-      const simulation = input && this.writer.simulate(input, context, undefined, allItems);
+      const simulation = input && this.writer.simulate(input, context, { confirm: pending.confirm === true }, allItems);
       const dryRun = input && (await this.writer.dryRunOne(input, `/items/${position}`, budget, context, simulation));
       // A patch that still holds is shown against the current version.
       const current = state.of(configs).get(projectId, key);

@@ -62,6 +62,7 @@ export interface ChangeRequestView {
   readonly until: string | null;
   readonly timeZone: string | null;
   readonly publishOnApproval: boolean;
+  readonly confirm?: boolean;
   readonly reverts: number | null;
   readonly emergency: string | null;
   /** Why the change request cannot be published now, or why it was closed. */
@@ -100,6 +101,7 @@ function commonFields(
   const options = {
     publishOnApproval: changeRequest.publishOnApproval ?? false,
     reverts: changeRequest.reverts ?? null,
+    ...(changeRequest.confirm && { confirm: true }),
   };
   return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, ...options, emergency, ...creation };
 }

@@ -115,6 +115,9 @@ export class RequestDto {
   @ApiProperty({ example: false, description: 'Whether the last required approval also publishes the change request.' })
   readonly publishOnApproval: boolean;
 
+  @ApiPropertyOptional({ example: true, description: 'Present if the author confirmed the change for the size guard.' })
+  readonly confirm?: boolean;
+
   @ApiProperty({
     type: 'integer',
     nullable: true,

@@ -26,6 +26,7 @@ import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-r
 import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
 import { stopChangeRequest } from './commands/stop-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { intentOf } from './core/change-intent';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
   approvalsNeeded,
@@ -71,7 +72,7 @@ export class ChangeRequestsService {
     }
     const promotion = await parsePromotion(dto);
     const { skipped, ...changes } = await this.promotions.plannedChanges(promotion.projectId, promotion, context);
-    const batches = this.series.toBatches({ title: metadata.title, note: metadata.note, ...changes }, context);
+    const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, context);
     const ids = await this.openAll(metadata, batches, context);
     if (ids.length === 0 && skipped[0])
       reject(
@@ -193,13 +194,17 @@ export class ChangeRequestsService {
     { note, items }: ChangeRequestContent,
     context: RequestContext,
   ): Promise<{ readonly metadata: ChangeRequestMetadata; readonly items: readonly ChangeInput[] }> {
-    const { title, until, timeZone, source, authors, reverts, publishOnApproval } = changeRequest;
+    const { title, until, timeZone, source, authors, reverts, publishOnApproval, confirm } = changeRequest;
     // If the scheduled time has passed, drop it: the change must then be published manually.
     const isLate =
       changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
     const publishAt = isLate ? null : changeRequest.publishAt;
     const origin = { source, authors: authors === '' ? [] : authors.split(',') };
-    const options = { ...(reverts && { reverts }), ...(publishOnApproval && !isLate && { publishOnApproval }) };
+    const options = {
+      ...(reverts && { reverts }),
+      ...(publishOnApproval && !isLate && { publishOnApproval }),
+      ...(confirm && { confirm }),
+    };
     return {
       metadata: { title, note, publishAt, until, timeZone, ...origin, ...options },
       items: reverts
@@ -287,7 +292,10 @@ export class ChangeRequestsService {
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
     const needsV2 =
-      metadata.reverts || metadata.publishOnApproval || items.some(({ operation }) => operation === 'patch');
+      metadata.reverts ||
+      metadata.publishOnApproval ||
+      metadata.confirm ||
+      items.some(({ operation }) => operation === 'patch');
     const v2 = command === openChangeRequest ? openChangeRequestV2 : editChangeRequestV2;
     return validateAndPropose(this.consensus, needsV2 ? v2 : command, prepare, context);
   }

@@ -6,6 +6,7 @@ import { PromoteDto } from '../environments/promotions.dto';
 import type { PromotionScope } from '../environments/promotions.service';
 import { users } from '../users/users.table';
 import type { CreateRequestDto } from './change-request-input.dto';
+import { confirmationOf } from './core/change-intent';
 import type { ChangeRequestInput } from './write-change-request.rules';
 
 /** The fields of a change request other than its ID and items. */
@@ -34,6 +35,7 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
     source,
     authors: authorIds,
     ...(dto.publishOnApproval && { publishOnApproval: true }),
+    ...confirmationOf(state, dto),
   };
 }
 

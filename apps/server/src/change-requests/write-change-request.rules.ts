@@ -71,7 +71,7 @@ export function writeChangeRequest(
   current: ChangeRequestEntity | undefined,
   context: ApplyContext,
 ): ChangeRequestEntity {
-  const { title, publishAt, until, timeZone, items, reverts, publishOnApproval } = input;
+  const { title, publishAt, until, timeZone, items, reverts, publishOnApproval, confirm } = input;
   const { index, at } = context;
   tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
   tryEach(items, (item) => requireExpectedVersion(state, item));
@@ -96,7 +96,7 @@ export function writeChangeRequest(
   const stamp = { openedIndex, contentIndex: index, createdAt, createdBy, modIndex: index };
   const changeRequest = state
     .of(changeRequests)
-    .put({ ...identity, ...people, publishAt, until, timeZone, reverts, publishOnApproval, ...stamp });
+    .put({ ...identity, ...people, publishAt, until, timeZone, reverts, publishOnApproval, confirm, ...stamp });
   for (const row of state.of(changeRequestProjects).list('byRequest', [id]))
     state.of(changeRequestProjects).delete(row.projectId, id);
   for (const entry of others) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });

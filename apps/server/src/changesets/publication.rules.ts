@@ -43,6 +43,7 @@ export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'> 
   /** The log index of the change that the items undo. */
   readonly reverts?: number | null;
   readonly publishOnApproval?: boolean | null;
+  readonly confirm?: boolean | undefined;
 }
 
 /** Hashes everything that an approval covers. Any edit changes the hash and so invalidates the approvals. */
@@ -54,11 +55,13 @@ export function hashChangeRequest({
   items,
   reverts,
   publishOnApproval,
+  confirm,
 }: RequestedChange): string {
   const hasher = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
   // Options count only if they are set, so that change requests from earlier releases keep their hashes.
   if (reverts || publishOnApproval)
     hasher.update(JSON.stringify({ reverts: reverts ?? null, publishOnApproval: publishOnApproval ?? false }));
+  if (confirm) hasher.update(JSON.stringify({ confirm }));
   for (const item of items) {
     if (item.operation === 'update' && item.patch !== undefined) {
       hasher.update(JSON.stringify([item.projectId, item.key, 'patch', item.schemaId, item.patch, item.guards]));
@@ -113,7 +116,7 @@ export function authorizeChangeset(
 
 function requirePublishable(
   state: StateView,
-  { changesetId, title, note, items, request, undo }: ApplyChangeset,
+  { changesetId, title, note, items, request, undo, confirm }: ApplyChangeset,
   context: ApplyContext,
 ): ChangeRequestEntity {
   const changeRequest = requireChangeRequest(state, context, changesetId);
@@ -122,7 +125,7 @@ function requirePublishable(
   if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
   if (hasLostProject(changeRequest)) reject('request-not-ready', deletedProjectProblem);
   if (
-    hashChangeRequest({ title, note, publishAt, until, items, reverts: undo?.index, publishOnApproval }) !==
+    hashChangeRequest({ title, note, publishAt, until, items, reverts: undo?.index, publishOnApproval, confirm }) !==
     changeRequest.hash
   )
     reject('request-changed');

@@ -2,7 +2,13 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { JsonText, MalformedJson, pointerOf } from '@config-guardian/values';
 import { ChangeRequestsService } from '../change-requests/change-requests.service';
-import { bypassesApproval, intentOf, needsOnlyApproval, toCommandFields } from '../change-requests/core/change-intent';
+import {
+  bypassesApproval,
+  confirmationOf,
+  intentOf,
+  needsOnlyApproval,
+  toCommandFields,
+} from '../change-requests/core/change-intent';
 import type { ChangeIntent } from '../change-requests/core/change-intent.rules';
 import { decideWrite } from '../change-requests/core/write-policy.rules';
 import type { ChangeInput } from '../changesets/change-input';
@@ -158,7 +164,8 @@ export class ProjectImport {
     const errors = missing.map((name) => ({ pointer: pointerOf(['schemas', name]), message }));
     if (errors.length > 0) reject('schema-not-found', { errors });
     const times = { publishAt: null, until: null, timeZone: null };
-    const metadata = { title: series.title, note: series.note, ...times, authors: [], source: null };
+    const confirmation = confirmationOf(this.consensus.state, series);
+    const metadata = { title: series.title, note: series.note, ...confirmation, ...times, authors: [], source: null };
     const requests = await this.requests.openAll(metadata, this.series.toBatches(series, context), context);
     return { schemas: [], changesets: [], requests };
   }

@@ -9,7 +9,7 @@ const confirmProperty = {
   description: 'If true, confirms a change that the size guard would otherwise reject as suspicious.',
 };
 
-const ConfirmProperty = () => applyDecorators(ApiPropertyOptional(confirmProperty), IsOptional(), IsBoolean());
+export const ConfirmProperty = () => applyDecorators(ApiPropertyOptional(confirmProperty), IsOptional(), IsBoolean());
 
 /** The fields that every request body accepts if it writes configs. */
 export class ChangeIntentDto {

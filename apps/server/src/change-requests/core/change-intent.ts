@@ -26,7 +26,7 @@ export const intentOf = (input: IntentInput, query: IntentInput = {}): ChangeInt
 const sizeGuardSince = 4;
 
 /** Omits `confirm` until every node knows the field, so that older nodes receive only the payloads of their release. */
-const confirmationOf = (state: StateView, { confirm }: IntentInput): { readonly confirm?: true } =>
+export const confirmationOf = (state: StateView, { confirm }: IntentInput): { readonly confirm?: true } =>
   confirm && state.clusterVersion >= sizeGuardSince ? { confirm } : {};
 
 /** Returns the intent's fields for a changeset's payload. Fields that would have no effect are omitted. */

@@ -103,6 +103,9 @@ export class ChangeRequestEntity {
   @Column({ name: 'publish_on_approval', type: 'boolean', nullable: true })
   readonly publishOnApproval?: boolean | null;
 
+  @Column({ type: 'boolean', nullable: true })
+  readonly confirm?: boolean | null;
+
   /** Approvals given below cluster version 4 have no entry. */
   @Column({
     name: 'approval_scopes',

@@ -60,4 +60,7 @@ export class ClosedRequestEntity {
 
   @Column({ name: 'publish_on_approval', type: 'boolean', nullable: true })
   readonly publishOnApproval?: boolean | null;
+
+  @Column({ type: 'boolean', nullable: true })
+  readonly confirm?: boolean | null;
 }
