@@ -1,20 +1,21 @@
-import { ssoFeature } from './sso/sso.feature';
-import { changeRequestCoreFeature } from './change-requests/core/change-request-core.feature';
+import type { Type } from '@nestjs/common';
 import { authFeature } from './auth/auth.feature';
+import { changeRequestsFeature } from './change-requests/change-requests.feature';
+import { changeRequestCoreFeature } from './change-requests/core/change-request-core.feature';
 import { changesetsFeature } from './changesets/changesets.feature';
 import { cliLoginFeature } from './cli-login/cli-login.feature';
 import { clusterFeature } from './cluster/cluster.feature';
 import { configsFeature } from './configs/configs.feature';
-import type { Type } from '@nestjs/common';
-import type { Feature } from './consensus/command.registry';
 import { CommandRegistry } from './consensus/command.registry';
+import type { Feature } from './consensus/command.registry';
 import { environmentsFeature } from './environments/environments.feature';
 import { projectsFeature } from './projects/projects.feature';
-import { changeRequestsFeature } from './change-requests/change-requests.feature';
 import { rolesFeature } from './roles/roles.feature';
+import { rolloutsFeature } from './rollouts/rollouts.feature';
 import { schemasFeature } from './schemas/schemas.feature';
 import { secretsCoreFeature } from './secrets/core/secrets-core.feature';
 import { secretsFeature } from './secrets/secrets.feature';
+import { ssoFeature } from './sso/sso.feature';
 import { tokensFeature } from './tokens/tokens.feature';
 import { usersFeature } from './users/users.feature';
 import { webhooksFeature } from './webhooks/webhooks.feature';
@@ -36,6 +37,7 @@ const features: readonly Feature[] = [
   changesetsFeature,
   environmentsFeature,
   changeRequestsFeature,
+  rolloutsFeature,
   webhooksFeature,
   clusterFeature,
 ];

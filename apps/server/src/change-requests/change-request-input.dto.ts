@@ -18,6 +18,7 @@ import { IsName, nameSchema } from '../common/http/is-name';
 import { NoteProperty } from '../common/http/note';
 import { PageQuery } from '../common/http/page';
 import { includeProperty } from '../environments/promotions.dto';
+import { ChecksProperty, StagesProperty } from '../rollouts/core/stages.dto';
 import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
 import type { PublicChangeRequestState } from './change-request.dto';
 import { ChangeIntentDto, ConfirmProperty } from './core/change-intent.dto';
@@ -147,7 +148,7 @@ export class CreateRequestDto extends RequestTimesDto {
   @ApiPropertyOptional({
     default: false,
     description:
-      'Publishes the change request as soon as it has its approvals. Has no effect together with `publishAt`.',
+      'Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`.',
   })
   @IsOptional()
   @IsBoolean()
@@ -155,6 +156,12 @@ export class CreateRequestDto extends RequestTimesDto {
 
   @ConfirmProperty()
   readonly confirm?: boolean;
+
+  @StagesProperty('Rolls the change out in these stages instead of publishing it at once. See POST /v1/rollouts.')
+  readonly stages?: readonly unknown[] | null;
+
+  @ChecksProperty('Prometheus queries that must stay within their bounds during the rollout. Requires `stages`.')
+  readonly checks?: readonly unknown[];
 }
 
 export class EditRequestDto extends CreateRequestDto {}

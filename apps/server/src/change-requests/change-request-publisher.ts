@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { ChangesetWriter } from '../changesets/changeset-writer';
+import type { ChangesetInput } from '../changesets/changeset-writer';
 import { tryEach } from '../changesets/item-errors';
 import { UndoPlans } from '../changesets/undo-plans';
 import { Deadline } from '../common/deadline';
@@ -16,9 +17,17 @@ import { requireChangeRequest } from './core/change-request.rules';
 
 const scheduledPublishTimeoutMs = 30_000;
 
+type RolloutStarter = (
+  changeRequest: ChangeRequestEntity,
+  changeset: ChangesetInput,
+  context: RequestContext,
+) => Promise<unknown>;
+
 /** Applies a change request as a changeset. `apply` checks that it is ready to be published. */
 @Injectable()
 export class ChangeRequestPublisher {
+  #startRollout: RolloutStarter | undefined;
+
   constructor(
     private readonly consensus: ConsensusService,
     private readonly contents: ChangeRequestContents,
@@ -27,12 +36,18 @@ export class ChangeRequestPublisher {
     private readonly reader: ChangeRequestReader,
   ) {}
 
+  /** Rollouts depend on change requests, so they register the function that starts one. */
+  useRolloutStarter(start: RolloutStarter): void {
+    this.#startRollout = start;
+  }
+
+  /** Rejects a change request that has stages. */
   async publish(id: string, hash: string, context: RequestContext): Promise<ChangeRequestResponse> {
     this.consensus.requireSupported(openChangeRequest);
     if (!this.consensus.findRepeated(context)) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, id);
       if (changeRequest.hash !== hash) reject('request-changed');
-      await this.#write(changeRequest, false, context);
+      await this.writer.write(await this.toChangeset(changeRequest, false, context), context);
     }
     return this.reader.get(id, context);
   }
@@ -40,7 +55,7 @@ export class ChangeRequestPublisher {
   /** Publishes a scheduled change on behalf of its author, with the author's current roles. */
   async publishDue(changeRequest: ChangeRequestEntity): Promise<void> {
     const commandId = randomUUID();
-    await this.#write(changeRequest, true, {
+    const context: RequestContext = {
       requestId: `request-${changeRequest.id}`,
       trace: null,
       deadline: Deadline.after(scheduledPublishTimeoutMs),
@@ -52,10 +67,26 @@ export class ChangeRequestPublisher {
       commandId,
       fingerprint: commandId,
       actorId: changeRequest.createdBy,
-    });
+    };
+    await this.publishOrStart(changeRequest, context, { isDue: true });
   }
 
-  async #write(changeRequest: ChangeRequestEntity, isDue: boolean, context: RequestContext): Promise<void> {
+  /** Publishes the change request, or starts its rollout if it has stages. */
+  async publishOrStart(
+    changeRequest: ChangeRequestEntity,
+    context: RequestContext,
+    { isDue = false } = {},
+  ): Promise<void> {
+    const changeset = await this.toChangeset(changeRequest, isDue, context);
+    if (changeRequest.stages && this.#startRollout) await this.#startRollout(changeRequest, changeset, context);
+    else await this.writer.write(changeset, context);
+  }
+
+  async toChangeset(
+    changeRequest: ChangeRequestEntity,
+    isDue: boolean,
+    context: RequestContext,
+  ): Promise<ChangesetInput> {
     const { id, title, reverts, confirm } = changeRequest;
     const { note, items } = await this.contents.read(changeRequest, context.deadline);
     const inputs = items.map((item) => toChangeInput(item, changeRequest));
@@ -65,9 +96,6 @@ export class ChangeRequestPublisher {
       const reasons = await this.contents.findOutdated(changeRequest, items, context.deadline, 'findVoidingWrite');
       tryEach(reasons, (reason) => reason === undefined || reject('version-conflict', reason));
     };
-    await this.writer.write(
-      { title, note, confirm: confirm === true, ...changes, request: { id, isDue, verify } },
-      context,
-    );
+    return { title, note, confirm: confirm === true, ...changes, request: { id, isDue, verify } };
   }
 }

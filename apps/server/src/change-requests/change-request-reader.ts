@@ -21,9 +21,12 @@ import type { ConfigEntity } from '../configs/config.entity';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
+import type { StateView } from '../consensus/state/state';
 import type { SkippedConfigDto } from '../environments/promotions.dto';
 import { projects } from '../projects/projects.table';
 import { actorName } from '../roles/actor-name.rules';
+import { activeRolloutOf } from '../rollouts/core/rollout.rules';
+import { allowsStages, safeguardsOf } from '../rollouts/core/safeguards.rules';
 import { namedSchema } from '../schemas/named-schema';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
@@ -131,7 +134,6 @@ export class ChangeRequestReader {
     for (const [position, item] of items.entries()) {
       const { projectId, key, operation, schemaId, patch } = item;
       const { state } = this.consensus;
-      // Missing approvals do not count as item errors.
       const input = pending && toChangeInput(item, pending);
       const simulation = input && this.writer.simulate(input, context, { confirm: pending.confirm === true }, allItems);
       const dryRun = input && (await this.writer.dryRunOne(input, `/items/${position}`, budget, context, simulation));
@@ -163,7 +165,7 @@ export class ChangeRequestReader {
         content: new JsonText(content ?? 'null'),
         ...(patch && { patch: new JsonText(patch) }),
         changes,
-        errors: dryRun?.item.errors.filter(({ keyword }) => keyword !== 'approval-required') ?? [],
+        errors: dryRun?.item.errors.filter((error) => !isSatisfiedBy(state, pending, projectId, error)) ?? [],
       });
       await setImmediate();
     }
@@ -189,6 +191,20 @@ export class ChangeRequestReader {
       return { index, type, at, actorId, actorName: actorName(state, context, actorId, projectIds), note };
     });
   }
+}
+
+/** An item is simulated as a direct write. Returns whether the change request is itself the remedy for this error. */
+function isSatisfiedBy(
+  state: StateView,
+  changeRequest: ChangeRequestEntity | undefined,
+  projectId: string,
+  { keyword }: InputError,
+): boolean {
+  if (!changeRequest || keyword === 'approval-required') return true;
+  const { id, stages, publishAt, reverts } = changeRequest;
+  if (keyword === 'rollout-running') return Boolean(activeRolloutOf(state, id) ?? publishAt ?? reverts);
+  const safeguards = safeguardsOf(state, projectId);
+  return keyword === 'stages-required' && safeguards !== undefined && allowsStages(safeguards, stages);
 }
 
 async function loadHistory(

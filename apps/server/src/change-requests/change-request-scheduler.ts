@@ -7,6 +7,7 @@ import { describeErrors, Rejected } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import { LeaderTasks } from '../consensus/leader-tasks';
 import type { LeaderTask } from '../consensus/leader-tasks';
+import { activeRolloutOf } from '../rollouts/core/rollout.rules';
 import { tokens } from '../tokens/tokens.table';
 import { ChangeRequestContents } from './change-request-contents';
 import { ChangeRequestPublisher } from './change-request-publisher';
@@ -113,6 +114,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
     } catch (error) {
       // The node that received the last approval may have published it first.
       if ((this.consensus.state.of(changeRequests).get(changeRequest.id)?.state ?? 'published') === 'published') return;
+      if (activeRolloutOf(this.consensus.state, changeRequest.id)) return;
       const problem = describePermanentFailure(error);
       if (problem === undefined) throw error;
       await this.#stop(changeRequest, 'failed', problem);
@@ -144,7 +146,7 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
  * Returns the message of a permanent failure, or undefined if a retry may succeed, for example if the cluster is busy
  * or its clock is behind.
  */
-function describePermanentFailure(error: unknown): string | undefined {
+export function describePermanentFailure(error: unknown): string | undefined {
   if (!(error instanceof Rejected) || error.code === 'schema-changed') return undefined;
   const { detail, errors, retryAfterSeconds } = error.detail;
   if (problems[error.code].status >= 500 || retryAfterSeconds !== undefined) return undefined;

@@ -6,6 +6,11 @@ import type { StateView } from '../consensus/state/state';
 import { projects } from '../projects/projects.table';
 import { actorName } from '../roles/actor-name.rules';
 import { roleIn } from '../roles/role.rules';
+import type { RolloutState } from '../rollouts/core/rollout.entity';
+import { activeRolloutOf, publicStateOf } from '../rollouts/core/rollout.rules';
+import { rollouts } from '../rollouts/core/rollouts.table';
+import { checksOf, stagesOf } from '../rollouts/core/stages.rules';
+import type { Check, Stage } from '../rollouts/core/stages.rules';
 import { requireActor } from '../users/users.permissions';
 import { mayEdit, mayReopen, mayWithdraw } from './author-access.rules';
 import type { ProjectApprovalsDto, PublicChangeRequestState } from './change-request.dto';
@@ -40,6 +45,7 @@ export type ChangeRequestAction =
   | 'withdraw'
   | 'update'
   | 'publish'
+  | 'start'
   | 'seen'
   | 'expire'
   | 'reopen';
@@ -63,6 +69,9 @@ export interface ChangeRequestView {
   readonly timeZone: string | null;
   readonly publishOnApproval: boolean;
   readonly confirm?: boolean;
+  readonly stages?: readonly Stage[];
+  readonly checks?: readonly Check[];
+  readonly rollout?: { readonly state: Exclude<RolloutState, 'finishing'>; readonly reason: string | null };
   readonly reverts: number | null;
   readonly emergency: string | null;
   /** Why the change request cannot be published now, or why it was closed. */
@@ -98,10 +107,13 @@ function commonFields(
     approvals: approversOf(changeRequest).map(toPerson),
   };
   const creation = { createdAt, createdBy, createdByName: actorName(state, caller, createdBy, projectIds) };
+  const [stages, rollout] = [stagesOf(changeRequest), state.of(rollouts).get(id)];
   const options = {
     publishOnApproval: changeRequest.publishOnApproval ?? false,
     reverts: changeRequest.reverts ?? null,
     ...(changeRequest.confirm && { confirm: true }),
+    ...(stages && { stages, checks: checksOf(changeRequest) }),
+    ...(rollout && { rollout: { state: publicStateOf(rollout), reason: rollout.reason } }),
   };
   return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, ...options, emergency, ...creation };
 }
@@ -214,6 +226,7 @@ function findBlocker(
   if (state === 'published') return null;
   if (state === 'rejected') return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
   if (hasLostProject(changeRequest)) return problem;
+  if (activeRolloutOf(stateView, changeRequest.id)) return 'Its rollout is in progress.';
   const authorProblem = findAuthorProblem(stateView, changeRequest);
   if (authorProblem !== undefined) return authorProblem;
   if (outdatedReason !== undefined) return outdatedReason;
@@ -247,7 +260,7 @@ function availableActions(
     ['edit', isEditable],
     ['update', isEditable && isBehind],
     ['withdraw', mayWithdraw(state, caller, changeRequest)],
-    ['publish', hasRoles && isReady],
+    [changeRequest.stages ? 'start' : 'publish', hasRoles && isReady],
     ['reopen', mayReopen(state, caller, changeRequest)],
   ];
   return actions.flatMap(([action, isPossible]) => (isPossible ? action : []));
@@ -257,4 +270,5 @@ function availableActions(
 export const needsActionFrom = (caller: Caller, { actions, state, createdBy }: ChangeRequestView): boolean =>
   actions.some((action) => action === 'approve' || action === 'seen') ||
   (createdBy === caller.actorId &&
-    (['rejected', 'failed'].includes(state) || actions.some((action) => action === 'publish' || action === 'update')));
+    (['rejected', 'failed'].includes(state) ||
+      actions.some((action) => ['publish', 'start', 'update'].includes(action))));

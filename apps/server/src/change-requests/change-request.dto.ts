@@ -9,6 +9,7 @@ import { ChangeDto } from '../configs/config-revisions.dto';
 import { configContentProperty, keyProperty, versionProperty } from '../configs/configs.dto';
 import { skippedProperty } from '../environments/promotions.dto';
 import type { SkippedConfigDto } from '../environments/promotions.dto';
+import { CheckDto, StageDto } from '../rollouts/core/stages.dto';
 import { AnyJson } from '../schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
 import { requestEventTypes } from './core/request-event.entity';
@@ -47,6 +48,14 @@ export class ProjectApprovalsDto {
 
   @ApiProperty({ type: [PersonDto], description: 'The users whose approval counts for the project.' })
   readonly approvals: readonly PersonDto[];
+}
+
+export class RequestRolloutDto {
+  @ApiProperty({ enum: ['running', 'paused', 'halted'], example: 'running' })
+  readonly state: string;
+
+  @ApiProperty({ type: String, nullable: true, example: null, description: 'Why the rollout was halted.' })
+  readonly reason: string | null;
 }
 
 export class RequestDto {
@@ -118,6 +127,18 @@ export class RequestDto {
   @ApiPropertyOptional({ example: true, description: 'Present if the author confirmed the change for the size guard.' })
   readonly confirm?: boolean;
 
+  @ApiPropertyOptional({ type: [StageDto], description: 'Present if the change is rolled out in stages.' })
+  readonly stages?: readonly StageDto[];
+
+  @ApiPropertyOptional({ type: [CheckDto], description: 'Present together with `stages`.' })
+  readonly checks?: readonly CheckDto[];
+
+  @ApiPropertyOptional({
+    type: RequestRolloutDto,
+    description: 'Present from the start of its rollout until the change request is published, edited or withdrawn.',
+  })
+  readonly rollout?: RequestRolloutDto;
+
   @ApiProperty({
     type: 'integer',
     nullable: true,
@@ -162,7 +183,7 @@ export class RequestDto {
 
   @ApiProperty({
     type: [String],
-    enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen', 'expire', 'reopen'],
+    enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen', 'expire', 'reopen', 'start'],
     description: 'The actions currently available to you.',
   })
   readonly actions: readonly string[];

@@ -44,6 +44,7 @@ import { editChangeRequest } from './commands/edit-change-request.command';
 import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
 import { rejectChangeRequest } from './commands/reject-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { writePolicyProblems } from './core/write-policy.rules';
 import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 /**
@@ -77,7 +78,7 @@ const writeProblems: readonly ProblemCode[] = [
   ...([
     'cluster-upgrading',
     'request-not-ready',
-    'approval-required',
+    ...writePolicyProblems,
     'too-many-requests',
     'project-not-found',
   ] as const),

@@ -28,6 +28,6 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
     ChangeRequestsService,
     OutdatedItems,
   ],
-  exports: [ChangeRequestsService],
+  exports: [ChangeRequestPublisher, ChangeRequestsService],
 })
 export class ChangeRequestsModule {}

@@ -40,8 +40,8 @@ import { changeRequests } from './core/change-request.table';
 import { parseMetadata, parsePromotion } from './parse-change-request';
 import type { ChangeRequestMetadata } from './parse-change-request';
 import { precheckAccess } from './precheck-access';
-import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
 import { requireUnchangedHash } from './write-change-request.rules';
+import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
 
 const maxEdits = 100;
 
@@ -100,7 +100,7 @@ export class ChangeRequestsService {
     context: RequestContext,
   ): Promise<readonly string[]> {
     const ids: string[] = [];
-    for await (const items of batches) {
+    for await (const items of metadata.stages ? await requireOneBatch(batches) : batches) {
       const commandContext = deriveContext(context, ids.length);
       const requestId = randomUUID();
       const { result } = await this.#propose(openChangeRequest, { requestId, ...metadata }, items, commandContext);
@@ -194,7 +194,8 @@ export class ChangeRequestsService {
     { note, items }: ChangeRequestContent,
     context: RequestContext,
   ): Promise<{ readonly metadata: ChangeRequestMetadata; readonly items: readonly ChangeInput[] }> {
-    const { title, until, timeZone, source, authors, reverts, publishOnApproval, confirm } = changeRequest;
+    const { title, until, timeZone, source, authors, reverts, publishOnApproval, confirm, stages, checks } =
+      changeRequest;
     // If the scheduled time has passed, drop it: the change must then be published manually.
     const isLate =
       changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
@@ -204,6 +205,7 @@ export class ChangeRequestsService {
       ...(reverts && { reverts }),
       ...(publishOnApproval && !isLate && { publishOnApproval }),
       ...(confirm && { confirm }),
+      ...(stages && { stages, checks }),
     };
     return {
       metadata: { title, note, publishAt, until, timeZone, ...origin, ...options },
@@ -295,6 +297,7 @@ export class ChangeRequestsService {
       metadata.reverts ||
       metadata.publishOnApproval ||
       metadata.confirm ||
+      metadata.stages ||
       items.some(({ operation }) => operation === 'patch');
     const v2 = command === openChangeRequest ? openChangeRequestV2 : editChangeRequestV2;
     return validateAndPropose(this.consensus, needsV2 ? v2 : command, prepare, context);
@@ -316,11 +319,12 @@ export class ChangeRequestsService {
     if (
       !changeRequest ||
       changeRequest.publishAt !== null ||
+      (changeRequest.stages && !changeRequest.publishOnApproval) ||
       approvalsNeeded(state, requiredRolesOf(state, changeRequest)) > 0
     )
       return;
     try {
-      await this.publisher.publish(id, changeRequest.hash, context);
+      await this.publisher.publishOrStart(changeRequest, context);
     } catch (error) {
       // The caller expected it to be published immediately, so do not leave it open.
       if (error instanceof Rejected) await this.#withdrawOwn(id, error, context);
@@ -332,6 +336,15 @@ export class ChangeRequestsService {
   async #withdrawOwn(requestId: string, { message: note }: Rejected, context: RequestContext): Promise<void> {
     await this.consensus.execute(withdrawChangeRequest, { requestId, note }, deriveContext(context, 'back'));
   }
+}
+
+/** Separate rollouts would try the parts of one change on different instances. */
+async function requireOneBatch<Batch>(batches: Iterable<Batch> | AsyncIterable<Batch>): Promise<readonly Batch[]> {
+  const all: Batch[] = [];
+  for await (const batch of batches)
+    if (all.push(batch) > 1)
+      reject('payload-too-large', 'These changes do not fit in one rollout. Select fewer configs with "keys".');
+  return all;
 }
 
 /** Derives the context for an additional command of the same HTTP request. */

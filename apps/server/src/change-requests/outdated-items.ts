@@ -7,6 +7,7 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
+import { activeRolloutOf } from '../rollouts/core/rollout.rules';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import type { RequestItemEntity } from './core/request-item.entity';
 
@@ -41,6 +42,8 @@ export class OutdatedItems {
   ): Promise<string | undefined> {
     const { state, now } = this.consensus;
     const { projectId, key, patch, guards } = item;
+    // The item was checked when the rollout started, and any write since then would have halted it.
+    if (activeRolloutOf(state, changeRequest.id)) return undefined;
     const isUnchanged = isUnchangedSince(state, item, item.expectedVersion);
     if (!patch || !guards)
       return isUnchanged ? undefined : `A config has changed since this change request was written. ${updateHint}`;

@@ -4,6 +4,7 @@ import { Rejected, reject } from '../common/problems/rejected';
 import type { StateView } from '../consensus/state/state';
 import { PromoteDto } from '../environments/promotions.dto';
 import type { PromotionScope } from '../environments/promotions.service';
+import { serializeChecks, serializeStages } from '../rollouts/core/stages.dto';
 import { users } from '../users/users.table';
 import type { CreateRequestDto } from './change-request-input.dto';
 import { confirmationOf } from './core/change-intent';
@@ -24,6 +25,9 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
   if (timeZone !== null && !isTimeZone(timeZone))
     rejectField('timeZone', 'must be an IANA time zone such as Europe/Berlin');
   const [publishAt, until] = [parseTimestamp(dto, 'publishAt'), parseTimestamp(dto, 'until')];
+  const [stages, checks] = [serializeStages(dto.stages), serializeChecks(dto.checks)];
+  if (stages && until) rejectField('until', 'cannot be combined with stages');
+  if (checks && !stages) rejectField('checks', 'requires stages');
   // Ignore addresses without an account, which cannot approve anyway.
   const authorIds = authors.flatMap((email) => state.of(users).find('email', email.toLowerCase())?.id ?? []);
   return {
@@ -36,6 +40,7 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
     authors: authorIds,
     ...(dto.publishOnApproval && { publishOnApproval: true }),
     ...confirmationOf(state, dto),
+    ...(stages && { stages, checks }),
   };
 }
 

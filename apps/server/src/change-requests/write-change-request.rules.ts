@@ -11,6 +11,7 @@ import type { WritableState } from '../consensus/state/transaction';
 import { checkProjectRole } from '../projects/projects.permissions';
 import type { RoleName } from '../roles/role.entity';
 import { includesRole } from '../roles/role.rules';
+import { removeRollout } from '../rollouts/core/rollout.rules';
 import { changeRequestItems } from './change-request-items.table';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
@@ -23,6 +24,7 @@ import {
 } from './core/change-request.rules';
 import type { RequiredRole } from './core/change-request.rules';
 import { changeRequests, changeRequestProjects } from './core/change-request.table';
+import { requireStageable, requireSafeguards } from './staged-request.rules';
 
 export interface ChangeRequestInput extends RequestedChange {
   readonly requestId: string;
@@ -71,13 +73,17 @@ export function writeChangeRequest(
   current: ChangeRequestEntity | undefined,
   context: ApplyContext,
 ): ChangeRequestEntity {
-  const { title, publishAt, until, timeZone, items, reverts, publishOnApproval, confirm } = input;
+  const { title, publishAt, until, timeZone, items, reverts, publishOnApproval, confirm, stages, checks } = input;
+  const options = { reverts, publishOnApproval, confirm, stages, checks };
   const { index, at } = context;
   tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
   tryEach(items, (item) => requireExpectedVersion(state, item));
   if (publishAt !== null && publishAt <= at) reject('validation-failed', '/publishAt: must be in the future.');
   if (until !== null && until <= (publishAt ?? at))
     reject('validation-failed', `/until: must be after ${publishAt === null ? 'now' : 'publishAt'}.`);
+  if (stages) requireStageable(items);
+  requireSafeguards(state, { ...input, isUndo: Boolean(reverts), isUrgent: true }, context);
+  removeRollout(state, id, 'The change request was edited.', context);
   const [{ projectId, role }, ...others] = requiredRolesFor(state, items);
   const previousProjectIds = new Set(current && requiredRolesOf(state, current).map((entry) => entry.projectId));
   for (const entry of [{ projectId }, ...others])
@@ -96,7 +102,7 @@ export function writeChangeRequest(
   const stamp = { openedIndex, contentIndex: index, createdAt, createdBy, modIndex: index };
   const changeRequest = state
     .of(changeRequests)
-    .put({ ...identity, ...people, publishAt, until, timeZone, reverts, publishOnApproval, confirm, ...stamp });
+    .put({ ...identity, ...people, publishAt, until, timeZone, ...options, ...stamp });
   for (const row of state.of(changeRequestProjects).list('byRequest', [id]))
     state.of(changeRequestProjects).delete(row.projectId, id);
   for (const entry of others) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });

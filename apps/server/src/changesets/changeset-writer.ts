@@ -20,7 +20,7 @@ import { namedSchema } from '../schemas/named-schema';
 import { validateAndPropose } from '../schemas/validate-and-propose';
 import { storedOperationOf } from './change-input';
 import type { ChangeInput } from './change-input';
-import type { AppliedChangeset, UndoneChange } from './changeset-payload';
+import type { AppliedChangeset, ApplyChangeset, UndoneChange } from './changeset-payload';
 import { itemSizeBytes, enforceChangesetLimits } from './changeset-size';
 import { isNoOpItem, commandByOperation, lastVersionOf, requirePinnedBaseVersion } from './changeset.rules';
 import type { ChangesetItem, PinnedItem } from './changeset.rules';
@@ -66,6 +66,19 @@ export class ChangesetWriter {
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
   async write(input: ChangesetInput, context: RequestContext): Promise<Executed<AppliedChangeset>> {
+    const prepare = await this.preparePayload(input, context);
+    const patched = input.items.flatMap(({ projectId, key, operation }) =>
+      operation === 'patch' ? `${projectId} ${key}` : [],
+    );
+    if (patched.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
+    // A patch that loses the race against a write through another node is retried until the request times out.
+    return this.#inTurn(patched, () =>
+      validateAndPropose(this.consensus, applyChangeset, prepare, context, { maxAttempts: Infinity }),
+    );
+  }
+
+  /** Like `prepare`, but the function returns the whole payload of the command. */
+  async preparePayload(input: ChangesetInput, context: RequestContext): Promise<() => Promise<ApplyChangeset>> {
     const { items, request, undo, title, note, reads } = input;
     const validateItems = await this.prepare(items, context);
     const metadata = {
@@ -78,19 +91,11 @@ export class ChangesetWriter {
       ...toChangesetFields(this.consensus.state, input, items),
       ...(request && { request: request.isDue ? ('due' as const) : ('now' as const) }),
     };
-    const prepare = async () => {
+    return async () => {
       const validated = await validateItems();
       await request?.verify();
       return { ...metadata, items: validated };
     };
-    const patched = items.flatMap(({ projectId, key, operation }) =>
-      operation === 'patch' ? `${projectId} ${key}` : [],
-    );
-    if (patched.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
-    // A patch that loses the race against a write through another node is retried until the request times out.
-    return this.#inTurn(patched, () =>
-      validateAndPropose(this.consensus, applyChangeset, prepare, context, { maxAttempts: Infinity }),
-    );
   }
 
   /** Runs the patches of a config one after another. Concurrent ones would all start from the same version. */

@@ -1,10 +1,11 @@
 import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagger';
-import { CreatedAt } from '../common/http/response.interceptor';
+import { writePolicyProblems } from '../change-requests/core/write-policy.rules';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
+import { CreatedAt } from '../common/http/response.interceptor';
 import type { ProblemCode } from '../common/problems/problems';
 import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { anyUser } from '../users/users.permissions';
@@ -26,7 +27,7 @@ const locationOf = (changeset: ChangesetResponse | DryRunResponse): string | nul
 
 const writeProblems: readonly ProblemCode[] = [
   'cluster-upgrading',
-  'approval-required',
+  ...writePolicyProblems,
   'too-many-emergencies',
   'project-not-found',
   'config-not-found',

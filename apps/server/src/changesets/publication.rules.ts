@@ -15,12 +15,11 @@ import { changeRequests, temporaryChanges } from '../change-requests/core/change
 import { recordEmergency } from '../change-requests/core/enforce-protection.rules';
 import type { AuthorizedContext } from '../change-requests/core/enforce-protection.rules';
 import { configsOwnedBy, release } from '../change-requests/core/temporary-values.rules';
-import { findEmergencyRejection } from '../change-requests/core/write-policy.rules';
+import { findEmergencyRejection, writeRulesOf } from '../change-requests/core/write-policy.rules';
 import { reject } from '../common/problems/rejected';
 import type { ApplyContext } from '../consensus/command';
 import type { StateView } from '../consensus/state/state';
 import type { WritableState } from '../consensus/state/transaction';
-import { protectionOf } from '../projects/protection.rules';
 import { tokens } from '../tokens/tokens.table';
 import { isSuspended } from '../users/suspension.rules';
 import type { AppliedItem, ApplyChangeset, UndoneChange } from './changeset-payload';
@@ -44,6 +43,9 @@ export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'> 
   readonly reverts?: number | null;
   readonly publishOnApproval?: boolean | null;
   readonly confirm?: boolean | undefined;
+  /** The stages and checks of its rollout, as JSON text. */
+  readonly stages?: string | null | undefined;
+  readonly checks?: string | null | undefined;
 }
 
 /** Hashes everything that an approval covers. Any edit changes the hash and so invalidates the approvals. */
@@ -56,12 +58,15 @@ export function hashChangeRequest({
   reverts,
   publishOnApproval,
   confirm,
+  stages,
+  checks,
 }: RequestedChange): string {
   const hasher = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
   // Options count only if they are set, so that change requests from earlier releases keep their hashes.
   if (reverts || publishOnApproval)
     hasher.update(JSON.stringify({ reverts: reverts ?? null, publishOnApproval: publishOnApproval ?? false }));
   if (confirm) hasher.update(JSON.stringify({ confirm }));
+  if (stages) hasher.update(JSON.stringify({ stages, checks: checks ?? null }));
   for (const item of items) {
     if (item.operation === 'update' && item.patch !== undefined) {
       hasher.update(JSON.stringify([item.projectId, item.key, 'patch', item.schemaId, item.patch, item.guards]));
@@ -90,44 +95,52 @@ export function authorizeChangeset(
   { ownsValues }: { readonly ownsValues: boolean },
 ): Authorization {
   const { changesetId: id, title, items, request, emergency: reason } = changeset;
+  const isUndo = changeset.undo !== undefined;
   if (request) {
     const changeRequest = requirePublishable(state, changeset, context);
+    if (changeRequest.stages)
+      reject('request-not-ready', 'It has stages. Start its rollout with POST /v1/rollouts (cg rollout start).');
     return {
       context: {
         ...context,
         authorization: 'request',
+        isUndo,
+        isUrgent: isDueSchedule(changeRequest, changeset),
         ...(ownsValues && changeRequest.until !== null && { temporaryRequestId: id }),
       },
       afterWrite: (applied) => recordPublished(state, changeRequest, ownsValues ? [] : applied, context),
     };
   }
-  const protections = projectsOf(items).flatMap((projectId) => protectionOf(state, projectId) ?? []);
-  if (reason === undefined || protections.length === 0) return { context };
+  const protections = projectsOf(items).flatMap((projectId) => writeRulesOf(state, projectId) ?? []);
+  if (reason === undefined || protections.length === 0)
+    return { context: { ...context, isUndo, isUrgent: reason !== undefined } };
   for (const protection of protections) {
     const rejection = findEmergencyRejection(state, protection, context);
     if (rejection) throw rejection;
   }
   const projectIds = protections.map(({ projectId }) => projectId);
   return {
-    context: { ...context, authorization: 'emergency' },
+    context: { ...context, authorization: 'emergency', isUndo, isUrgent: true },
     afterWrite: () => recordEmergency(state, { id, reason, title, projectIds }, context),
   };
 }
 
-function requirePublishable(
+export const isDueSchedule = ({ publishAt }: ChangeRequestEntity, { request }: ApplyChangeset): boolean =>
+  request === 'due' && publishAt !== null;
+
+/** Loads the change request of a changeset. Rejects unless it is unchanged, approved and due. */
+export function requirePublishable(
   state: StateView,
   { changesetId, title, note, items, request, undo, confirm }: ApplyChangeset,
   context: ApplyContext,
 ): ChangeRequestEntity {
   const changeRequest = requireChangeRequest(state, context, changesetId);
-  const { publishAt, until, publishOnApproval } = changeRequest;
+  const { publishAt, until, publishOnApproval, stages, checks } = changeRequest;
+  const options = { reverts: undo?.index, publishOnApproval, confirm, stages, checks };
   if (changeRequest.state === 'published') reject('request-closed', 'It is published already.');
   if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
   if (hasLostProject(changeRequest)) reject('request-not-ready', deletedProjectProblem);
-  if (
-    hashChangeRequest({ title, note, publishAt, until, items, reverts: undo?.index, publishOnApproval, confirm }) !==
-    changeRequest.hash
-  )
+  if (hashChangeRequest({ title, note, publishAt, until, items, ...options }) !== changeRequest.hash)
     reject('request-changed');
   if (publishAt !== null && publishAt > context.at)
     reject('request-not-ready', { detail: `It waits until ${publishAt}.`, retryAfterSeconds: 1 });
@@ -169,7 +182,7 @@ function requireNoTemporaryChange(state: StateView, { projectId, key }: Changese
     reject('request-not-ready', `${key} has a value that ends already, by request ${temporaryChange.requestId}.`);
 }
 
-function recordPublished(
+export function recordPublished(
   state: WritableState,
   changeRequest: ChangeRequestEntity,
   wholeConfigs: readonly AppliedItem[],

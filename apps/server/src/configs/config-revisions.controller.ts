@@ -1,9 +1,10 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { WithEtag } from '../common/http/response.interceptor';
+import { writePolicyProblems } from '../change-requests/core/write-policy.rules';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
+import { WithEtag } from '../common/http/response.interceptor';
 import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { ExpectedVersionQuery } from '../schemas/expected-version';
@@ -93,7 +94,7 @@ export class ConfigRevisionsController {
   @Writes(ConfigDto, {
     problems: [
       'cluster-upgrading',
-      'approval-required',
+      ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',
       'config-not-found',

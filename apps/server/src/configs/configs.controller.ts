@@ -1,9 +1,10 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Put, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Created, WithEtag } from '../common/http/response.interceptor';
+import { writePolicyProblems } from '../change-requests/core/write-policy.rules';
 import { PageOf, Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
+import { Created, WithEtag } from '../common/http/response.interceptor';
 import { Executes, AllowApiTokens, CheckedAgainOnApply, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { bodyProblems } from '../schemas/body-problems';
@@ -69,7 +70,7 @@ export class ConfigsController {
     status: 201,
     problems: [
       'cluster-upgrading',
-      'approval-required',
+      ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',
       'schema-not-found',
@@ -118,7 +119,7 @@ export class ConfigsController {
   @Writes(ConfigDto, {
     problems: [
       'cluster-upgrading',
-      'approval-required',
+      ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',
       'config-not-found',

@@ -11,6 +11,8 @@ import { configs } from './configs.table';
 export interface CheckedConfig extends Pick<ConfigEntity, 'projectId' | 'key' | 'content' | 'secrets'> {
   /** Set if this is the content that the config will have once that temporary change has expired. */
   readonly afterExpiryOf?: string;
+  /** Set if this is the candidate of that change request's rollout. */
+  readonly candidateOf?: string;
 }
 
 /** Yields each content that expiries will write under the schema, including in soft-deleted projects. */

@@ -6,6 +6,7 @@ import { restorableUntil } from '../consensus/deletions/deletion.rules';
 import type { StateView } from '../consensus/state/state';
 import { findDeletedProject } from '../projects/deleted-project.rules';
 import { projectNamesOf } from '../projects/project.rules';
+import { candidates } from '../rollouts/core/rollouts.table';
 import type { SchemaEntity } from '../schemas/schema.entity';
 import { dependentsOf, referencesOf, requireSchema } from '../schemas/schema.rules';
 import type { ConfigEntity } from './config.entity';
@@ -33,6 +34,8 @@ export function requireNoChangesSince(state: StateView, schemaId: string, checke
   const ids = new Set(affected.map(({ id }) => id));
   for (const config of state.withDeleted(configs).changedAfter(checkedIndex))
     if (ids.has(config.schemaId)) reject('schema-changed');
+  for (const candidate of state.of(candidates).all())
+    if (candidate.modIndex > checkedIndex && ids.has(candidate.schemaId)) reject('schema-changed');
   // These configs use another schema, or do not exist, until a temporary change expires.
   for (const { projectId, key, schemaId: originalId, modIndex } of state.withDeleted(temporaryValues).all()) {
     if (originalId === null || !ids.has(originalId)) continue;
@@ -60,6 +63,14 @@ export function requireUnused(state: StateView, schemaId: string, caller: Caller
     return `${key} in ${parentName === undefined ? '' : `${parentName}/`}${projectName}`;
   };
   rejectIfInUse(state, schemaId, nameConfig, ({ projectId }) => roleIn(projectId) !== null);
+  const candidate = [...state.of(candidates).all()].find((row) => row.schemaId === schemaId);
+  if (candidate)
+    reject(
+      'schema-in-use',
+      roleIn(candidate.projectId) === null
+        ? 'A rollout in a project that you do not see uses it.'
+        : `${candidate.key} uses it in the rollout ${candidate.requestId}.`,
+    );
   const expiry = [...state.withDeleted(temporaryValues).all()].find((row) => row.schemaId === schemaId);
   if (!expiry) return;
   reject(

@@ -1,27 +1,28 @@
 import { Injectable } from '@nestjs/common';
 import { setImmediate } from 'node:timers/promises';
+import { parseStored } from '@config-guardian/values';
 import { BoundedQueue } from '../common/bounded-queue';
 import type { Deadline } from '../common/deadline';
 import { reject, Rejected } from '../common/problems/rejected';
-import { parseStored } from '@config-guardian/values';
 import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
 import { findDeletedProject } from '../projects/deleted-project.rules';
+import { candidates } from '../rollouts/core/rollouts.table';
 import { candidatesOf, SchemaCatalogue, sourceOf } from '../schemas/schema-bundle';
-import type { InspectedSchema } from '../schemas/schema-checks';
 import { candidateOf, withContentPointer, SchemaChecks } from '../schemas/schema-checks';
+import type { InspectedSchema } from '../schemas/schema-checks';
 import type { SchemaEntity } from '../schemas/schema.entity';
 import { SchemaValidator } from '../schemas/validation/schema-validator';
+import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
 import { redactSecretErrors } from '../secrets/core/secret-validation';
 import { SecretValues } from '../secrets/core/secret-values';
-import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
 import { configs } from './configs.table';
 import { configsAfterExpiries } from './expired-configs';
 import type { CheckedConfig } from './expired-configs';
-import type { ResolvedConfig } from './resolved-configs';
-import { ConfigResolver } from './resolved-configs';
-import type { ImpactVisibility } from './impact-visibility.rules';
 import { fullVisibility } from './impact-visibility.rules';
+import type { ImpactVisibility } from './impact-visibility.rules';
+import { ConfigResolver } from './resolved-configs';
+import type { ResolvedConfig } from './resolved-configs';
 import { schemasAffectedBy } from './schema-change.rules';
 
 export interface BrokenConfig {
@@ -135,7 +136,7 @@ export class SchemaImpact {
   ): Promise<Impact> {
     const impact: MutableImpact = { breaks: [], brokenCount: 0, hidden: visibility.hidden, checked: 0 };
     for (const { schemaId, bundle } of affected) {
-      for (const fullChunk of this.#chunksWithExpiries(schemaId, since)) {
+      for (const fullChunk of this.#chunksWithPending(schemaId, since)) {
         const chunk = fullChunk.filter(visibility.mayValidate);
         // Building the chunk resolved its secrets to measure their size, which can be slow, so let other requests run.
         await setImmediate();
@@ -170,10 +171,11 @@ export class SchemaImpact {
     );
     for (const [position, { config }] of batch.slice(0, results.length).entries()) {
       const { projectId, key, afterExpiryOf } = config;
+      const isPending = (afterExpiryOf ?? config.candidateOf) !== undefined;
       const { valid = false, errors = [] } = results[position] ?? {};
-      if (afterExpiryOf === undefined) impact.checked += 1;
+      if (!isPending) impact.checked += 1;
       if (valid) continue;
-      if (afterExpiryOf && impact.breaks.some((other) => other.projectId === projectId && other.key === key)) continue;
+      if (isPending && impact.breaks.some((other) => other.projectId === projectId && other.key === key)) continue;
       if (!mayBeNamed(config)) impact.hidden += 1;
       else if (++impact.brokenCount <= maxBreaks)
         impact.breaks.push({
@@ -192,10 +194,13 @@ export class SchemaImpact {
     return deleted ? { deletedProject: deleted.name } : {};
   }
 
-  /** Temporary changes are few, so every round checks all of them. */
-  *#chunksWithExpiries(schemaId: string, since: number): Generator<readonly CheckedConfig[]> {
+  /** Temporary changes and rollouts are few, so every round checks all of them. */
+  *#chunksWithPending(schemaId: string, since: number): Generator<readonly CheckedConfig[]> {
     yield* this.#chunks(schemaId, since);
-    yield* this.#inChunks(configsAfterExpiries(this.consensus.state, schemaId));
+    const { state } = this.consensus;
+    yield* this.#inChunks(configsAfterExpiries(state, schemaId));
+    const rolledOut = [...state.of(candidates).all()].filter((row) => row.schemaId === schemaId);
+    yield* this.#inChunks(rolledOut.map((row) => ({ ...row, candidateOf: row.requestId })));
   }
 
   /**
@@ -244,12 +249,14 @@ export class SchemaImpact {
 
 /** Converts validation errors, redacting secret values. */
 function toContentErrors(
-  { content, secrets, afterExpiryOf }: CheckedConfig,
+  { content, secrets, afterExpiryOf, candidateOf: rolloutId }: CheckedConfig,
   errors: readonly ValidationError[],
 ): readonly ValidationError[] {
   const contentErrors = errors.map(withContentPointer);
   const redacted = secrets ? redactSecretErrors(content, contentErrors) : contentErrors;
-  if (afterExpiryOf === undefined) return redacted;
-  const suffix = ` (after the temporary change ${afterExpiryOf} expires)`;
+  if (afterExpiryOf === undefined && rolloutId === undefined) return redacted;
+  const suffix = rolloutId
+    ? ` (in the rollout ${rolloutId})`
+    : ` (after the temporary change ${afterExpiryOf} expires)`;
   return redacted.map((error) => ({ ...error, message: error.message + suffix }));
 }

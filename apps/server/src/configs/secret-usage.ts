@@ -1,10 +1,12 @@
 import { reject } from '../common/problems/rejected';
+import { TimeSlicer } from '../common/time-slicer';
 import type { StateView } from '../consensus/state/state';
+import type { CandidateEntity } from '../rollouts/core/rollout.entity';
+import { candidates } from '../rollouts/core/rollouts.table';
 import { closureOf } from '../schemas/schema.rules';
 import { usesSecret, secretVersionsOf } from '../secrets/core/secret.rules';
 import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
-import { TimeSlicer } from '../common/time-slicer';
 
 /** Limits the configs that reference one secret, because a rotation updates all of them in one log entry. */
 const maxReferences = 1_000;
@@ -24,6 +26,14 @@ export function findReferencingConfigs(state: StateView, projectId: string, name
     if (usesSecret(row, name)) referencing.push(row);
   return referencing;
 }
+
+/** Returns the candidates of running rollouts that reference the secret. */
+export const findReferencingCandidates = (
+  state: StateView,
+  projectId: string,
+  name: string,
+): readonly CandidateEntity[] =>
+  [...state.of(candidates).list('byProject', [projectId])].filter((candidate) => usesSecret(candidate, name));
 
 /**
  * Rejects a config if it would push a secret over the limit on the number or total size of referencing configs. `size`
@@ -105,7 +115,7 @@ export function enforceRotationLimits(name: string, referencing: readonly Config
  */
 export function requireConfigsUnchangedSince(
   state: StateView,
-  referencing: readonly ConfigEntity[],
+  referencing: readonly Pick<ConfigEntity, 'modIndex' | 'schemaId'>[],
   checkedIndex: number,
 ): void {
   if (referencing.some(({ modIndex }) => modIndex > checkedIndex)) reject('schema-changed');

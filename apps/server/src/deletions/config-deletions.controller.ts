@@ -1,13 +1,14 @@
 import { Controller, Delete, HttpCode, Param, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
+import { writePolicyProblems } from '../change-requests/core/write-policy.rules';
 import { Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { ApiDeletionPreview } from '../common/http/deletion-preview';
 import { OptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
 import { deleteConfig } from '../configs/commands/delete-config.command';
-import type { ConfigDeletionOptions } from '../configs/config-deletion.dto';
 import { ConfigDeletionBody, ConfigDeletionQuery } from '../configs/config-deletion.dto';
+import type { ConfigDeletionOptions } from '../configs/config-deletion.dto';
 import { ConfigsService } from '../configs/configs.service';
 import { Executes, AllowApiTokens } from '../consensus/access.decorators';
 import { DeletionPreviews } from './deletion-previews';
@@ -38,7 +39,7 @@ export class ConfigDeletionsController {
     status: 204,
     problems: [
       'cluster-upgrading',
-      'approval-required',
+      ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',
       'config-not-found',

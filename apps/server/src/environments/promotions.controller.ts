@@ -1,10 +1,11 @@
 import { Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { LongRunning } from '../common/http/response.interceptor';
+import { writePolicyProblems } from '../change-requests/core/write-policy.rules';
 import { Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import { OptionalBody, ApiOptionalBody } from '../common/http/optional-body';
 import type { RequestContext } from '../common/http/request-context';
+import { LongRunning } from '../common/http/response.interceptor';
 import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { OverrideDto, PromoteDto, PromotionDto } from './promotions.dto';
@@ -36,7 +37,7 @@ export class PromotionsController {
     problems: [
       ...([
         'cluster-upgrading',
-        'approval-required',
+        ...writePolicyProblems,
         'too-many-emergencies',
         'project-not-found',
         'not-an-environment',

@@ -26,7 +26,7 @@ const lostAfterMs = 30_000;
 /** How long a lost instance stays in the list. */
 const lostRetentionMs = 60_000;
 /** Clients reconnect within ten seconds, so the list is complete this long after startup. */
-const warmUpMs = 15_000;
+export const warmUpMs = 15_000;
 
 const keyOf = ({ app, instance, client }: InstanceIdentity): string => JSON.stringify([app, instance, client]);
 
@@ -67,6 +67,11 @@ export class InstanceRegistry {
       // counts as lost until its next contact.
       entry.lastSeenAt = this.now() - lostAfterMs;
     };
+  }
+
+  /** Returns whether the instance is registered with this stream. */
+  hasStream(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
+    return this.#byProject.get(projectId)?.get(keyOf(identity))?.stream === stream;
   }
 
   /** Records the index that the instance has applied. Returns false if its stream is not on this node. */

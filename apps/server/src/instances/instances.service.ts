@@ -7,12 +7,13 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { PeerNetwork } from '../consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../projects/api-key-authentication';
 import { WatchStreams } from '../read/watch/watch-streams';
-import type { InstanceIdentity, SeenInstance } from './instance';
 import { identityOf, sdkOf } from './instance';
+import type { InstanceIdentity, SeenInstance } from './instance';
 import { InstanceRegistry } from './instance-registry';
-import type { InstanceAtNode } from './merge-instances.rules';
-import { mergeInstances } from './merge-instances.rules';
+import type { InstanceStream } from './instance-registry';
 import type { InstancesDto } from './instances.dto';
+import { mergeInstances } from './merge-instances.rules';
+import type { InstanceAtNode } from './merge-instances.rules';
 
 /** An instance's report of the index that it has applied. */
 export interface AppliedReport extends InstanceIdentity {
@@ -29,6 +30,8 @@ interface NodeInstances {
   readonly isFilling: boolean;
 }
 
+type LeaveListener = (projectId: string, identity: InstanceIdentity) => void;
+
 // Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
 const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/report', 'instances/refusal'];
 const peerTimeoutMs = 2_000;
@@ -37,6 +40,7 @@ const peerTimeoutMs = 2_000;
 @Injectable()
 export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
+  readonly #leaveListeners: LeaveListener[] = [];
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -56,7 +60,7 @@ export class InstancesService implements OnModuleInit {
     });
     this.authentication.onInvalidKey(({ headers }) => {
       const identity = identityOf(headers);
-      if (identity && !this.#registry.recordInvalidKey(identity)) void this.#requestFromPeers(refusalMethod, identity);
+      if (identity && !this.#registry.recordInvalidKey(identity)) void this.requestFromPeers(refusalMethod, identity);
     });
     this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.recordInvalidKey(body as InstanceIdentity) }));
     this.network.on(listMethod, (body) => this.#listLocal((body as { projectId: string }).projectId));
@@ -70,14 +74,23 @@ export class InstancesService implements OnModuleInit {
   async report(report: AppliedReport, sdk: string): Promise<void> {
     const isKnown = this.#record(report);
     if (isKnown && !report.isLeaving) return;
-    const { responses } = await this.#requestFromPeers<{ readonly isKnown: boolean }>(reportMethod, report);
+    const { responses } = await this.requestFromPeers<{ readonly isKnown: boolean }>(reportMethod, report);
     if (report.isLeaving || responses.some(([, response]) => response.isKnown)) return;
     if (!this.#registry.report(report.projectId, report, sdk, report.index))
       reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
   }
 
+  /** Calls the listener on every node when an instance shuts down cleanly. */
+  onLeave(listener: LeaveListener): void {
+    this.#leaveListeners.push(listener);
+  }
+
+  isRegistered(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
+    return this.#registry.hasStream(projectId, identity, stream);
+  }
+
   async list(projectId: string): Promise<InstancesDto> {
-    const { responses, unreachable } = await this.#requestFromPeers<NodeInstances>(listMethod, { projectId });
+    const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, { projectId });
     const all = [[this.network.identity.nodeId, this.#listLocal(projectId)] as const, ...responses];
     const instances = all.flatMap(([node, { seen }]) =>
       seen.map((instance): InstanceAtNode => ({ ...instance, node })),
@@ -105,12 +118,14 @@ export class InstancesService implements OnModuleInit {
   /** Returns true if the instance's stream is on this node. */
   #record({ projectId, index, isLeaving, ...identity }: AppliedReport): boolean {
     const isKnown = this.#registry.acknowledge(projectId, identity, index);
-    if (isLeaving) this.#registry.leave(projectId, identity);
+    if (!isLeaving) return isKnown;
+    this.#registry.leave(projectId, identity);
+    for (const listener of this.#leaveListeners) listener(projectId, identity);
     return isKnown;
   }
 
   /** Sends the request to all other nodes. Returns their responses by node ID, and the IDs of the nodes that failed. */
-  async #requestFromPeers<PeerResponse>(
+  async requestFromPeers<PeerResponse>(
     method: string,
     body: object,
   ): Promise<{ readonly responses: readonly (readonly [string, PeerResponse])[]; readonly unreachable: string[] }> {

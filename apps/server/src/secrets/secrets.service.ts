@@ -1,31 +1,31 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
-import type { Page, PageQuery } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
+import type { Page, PageQuery } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { listNames, maxListedNames } from '../common/problems/list-names';
-import type { InputError } from '../common/problems/rejected';
 import { reject, Rejected } from '../common/problems/rejected';
+import type { InputError } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { TimeSlicer } from '../common/time-slicer';
+import { configs } from '../configs/configs.table';
+import { findReferencingCandidates, findReferencingConfigs } from '../configs/secret-usage';
 import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
 import { KeyComparison } from '../encryption/key-comparison';
 import { actorName } from '../roles/actor-name.rules';
-import { validateAndPropose } from '../schemas/validate-and-propose';
 import { SchemaChecks } from '../schemas/schema-checks';
-import { withRedactedErrors } from './core/secret-validation';
-import { secretNamesIn } from './core/secret-references';
-import type { SecretEntity } from './core/secret.entity';
-import { secretNamePattern, secretOf, secretVersionsOf } from './core/secret.rules';
-import { SecretValues } from './core/secret-values';
-import { secrets } from './core/secrets.table';
+import { validateAndPropose } from '../schemas/validate-and-propose';
 import { deleteSecret } from './commands/delete-secret.command';
 import { putSecret } from './commands/put-secret.command';
 import type { SecretName } from './commands/put-secret.command';
-import { configs } from '../configs/configs.table';
-import { findReferencingConfigs } from '../configs/secret-usage';
+import { secretNamesIn } from './core/secret-references';
+import { withRedactedErrors } from './core/secret-validation';
+import { SecretValues } from './core/secret-values';
+import type { SecretEntity } from './core/secret.entity';
+import { secretNamePattern, secretOf, secretVersionsOf } from './core/secret.rules';
+import { secrets } from './core/secrets.table';
 import type { PutSecretDto, SecretDto } from './secrets.dto';
 
 const maxValueBytes = 64 * 1024;
@@ -95,7 +95,11 @@ export class SecretsService {
     const errors: InputError[] = [];
     const brokenConfigs: string[] = [];
     const slicer = new TimeSlicer();
-    for (const { key, schemaId, content } of findReferencingConfigs(state, projectId, name)) {
+    const referencing = [
+      ...findReferencingConfigs(state, projectId, name),
+      ...findReferencingCandidates(state, projectId, name),
+    ];
+    for (const { key, schemaId, content } of referencing) {
       try {
         const text = this.values.resolveText(state, projectId, content, { [name]: value });
         await withRedactedErrors(content, this.checks.requireValid(schemaId, new JsonText(text)));

@@ -1,9 +1,10 @@
 import { Controller, Get, HttpCode, Param, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import type { Response } from 'express';
-import { LongRunning } from '../common/http/response.interceptor';
+import { writePolicyProblems } from '../change-requests/core/write-policy.rules';
 import { ReadsStream, AcceptsStream } from '../common/http/api-docs';
 import type { ContextRequest } from '../common/http/request-context';
+import { LongRunning } from '../common/http/response.interceptor';
 import { Executes, AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { ProjectExport } from './project-export';
@@ -65,7 +66,7 @@ export class TransferController {
         'value-not-representable',
         'import-differs',
         'project-not-found',
-        'approval-required',
+        ...writePolicyProblems,
         'too-many-emergencies',
       ] as const),
       ...(['schema-not-found', 'schema-invalid', 'schema-id-taken', 'content-invalid', 'validation-cut-off'] as const),

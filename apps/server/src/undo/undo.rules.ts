@@ -27,7 +27,7 @@ export function describeUndo(
   const needsApproval = items.some(({ projectId, key }) => {
     const [version, before] = [lastVersionOf(state, { projectId, key }) + 1, state.of(configs).get(projectId, key)];
     const write = { projectId, key, version, before, isExactUndo: true };
-    const decision = decideWrite(state, write, { ...caller, atMs: Date.parse(now) });
+    const decision = decideWrite(state, write, { ...caller, atMs: Date.parse(now), isUndo: true });
     return decision instanceof Rejected || (decision === 'undo' && !isExact);
   });
   return { isExact, needsApproval };

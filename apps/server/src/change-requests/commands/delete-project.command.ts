@@ -1,6 +1,7 @@
 import { defineCommand } from '../../consensus/command';
 import { deleteProject } from '../../projects/commands/delete-project.command';
 import { environmentsOf } from '../../projects/environment.rules';
+import { haltRollout } from '../../rollouts/core/rollout.rules';
 import { changeRequestsOf, requiredRolesOf } from '../core/change-request.rules';
 import { keepInRemainingProjects } from '../deleted-projects.rules';
 
@@ -14,6 +15,7 @@ export const deleteProjectV3: typeof deleteProject = defineCommand({
     const environmentIds = Array.from(environmentsOf(state, payload.projectId), ({ projectId }) => projectId);
     const affected = new Set([payload.projectId, ...environmentIds].flatMap((id) => [...changeRequestsOf(state, id)]));
     const rolesBefore = Array.from(affected, (row) => [row, requiredRolesOf(state, row)] as const);
+    for (const { id } of affected) haltRollout(state, id, 'The project was deleted.', context);
     const result = deleteProject.apply(state, payload, context);
     for (const [changeRequest, requiredRoles] of rolesBefore)
       keepInRemainingProjects(state, changeRequest, requiredRoles, context);

@@ -1,4 +1,6 @@
-import { changeRequests } from '../core/change-request.table';
+import { defineCommand } from '../../consensus/command';
+import { haltRollout } from '../../rollouts/core/rollout.rules';
+import { anyUser } from '../../users/users.permissions';
 import {
   recordEvent,
   requiredRolesOf,
@@ -6,10 +8,9 @@ import {
   requireChangeRequest,
   setTimer,
 } from '../core/change-request.rules';
-import { defineCommand } from '../../consensus/command';
-import { anyUser } from '../../users/users.permissions';
-import type { ChangeRequestResult } from '../write-change-request.rules';
+import { changeRequests } from '../core/change-request.table';
 import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
+import type { ChangeRequestResult } from '../write-change-request.rules';
 import type { ReviewChangeRequest } from './approve-change-request.command';
 
 /** Rejects a change request. Its author can reopen it by editing it. */
@@ -24,6 +25,7 @@ export const rejectChangeRequest = defineCommand<ReviewChangeRequest, ChangeRequ
     const requiredRoles = requiredRolesOf(state, changeRequest);
     requireReviewer(state, context, requiredRoles);
     setTimer(state, requestId, null, context);
+    haltRollout(state, requestId, 'The change request was rejected.', context);
     const rejectedFields = { state: 'rejected', approvals: '', problem: note, modIndex: context.index } as const;
     const rejected = state.of(changeRequests).put({ ...changeRequest, ...rejectedFields });
     recordEvent(state, rejected, requiredRoles, { type: 'rejected', note }, context);

@@ -1,9 +1,10 @@
-import { changeRequests } from '../core/change-request.table';
-import { closeChangeRequest, recordEvent, requiredRolesOf, setTimer } from '../core/change-request.rules';
 import { reject } from '../../common/problems/rejected';
 import { defineCommand, theSystem } from '../../consensus/command';
-import type { ChangeRequestResult } from '../write-change-request.rules';
+import { activeRolloutOf } from '../../rollouts/core/rollout.rules';
+import { closeChangeRequest, recordEvent, requiredRolesOf, setTimer } from '../core/change-request.rules';
+import { changeRequests } from '../core/change-request.table';
 import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../write-change-request.rules';
+import type { ChangeRequestResult } from '../write-change-request.rules';
 
 export interface StopChangeRequest {
   readonly requestId: string;
@@ -25,6 +26,8 @@ export const stopChangeRequest = defineCommand<StopChangeRequest, ChangeRequestR
     requireUnchangedHash(changeRequest, hash);
     if (nextState === 'failed' && changeRequest.state === 'rejected')
       reject('request-not-ready', 'It was rejected meanwhile.');
+    if (nextState === 'failed' && activeRolloutOf(state, requestId))
+      reject('request-not-ready', 'Its rollout has started.');
     const result = resultOf(state, changeRequest);
     recordEvent(
       state,

@@ -4,9 +4,11 @@ import type { Rejected } from '../../common/problems/rejected';
 import { noteOf } from '../../consensus/command-note';
 import type { ConsensusService } from '../../consensus/consensus.service';
 import type { StateView } from '../../consensus/state/state';
-import { protectionOf } from '../../projects/protection.rules';
+import { activeRolloutsIn } from '../../rollouts/core/rollout.rules';
+import { stagedRollouts } from '../../rollouts/core/stages.rules';
 import type { ChangeIntent, IntentFields } from './change-intent.rules';
 import { enforceEmergencyLimit } from './change-request.rules';
+import { writeRulesOf } from './write-policy.rules';
 
 /** A DTO, or any other object that includes an intent. */
 export type IntentInput = Partial<ChangeIntent>;
@@ -22,19 +24,18 @@ export const intentOf = (input: IntentInput, query: IntentInput = {}): ChangeInt
   confirm: input.confirm ?? query.confirm,
 });
 
-/** The cluster version that introduces the size guard. Below it there is nothing to confirm. */
-const sizeGuardSince = 4;
-
 /** Omits `confirm` until every node knows the field, so that older nodes receive only the payloads of their release. */
 export const confirmationOf = (state: StateView, { confirm }: IntentInput): { readonly confirm?: true } =>
-  confirm && state.clusterVersion >= sizeGuardSince ? { confirm } : {};
+  confirm && state.clusterVersion >= stagedRollouts.since ? { confirm } : {};
 
 /** Returns the intent's fields for a changeset's payload. Fields that would have no effect are omitted. */
 export function toChangesetFields(state: StateView, intent: IntentInput, targets: readonly Target[]): IntentInput {
   const { emergency } = intent;
+  const isRestricted = ({ projectId }: Target): boolean =>
+    writeRulesOf(state, projectId) !== undefined || activeRolloutsIn(state, projectId).length > 0;
   return {
     ...noteOf(intent),
-    ...(emergency && targets.some(({ projectId }) => protectionOf(state, projectId)) && { emergency }),
+    ...(emergency && targets.some(isRestricted) && { emergency }),
     ...confirmationOf(state, intent),
   };
 }
@@ -60,4 +61,4 @@ export function enforceIntentLimits(
 
 /** Returns whether a preview should still show the write, because a change request could make it. */
 export const needsOnlyApproval = ({ code }: Rejected, intent: IntentInput): boolean =>
-  code === 'approval-required' && !bypassesApproval(intent);
+  ['approval-required', 'stages-required', 'rollout-running'].includes(code) && !bypassesApproval(intent);

@@ -1,4 +1,5 @@
 import type { Feature } from '../../consensus/command.registry';
+import { rolloutTables } from '../../rollouts/core/rollouts.table';
 import {
   changeRequests,
   closedChangeRequests,
@@ -21,7 +22,7 @@ import {
 } from './change-request.table';
 
 /**
- * The change request tables that config and changeset rules depend on. Commands and routes are registered separately.
+ * The change request and rollout tables that config and changeset rules depend on. Commands and routes are registered separately.
  */
 export const changeRequestCoreFeature: Feature = {
   tables: [
@@ -34,6 +35,7 @@ export const changeRequestCoreFeature: Feature = {
     undoableChanges,
     closedChangeRequests,
     changeRequestEvents,
+    ...rolloutTables.tables,
   ],
   references: [
     changeRequestProjectRef,
@@ -45,5 +47,6 @@ export const changeRequestCoreFeature: Feature = {
     temporaryValuesRequestRef,
     temporaryValuesProjectRef,
     undoableChangeProjectRef,
+    ...rolloutTables.references,
   ],
 };

@@ -106,6 +106,12 @@ export class ChangeRequestEntity {
   @Column({ type: 'boolean', nullable: true })
   readonly confirm?: boolean | null;
 
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the stages, if the change request is rolled out.' })
+  readonly stages?: string | null;
+
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the checks of its rollout.' })
+  readonly checks?: string | null;
+
   /** Approvals given below cluster version 4 have no entry. */
   @Column({
     name: 'approval_scopes',

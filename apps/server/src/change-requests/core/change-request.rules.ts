@@ -9,6 +9,8 @@ import { protectionOf } from '../../projects/protection.rules';
 import type { RoleName } from '../../roles/role.entity';
 import { includesRole } from '../../roles/role.rules';
 import { roleOf } from '../../roles/roles.permissions';
+import { removeRollout } from '../../rollouts/core/rollout.rules';
+import { rollouts } from '../../rollouts/core/rollouts.table';
 import { isAdministratorId } from '../../users/administrator.rules';
 import { isSuspended } from '../../users/suspension.rules';
 import { users } from '../../users/users.table';
@@ -22,6 +24,7 @@ import {
 } from './change-request.table';
 import type { ClosedState } from './closed-request.entity';
 import type { RequestEventType } from './request-event.entity';
+import { writeRulesOf } from './write-policy.rules';
 
 /** The limit on pending change requests per project, so that a runaway script cannot exhaust memory. */
 export const maxChangeRequests = 500;
@@ -77,7 +80,7 @@ const maxUnacknowledgedEmergencies = 500;
  * such limit.
  */
 export function enforceEmergencyLimit(state: StateView, { actorId }: Caller, projectId: string): void {
-  if (!protectionOf(state, projectId)) return;
+  if (!writeRulesOf(state, projectId)) return;
   let count = 0;
   for (const { emergency, createdBy } of changeRequestsOf(state, projectId))
     if (emergency !== null && createdBy === actorId) count += 1;
@@ -204,11 +207,12 @@ export const hasApproved = (
 ): boolean =>
   approvals.every(({ projectId, approvers }) => approvers.includes(actorId) || !projectIds.includes(projectId));
 
-/** Returns whether the change request asks to be published as soon as it is approved, and now is. */
+/** Returns whether the change request asks to be published as soon as it is approved, and now is. A rollout starts this way only once. */
 export const isDueOnApproval = (state: StateView, changeRequest: ChangeRequestEntity): boolean =>
   changeRequest.publishOnApproval === true &&
   changeRequest.publishAt === null &&
   !hasLostProject(changeRequest) &&
+  state.of(rollouts).get(changeRequest.id) === undefined &&
   approvalShortfallOf(state, changeRequest) === undefined;
 
 /** Appends the event once per project, so that each project's members and webhooks are notified. */
@@ -257,8 +261,9 @@ export function closeChangeRequest(
     ...changeRequest
   }: ChangeRequestEntity,
   finalState: ClosedState,
-  { index }: ApplyContext,
+  context: ApplyContext,
 ): void {
-  state.append(closedChangeRequests, { ...changeRequest, state: finalState, modIndex: index });
+  removeRollout(state, changeRequest.id, 'The change request was withdrawn.', context);
+  state.append(closedChangeRequests, { ...changeRequest, state: finalState, modIndex: context.index });
   state.of(changeRequests).delete(changeRequest.id);
 }

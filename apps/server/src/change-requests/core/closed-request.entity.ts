@@ -63,4 +63,10 @@ export class ClosedRequestEntity {
 
   @Column({ type: 'boolean', nullable: true })
   readonly confirm?: boolean | null;
+
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the stages, if the change request is rolled out.' })
+  readonly stages?: string | null;
+
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the checks of its rollout.' })
+  readonly checks?: string | null;
 }

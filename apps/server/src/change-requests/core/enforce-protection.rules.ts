@@ -2,17 +2,17 @@ import { hash } from 'node:crypto';
 import { Rejected } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../consensus/command';
 import type { WritableState } from '../../consensus/state/transaction';
-import type { ProtectionEntity } from '../../projects/protection.entity';
-import { protectionOf } from '../../projects/protection.rules';
+import { haltRollout, rolloutOfConfig } from '../../rollouts/core/rollout.rules';
+import { safeguardsOf } from '../../rollouts/core/safeguards.rules';
 import type { Emergency } from './change-intent.rules';
 import { recordEvent } from './change-request.rules';
 import { changeRequests, changeRequestProjects, undoableChanges } from './change-request.table';
 import { transferOwnership } from './temporary-values.rules';
 import type { OwnershipContext, OwnershipFields } from './temporary-values.rules';
-import { decideWrite, hashValue, hourMs } from './write-policy.rules';
-import type { ChangeAuthorization, ConfigWrite } from './write-policy.rules';
+import { decideWrite, hashValue, hourMs, writeRulesOf } from './write-policy.rules';
+import type { ChangeAuthorization, ChangesetCircumstances, ConfigWrite, WriteRules } from './write-policy.rules';
 
-export interface AuthorizedContext extends OwnershipContext {
+export interface AuthorizedContext extends OwnershipContext, ChangesetCircumstances {
   readonly authorization?: ChangeAuthorization;
 }
 
@@ -27,15 +27,25 @@ export function enforceProtection(
 ): void {
   const { authorization } = context;
   const takeover = authorization === 'secret' ? undefined : transferOwnership(state, change, context);
-  const protection = protectionOf(state, change.projectId);
-  if (!protection) return;
+  const { projectId, key } = change;
+  const [protection, rollout] = [writeRulesOf(state, projectId), rolloutOfConfig(state, projectId, key)];
+  if (!protection && !rollout && !safeguardsOf(state, projectId)) return;
   const decision = decideWrite(state, change, { ...context, isEmergency: change.emergency !== undefined, takeover });
   if (decision instanceof Rejected) throw decision;
   if (decision === 'secret') return advanceUndoVersion(state, change, context);
+  if (rollout)
+    haltRollout(state, rollout.requestId, `${key} was changed by ${describeCause(change, context)}.`, context);
+  if (!protection) return;
   if (decision === 'undo') return consumeUndo(state, change);
   if (decision === 'emergency' && change.emergency && !authorization)
     recordEmergency(state, { ...change.emergency, title: change.key, projectIds: [change.projectId] }, context);
   if (decision !== 'end') recordUndoable(state, protection, change, takeover !== undefined, context);
+}
+
+function describeCause({ emergency }: ConfigWrite, { authorization, isUrgent }: AuthorizedContext): string {
+  if (authorization === 'end') return 'the expiry of a temporary change';
+  if (isUrgent && authorization === 'request') return 'a scheduled change';
+  return isUrgent || emergency ? 'an emergency change' : 'an undo';
 }
 
 /** Records an emergency change as a change request, which stays listed until another user acknowledges it. */
@@ -88,7 +98,7 @@ function advanceUndoVersion(
 
 function recordUndoable(
   state: WritableState,
-  { undoHours }: ProtectionEntity,
+  { undoHours }: WriteRules,
   { projectId, key, version, before }: ConfigWrite,
   isTakeover: boolean,
   { index, at, atMs }: ApplyContext,

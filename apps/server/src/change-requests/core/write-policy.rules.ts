@@ -3,16 +3,20 @@ import type { Caller } from '../../common/caller';
 import { Rejected, reject } from '../../common/problems/rejected';
 import type { StateView } from '../../consensus/state/state';
 import type { ProtectionEntity } from '../../projects/protection.entity';
-import { protectionOf } from '../../projects/protection.rules';
+import { defaultProtection, protectionOf } from '../../projects/protection.rules';
 import { requireProjectRole } from '../../roles/roles.permissions';
+import { rolloutOfConfig, rolloutRunningError } from '../../rollouts/core/rollout.rules';
+import { allowsStages, safeguardsOf, stagesRequiredError } from '../../rollouts/core/safeguards.rules';
+import { findSuspiciousChange } from '../../rollouts/core/size-guard.rules';
 import type { PolicyFields } from './change-intent.rules';
 import { undoableChanges } from './change-request.table';
 
 /**
  * Why a change to a protected project is allowed: an approved change request (`request`), an emergency (`emergency`),
- * the expiry of a temporary change (`end`), or the rotation of a referenced secret (`secret`).
+ * the expiry of a temporary change (`end`), the rotation of a referenced secret (`secret`), or a rollout that was
+ * authorized when it started (`rollout`).
  */
-export type ChangeAuthorization = 'request' | 'emergency' | 'end' | 'secret';
+export type ChangeAuthorization = 'request' | 'emergency' | 'end' | 'secret' | 'rollout';
 
 /** A config's schema and content, or undefined if the config does not exist. */
 type ConfigValue = { readonly schemaId: string; readonly content: string } | undefined;
@@ -35,7 +39,17 @@ export interface ConfigWrite extends ProposedWrite {
   readonly baseVersions: { readonly before: number | null; readonly after: number | null };
 }
 
-export interface WriteCircumstances extends Caller {
+/** Properties of the changeset that a write belongs to. */
+export interface ChangesetCircumstances {
+  /** Whether the items are a plan of the undo planner. */
+  readonly isUndo?: boolean;
+  /** Whether the changeset is an emergency or a scheduled change that is due, which cannot wait for a rollout. */
+  readonly isUrgent?: boolean;
+  /** The stages in which its change request is rolled out, as JSON text. */
+  readonly stages?: string | null | undefined;
+}
+
+export interface WriteCircumstances extends Caller, ChangesetCircumstances {
   readonly atMs: number;
   /** Set if the changeset as a whole is already authorized. */
   readonly authorization?: ChangeAuthorization;
@@ -44,23 +58,59 @@ export interface WriteCircumstances extends Caller {
   readonly takeover?: { readonly keepsTemporaryValue: boolean };
 }
 
-/** The write policy. Returns why a write may happen now, or its rejection. The write gate and all previews call it. */
+/** The problems with which `decideWrite` rejects a write. */
+export const writePolicyProblems = [
+  'approval-required',
+  'stages-required',
+  'rollout-running',
+  'suspicious-change',
+] as const;
+
+/** The settings for undo and emergencies. `approvals` is 0 if only the safeguards restrict writes. */
+export type WriteRules = Pick<ProtectionEntity, 'projectId' | 'approvals' | 'undoHours' | 'emergency' | 'modIndex'>;
+
+/** Returns undefined if every editor may write immediately. Required stages imply the defaults of protection. */
+export function writeRulesOf(state: StateView, projectId: string): WriteRules | undefined {
+  const protection = protectionOf(state, projectId);
+  if (protection) return protection;
+  const safeguards = safeguardsOf(state, projectId);
+  return safeguards?.stages
+    ? { projectId, approvals: 0, ...defaultProtection, modIndex: safeguards.modIndex }
+    : undefined;
+}
+
+/**
+ * The write policy. Returns why a write may happen now, or its rejection. The write gate and all previews call it. A
+ * write that it allows halts the config's rollout, unless it is a secret rotation.
+ */
 export function decideWrite(
   state: StateView,
   write: ProposedWrite,
   circumstances: WriteCircumstances,
 ): ChangeAuthorization | 'unprotected' | 'undo' | Rejected {
-  const { authorization, isEmergency, takeover } = circumstances;
-  const protection = protectionOf(state, write.projectId);
-  if (!protection) return 'unprotected';
-  if (authorization) return authorization;
-  if (!takeover?.keepsTemporaryValue && isUndoInWindow(state, protection, write, circumstances.atMs)) return 'undo';
-  if (!isEmergency) return approvalRequiredError(protection);
-  return findEmergencyRejection(state, protection, circumstances) ?? 'emergency';
+  const { projectId, key, before, after, confirm } = write;
+  const { authorization, isEmergency, isUrgent, takeover } = circumstances;
+  if (authorization === 'end' || authorization === 'secret' || authorization === 'rollout') return authorization;
+  const [rules, safeguards] = [writeRulesOf(state, projectId), safeguardsOf(state, projectId)];
+  const isFreeUndo = rules && !takeover?.keepsTemporaryValue && isUndoInWindow(state, rules, write, circumstances.atMs);
+  const isUndo = isFreeUndo || circumstances.isUndo;
+  const isUpdate = before !== undefined && after !== undefined && before.content !== after.content;
+  if (safeguards?.sizeGuard && isUpdate && !isUndo && !confirm) {
+    const rejection = findSuspiciousChange(key, before.content, after.content);
+    if (rejection) return rejection;
+  }
+  const rollout = rolloutOfConfig(state, projectId, key);
+  if (rollout && !isUndo && !isEmergency && !isUrgent) return rolloutRunningError(rollout, key);
+  if (!rules) return 'unprotected';
+  if (authorization === 'emergency') return authorization;
+  if (isFreeUndo) return authorization ?? 'undo';
+  if (isEmergency) return findEmergencyRejection(state, rules, circumstances) ?? 'emergency';
+  if (safeguards && isUpdate && !allowsStages(safeguards, circumstances.stages)) return stagesRequiredError(safeguards);
+  return authorization ?? (rules.approvals > 0 ? approvalRequiredError(rules) : 'unprotected');
 }
 
 /** Builds a rejection that explains how to open a change request. */
-function approvalRequiredError({ approvals, emergency }: ProtectionEntity): Rejected {
+function approvalRequiredError({ approvals, emergency }: WriteRules): Rejected {
   const reviewers = approvals === 1 ? 'one other person' : `${approvals} other people`;
   const emergencyHint = emergency === 'nobody' ? '' : ' In an emergency, say why in "emergency".';
   const detail = `Here ${reviewers} must approve a change: ask with POST /v1/requests.${emergencyHint}`;
@@ -70,7 +120,7 @@ function approvalRequiredError({ approvals, emergency }: ProtectionEntity): Reje
 /** Returns undefined if the caller may make emergency changes in the project. */
 export function findEmergencyRejection(
   state: StateView,
-  { projectId, emergency }: ProtectionEntity,
+  { projectId, emergency }: WriteRules,
   caller: Caller,
 ): Rejected | undefined {
   try {
@@ -96,7 +146,7 @@ export const hashValue = (value: ConfigValue): string =>
  */
 function isUndoInWindow(
   state: StateView,
-  { undoHours, modIndex }: ProtectionEntity,
+  { undoHours, modIndex }: WriteRules,
   { projectId, key, version, before, after, isExactUndo }: ProposedWrite,
   atMs: number,
 ): boolean {

@@ -147,14 +147,14 @@ export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
   },
 });
 
-const applyUnlessNoOp: typeof applyItem = (state, item, intent, context) => {
+export const applyUnlessNoOp: typeof applyItem = (state, item, intent, context) => {
   if (!isNoOpItem(state, item)) return applyItem(state, item, intent, context);
   const { projectId, key, operation } = item;
   const version = lastVersionOf(state, item);
   return { projectId, key, operation, version, previousVersion: version };
 };
 
-function applyAll(
+export function applyAll(
   state: WritableState,
   changeset: ApplyChangeset,
   context: AuthorizedContext,
@@ -164,7 +164,7 @@ function applyAll(
   const { index, at, actorId } = context;
   const intent = itemFieldsOf(changeset);
   for (const projectId of reads) checkProjectRole(state, context, { projectId }, 'viewer');
-  if (context.authorization !== 'end')
+  if (context.authorization !== 'end' && context.authorization !== 'rollout')
     tryEach(items, (item) =>
       checkProjectRole(state, context, { ...item }, commandByOperation[item.operation].requires.argument),
     );
@@ -215,6 +215,6 @@ const collectEvents = (state: WritableState, events: ConfigEvent[]): WritableSta
   deleteChildBatch: (table, ...key) => state.deleteChildBatch(table, ...key),
   deleteDependents: (table, ...key) => state.deleteDependents(table, ...key),
   append: (history, row) => state.append(history, row),
-  emit: (event) => void events.push(event as ConfigEvent),
+  emit: (event) => (event.type.startsWith('config.') ? void events.push(event as ConfigEvent) : state.emit(event)),
   raiseClusterVersion: (version) => state.raiseClusterVersion(version),
 });

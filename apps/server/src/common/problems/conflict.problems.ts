@@ -126,6 +126,38 @@ export const conflictProblems = {
     explanation:
       'The detail says what is blocking it. Its author can edit it; see GET /v1/requests/{id} for its full status.',
   },
+  'rollout-running': {
+    status: 409,
+    title: 'Config is in a rollout',
+    explanation:
+      'Wait until the rollout finishes, or halt it. An emergency change or an undo halts it and is applied immediately.',
+  },
+  'rollout-not-ready': {
+    status: 409,
+    title: 'Rollout cannot take this step',
+    explanation: 'The detail says why. See GET /v1/rollouts/{requestId} for its current state.',
+  },
+  'no-participants': {
+    status: 409,
+    title: 'No instance can take part in the rollout',
+    explanation:
+      'Only streaming instances of a current Node.js client, or of `cg agent` with a command or `--health`, use ' +
+      'candidates. Start one, or send `"unstaged": true` to publish the change immediately.',
+  },
+  'stages-required': {
+    status: 409,
+    title: 'Rollout required',
+    explanation:
+      "The project's safeguards require stages for updates. Open a change request with `stages`, and start it with " +
+      'POST /v1/rollouts.',
+  },
+  'suspicious-change': {
+    status: 409,
+    title: 'Suspicious change',
+    explanation:
+      'A list or object of ten or more entries would lose over half of them, or double. If that is intended, repeat ' +
+      'the request with `confirm`.',
+  },
   'request-closed': {
     status: 409,
     title: 'Change request is closed',

@@ -110,6 +110,11 @@ export const requestProblems = {
     title: 'User not found',
     explanation: 'No user has this ID, or you are not allowed to see the user.',
   },
+  'rollout-not-found': {
+    status: 404,
+    title: 'Rollout not found',
+    explanation: 'No rollout of this change request has started, or you have no role in its project.',
+  },
   'request-not-found': {
     status: 404,
     title: 'Change request not found',

@@ -1,11 +1,12 @@
-import { databaseUrlFormat, parseDatabaseUrl } from './database-url';
 import { clusterSettings, nodeIdPattern, validateClusterSettings } from './cluster-settings';
 import { consensusSettings, replicaName, validateSharedDatabase } from './consensus-settings';
+import { databaseUrlFormat, parseDatabaseUrl } from './database-url';
 import { loginSettings } from './login-settings';
-import type { Setting, ValuesOf } from './setting';
-import { readSetting, InvalidSettingError, duration, optional, required, size, text, integer } from './setting';
-import { ssoSettings, validateSsoSettings } from './sso-settings';
+import { prometheusSettings } from './prometheus-settings';
 import { redisSettings, validateRedisSettings } from './redis-settings';
+import { readSetting, InvalidSettingError, duration, optional, required, size, text, integer } from './setting';
+import type { Setting, ValuesOf } from './setting';
+import { ssoSettings, validateSsoSettings } from './sso-settings';
 import { telemetrySettings } from './telemetry-settings';
 import { validateHttpsSettings, tlsSettings } from './tls-settings';
 import { webhookSettings } from './webhook-settings';
@@ -204,6 +205,7 @@ export const settingDefinitions = {
     description: 'The minimum log level.',
   }),
   ...webhookSettings,
+  ...prometheusSettings,
   ...redisSettings,
   ...telemetrySettings,
   ...tlsSettings,

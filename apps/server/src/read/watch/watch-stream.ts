@@ -1,8 +1,8 @@
-import { Rejected } from '../../common/problems/rejected';
 import type { ServerResponse } from 'node:http';
+import { Rejected } from '../../common/problems/rejected';
 import type { ChangeRing, BufferedChanges } from './change-ring';
-import type { EventFrames, WatchedKeys } from './event-frames';
 import { openingFrame, heartbeatFrame, resyncFrames } from './event-frames';
+import type { EventFrames, WatchedKeys } from './event-frames';
 import type { WatchCredential, Watcher } from './watchers';
 
 /** Dependencies shared by all streams on a node. */
@@ -44,6 +44,8 @@ export class WatchStream implements Watcher {
   #sentIndex: number;
   /** The index up to which the client has acknowledged all events. */
   #acknowledgedIndex: number;
+  #candidatesFrame: (() => Buffer) | undefined;
+  #sentCandidates: Buffer | undefined;
 
   /**
    * The stream sends the changes after `position`, or starts with a resync (all watched configs) if `position` is -1.
@@ -54,7 +56,7 @@ export class WatchStream implements Watcher {
     private readonly source: StreamSource,
     private readonly response: ServerResponse,
     readonly credential: WatchCredential,
-    private readonly keys: WatchedKeys,
+    readonly keys: WatchedKeys,
     private position: number,
     acknowledgedIndex = -1,
   ) {
@@ -72,6 +74,11 @@ export class WatchStream implements Watcher {
 
   acknowledge(index: number): void {
     this.#acknowledgedIndex = Math.max(this.#acknowledgedIndex, index);
+  }
+
+  /** Sends this frame whenever the stream has caught up with the changes and the function returns a new one. */
+  followCandidates(currentFrame: () => Buffer): void {
+    this.#candidatesFrame = currentFrame;
   }
 
   begin(): void {
@@ -124,8 +131,10 @@ export class WatchStream implements Watcher {
       this.#sentIndex = event.index;
       return frame;
     }
-    this.position = Math.max(this.position, this.source.appliedIndex());
-    return undefined;
+    if (this.position > this.source.appliedIndex()) return undefined;
+    this.position = this.source.appliedIndex();
+    const candidates = this.#candidatesFrame?.();
+    return candidates === this.#sentCandidates ? undefined : (this.#sentCandidates = candidates);
   }
 
   /**
@@ -152,6 +161,7 @@ export class WatchStream implements Watcher {
   #beginResync(): Buffer | string | undefined {
     this.position = this.source.appliedIndex();
     [this.#sentIndex, this.#acknowledgedIndex] = [this.position, -1];
+    this.#sentCandidates = undefined;
     this.#resync = resyncFrames(this.position, this.source.projectChunks(this.credential.projectId, this.keys));
     return this.#nextFrame();
   }

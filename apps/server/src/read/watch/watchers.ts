@@ -76,7 +76,7 @@ export class Watchers implements OnModuleDestroy {
     private readonly readiness: Readiness,
     events: DomainEvents,
   ) {
-    const wake = (projectId: string): void => this.#wake(this.#byProject.get(projectId));
+    const wake = (projectId: string): void => this.wakeProject(projectId);
     onConfigChanges(events, wake);
     events.on(apiKeyRegenerated, ({ payload }) => wake(payload.project.id));
     events.on(apiKeysExpired, ({ payload }) => wake(payload.projectId));
@@ -87,6 +87,10 @@ export class Watchers implements OnModuleDestroy {
   /** The number of streams that were closed because their clients stopped reading. */
   get slowClientCloses(): number {
     return this.#slowClientCloses;
+  }
+
+  wakeProject(projectId: string): void {
+    this.#wake(this.#byProject.get(projectId));
   }
 
   countSlowClientClose(): void {

@@ -1,7 +1,7 @@
 import { expiriesUsingSecret } from '../../change-requests/core/temporary-values.rules';
 import { listNames, maxListedNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
-import { findReferencingConfigs } from '../../configs/secret-usage';
+import { findReferencingCandidates, findReferencingConfigs } from '../../configs/secret-usage';
 import { defineCommand } from '../../consensus/command';
 import { stampChange } from '../../consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';
@@ -27,6 +27,8 @@ export const deleteSecret = defineCommand<DeleteSecret, { readonly version: numb
     const keys = findReferencingConfigs(state, projectId, name).map(({ key }) => key);
     if (keys.length > 0)
       reject('secret-in-use', `Configs refer to it: ${listNames(keys.slice(0, maxListedNames), keys.length)}.`);
+    const [candidate] = findReferencingCandidates(state, projectId, name);
+    if (candidate) reject('secret-in-use', `${candidate.key} references it in the rollout ${candidate.requestId}.`);
     const [expiry] = expiriesUsingSecret(state, projectId, name);
     if (expiry)
       reject(

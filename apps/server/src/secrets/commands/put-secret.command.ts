@@ -1,12 +1,4 @@
 import { reject } from '../../common/problems/rejected';
-import { defineCommand } from '../../consensus/command';
-import type { ApplyContext } from '../../consensus/command';
-import type { WritableState } from '../../consensus/state/transaction';
-import { stampChange, stampCreation } from '../../consensus/stamp';
-import { projectRole } from '../../roles/roles.permissions';
-import { secretPut } from '../core/secret.events';
-import { secretVersionsOf } from '../core/secret.rules';
-import { secrets } from '../core/secrets.table';
 import type { ConfigEntity } from '../../configs/config.entity';
 import { configsChanged, configUpdated } from '../../configs/config.events';
 import { appendRevision } from '../../configs/config.rules';
@@ -14,8 +6,19 @@ import { configs } from '../../configs/configs.table';
 import {
   requireConfigsUnchangedSince,
   enforceRotationLimits,
+  findReferencingCandidates,
   findReferencingConfigs,
 } from '../../configs/secret-usage';
+import { defineCommand } from '../../consensus/command';
+import type { ApplyContext } from '../../consensus/command';
+import { stampChange, stampCreation } from '../../consensus/stamp';
+import type { WritableState } from '../../consensus/state/transaction';
+import { projectRole } from '../../roles/roles.permissions';
+import { rolloutChanged } from '../../rollouts/core/rollout.rules';
+import { candidates } from '../../rollouts/core/rollouts.table';
+import { secretPut } from '../core/secret.events';
+import { secretVersionsOf } from '../core/secret.rules';
+import { secrets } from '../core/secrets.table';
 
 export interface SecretName {
   readonly projectId: string;
@@ -55,7 +58,8 @@ export const putSecret = defineCommand<PutSecret, { readonly name: string; reado
       reject('too-many-secrets', `A project has at most ${maxSecretNames} names of secrets, deleted ones included.`);
     const referencingConfigs = findReferencingConfigs(state, projectId, name);
     enforceRotationLimits(name, referencingConfigs);
-    requireConfigsUnchangedSince(state, referencingConfigs, checkedIndex);
+    const referencingCandidates = findReferencingCandidates(state, projectId, name);
+    requireConfigsUnchangedSince(state, [...referencingConfigs, ...referencingCandidates], checkedIndex);
     const stamp = current && current.sealed !== null ? { ...current, ...stampChange(context) } : stampCreation(context);
     const secret = state.of(secrets).put({ ...stamp, projectId, name, version, sealed });
     // Emit this before the config events, whose listeners need the new value.
@@ -64,6 +68,11 @@ export const putSecret = defineCommand<PutSecret, { readonly name: string; reado
       configUpdated({ config: bumpConfigVersion(state, config, name, version, context) }),
     );
     if (changes.length > 0) state.emit(configsChanged({ projectId, changes }));
+    for (const candidate of referencingCandidates) {
+      const secretVersions = JSON.stringify({ ...secretVersionsOf(candidate), [name]: version });
+      state.of(candidates).put({ ...candidate, secrets: secretVersions, modIndex: context.index });
+    }
+    if (referencingCandidates.length > 0) state.emit(rolloutChanged({ projectId }));
     return { name, version };
   },
   audit: ({ projectId, name }, result) => ({

@@ -3,10 +3,10 @@ import type { NextFunction, Request, RequestHandler, Response } from 'express';
 import { largeBodyParser, largeBodyBytes } from '../../json/large-body-parser';
 import { readBody } from '../../json/read-body';
 import { Rejected } from '../../problems/rejected';
-import { startRequestHash, fingerprintRequest } from './context.middleware';
 import { sendProblem } from '../problem-details.filter';
 import type { ContextRequest } from '../request-context';
 import { sendContinue } from '../unreadable-requests';
+import { startRequestHash, fingerprintRequest } from './context.middleware';
 
 export interface BodyLimits {
   readonly maxRequestBytes: number;
@@ -32,6 +32,7 @@ const publicPaths: ReadonlySet<string> = new Set([
   '/v1/auth/logout',
   '/v1/auth/exchange',
   '/v1/watch/applied',
+  '/v1/watch/health',
   '/console/session',
   '/console/session/link',
 ]);

@@ -1,0 +1,11 @@
+import type { Feature } from '../consensus/command.registry';
+import { finishRollout, haltOnEvidence, updateRollout } from './commands/conduct-rollout.command';
+import { controlRollout } from './commands/control-rollout.command';
+import { setSafeguards } from './commands/set-safeguards.command';
+import { startRollout } from './commands/start-rollout.command';
+
+export const rolloutsFeature: Feature = {
+  commands: [startRollout, controlRollout, updateRollout, haltOnEvidence, finishRollout, setSafeguards],
+  tags: { Rollouts: 'Staged rollouts that halt themselves, and the safeguards of a project.' },
+  module: async () => (await import('./rollouts.module.js')).RolloutsModule,
+};

@@ -1,0 +1,292 @@
+// Decides from the evidence whether a stage has passed, must wait, or halts the rollout. Time alone passes nothing.
+import { listNames } from '../common/problems/list-names';
+import { requiredResults } from './check-results.rules';
+import type { CheckResult } from './check-results.rules';
+import type { Rollout } from './core/rollout.entity';
+import { checksOf } from './core/stages.rules';
+import { appsOf, isLastStage, maxApps, maxPicked, maxPickedPerApp, rankOf, reports, stageOf } from './cuts.rules';
+import type { AppProgress, InstanceName, PickedInstance } from './cuts.rules';
+
+export const healthStatuses = ['healthy', 'starting', 'rejected', 'dropped'] as const;
+export type HealthStatus = (typeof healthStatuses)[number];
+
+/** A holder's latest report. Times are in milliseconds since the epoch. */
+export interface HealthReport {
+  readonly status: HealthStatus;
+  readonly isUsed: boolean;
+  readonly reason: string | null;
+  readonly at: number;
+  readonly processStartedAt: number;
+  readonly healthySince: number;
+}
+
+/** One process of a holder. Processes that share a name are one instance. */
+export interface HolderProcess extends InstanceName {
+  readonly client: string;
+  readonly isConnected: boolean;
+  readonly firstSeenAt: number;
+  readonly lastSeenAt: number;
+  /** Whether it shut down cleanly. */
+  readonly hasLeft: boolean;
+  readonly report: HealthReport | null;
+}
+
+export interface Evidence {
+  readonly now: number;
+  readonly processes: readonly HolderProcess[];
+  /** The apps with a connected instance that could take part. */
+  readonly connectedApps: ReadonlySet<string>;
+  /** Why reports may be missing, or null if every node has answered and has been up long enough. */
+  readonly gap: string | null;
+  /** The results of each check in this stage, oldest first. */
+  readonly checkResults: ReadonlyMap<string, readonly CheckResult[]>;
+}
+
+export type Outcome =
+  | { readonly kind: 'halt'; readonly reason: string }
+  | { readonly kind: 'wait'; readonly waitingFor: string }
+  /** The named apps need new holders. */
+  | { readonly kind: 'raise'; readonly apps: readonly string[]; readonly waitingFor: string }
+  | { readonly kind: 'pass' };
+
+export type HolderState = 'candidate' | 'healthy' | 'silent' | 'rejected';
+
+export interface JudgedHolder extends InstanceName {
+  readonly picked: PickedInstance;
+  readonly state: HolderState;
+  /** The oldest report of its live processes, if all of them are healthy. */
+  readonly health: HealthReport | undefined;
+  readonly isUsed: boolean;
+  readonly rejection: string | undefined;
+}
+
+export interface Verdict {
+  readonly outcome: Outcome;
+  /** The apps with their picked instances and losses brought up to date. */
+  readonly apps: readonly AppProgress[];
+  readonly holders: readonly JudgedHolder[];
+}
+
+export const silentAfterMs = 30_000;
+const maxRestarts = 2;
+const maxWaitMs = 3_600_000;
+/** An instance that shuts down often returns under the same name, so it stays picked for a moment. */
+const leaveGraceMs = 5_000;
+
+export const nameOf = ({ app, instance }: InstanceName): string => `${app}/${instance}`;
+
+export const describeRejection = (holder: InstanceName, reason: string | null | undefined): string =>
+  `${nameOf(holder)} rejected the change${reason ? `: ${reason}` : '.'}`;
+
+export function judge(rollout: Rollout, evidence: Evidence): Verdict {
+  const judged = withNewHolders(rollout, evidence).map((progress) => ({
+    progress,
+    holders: judgeApp(progress, stageOf(rollout).seconds * 1_000, evidence),
+  }));
+  const apps = judged.map(({ progress, holders }) => ({ ...progress, picked: holders.map(({ picked }) => picked) }));
+  const holders = judged.flatMap((app) => app.holders);
+  const reason = findHaltReason(rollout, judged, evidence);
+  return { apps, holders, outcome: reason ? { kind: 'halt', reason } : findProgress(rollout, judged, evidence) };
+}
+
+interface JudgedApp {
+  readonly progress: AppProgress;
+  readonly holders: readonly JudgedHolder[];
+}
+
+/** Adds the holders that connected after the stage started. */
+function withNewHolders(rollout: Rollout, { processes, now }: Evidence): readonly AppProgress[] {
+  const isLast = isLastStage(rollout);
+  const apps = new Map(
+    appsOf(rollout).map((progress) => [progress.app, { ...progress, picked: [...progress.picked] }]),
+  );
+  const known = new Set(
+    [...apps.values()].flatMap(({ app, picked }) => picked.map(({ instance }) => keyOf({ app, instance }))),
+  );
+  for (const process of processes) {
+    const { app, instance, hasLeft, isConnected, lastSeenAt } = process;
+    // A process that crashed on startup is gone already. An older one may be a loss that no longer counts.
+    const isRecent = !hasLeft && (isConnected || now - lastSeenAt < leaveGraceMs);
+    if (!isRecent || known.has(keyOf(process)) || known.size >= maxPicked) continue;
+    if (!reports(apps.get(app), rankOf(rollout.requestId, process), isLast)) continue;
+    if (!apps.has(app) && apps.size < maxApps) apps.set(app, { app, cut: -1, reportCut: null, picked: [] });
+    const picked = apps.get(app)?.picked;
+    if (!picked || picked.length >= maxPickedPerApp) continue;
+    picked.push({ instance, pickedAt: now });
+    known.add(keyOf(process));
+  }
+  return [...apps.values()];
+}
+
+export const keyOf = ({ app, instance }: InstanceName): string => JSON.stringify([app, instance]);
+
+function judgeApp({ app, picked }: AppProgress, stageMs: number, evidence: Evidence): readonly JudgedHolder[] {
+  const byInstance = new Map<string, HolderProcess[]>();
+  for (const process of evidence.processes)
+    if (process.app === app) byInstance.set(process.instance, [...(byInstance.get(process.instance) ?? []), process]);
+  const holders = picked.flatMap(
+    (entry) => judgeHolder(app, entry, byInstance.get(entry.instance) ?? [], evidence) ?? [],
+  );
+  // Redeployed instances often leave without a goodbye, so a new holder can make up for a loss.
+  const isMadeUpFor = ({ pickedAt, lostAt }: PickedInstance): boolean =>
+    lostAt !== undefined &&
+    holders.some(
+      ({ health }) =>
+        health && health.processStartedAt > pickedAt && health.at - Math.max(health.healthySince, lostAt) >= stageMs,
+    );
+  return holders.flatMap((holder) => {
+    if (!isMadeUpFor(holder.picked) || holder.state === 'rejected') return holder;
+    const { lostAt: _lostAt, ...recovered } = holder.picked;
+    const isPresent =
+      holder.state !== 'silent' || byInstance.get(holder.instance)?.some(({ isConnected }) => isConnected);
+    if (!isPresent) return [];
+    return holder.state === 'silent' ? holder : { ...holder, picked: recovered };
+  });
+}
+
+/** Returns undefined if the instance has shut down cleanly. */
+function judgeHolder(
+  app: string,
+  entry: PickedInstance,
+  processes: readonly HolderProcess[],
+  { now, gap }: Evidence,
+): JudgedHolder | undefined {
+  const rejected = processes.find(({ report }) => report?.status === 'rejected');
+  const crashes = gap === null ? findCrashes(processes) : [];
+  const live = processes.filter(
+    (process) => !process.hasLeft && (process.isConnected || !hasSuccessor(process, processes)),
+  );
+  const lastLeftAt = Math.max(...processes.flatMap(({ hasLeft, lastSeenAt }) => (hasLeft ? lastSeenAt : [])));
+  const isGone =
+    lastLeftAt > -Infinity && live.every(({ isConnected, lastSeenAt }) => !isConnected && lastSeenAt < lastLeftAt);
+  if (isGone && !rejected && now - lastLeftAt >= leaveGraceMs) return undefined;
+
+  // One hung process makes the instance silent, even if its other processes report.
+  const heardAt = ({ report, firstSeenAt }: HolderProcess): number =>
+    report?.status === 'dropped' ? -Infinity : (report?.at ?? firstSeenAt);
+  const connected = live.filter(({ isConnected }) => isConnected);
+  const current = connected.length > 0 ? connected : live;
+  const lastHeardAt = Math.max(
+    entry.pickedAt,
+    isGone ? lastLeftAt : current.length > 0 ? Math.min(...current.map(heardAt)) : 0,
+  );
+  const isSilent = now - lastHeardAt >= silentAfterMs;
+  const healthyReports = current.flatMap(({ report }) => (report?.status === 'healthy' ? report : []));
+  const isHealthy = !isSilent && !rejected && connected.length > 0 && healthyReports.length === current.length;
+  const health = isHealthy ? healthyReports.toSorted((a, b) => a.at - b.at)[0] : undefined;
+
+  const restarts = Math.max(entry.restarts ?? 0, crashes.length);
+  let { lostAt } = entry;
+  if (restarts > (entry.restarts ?? 0)) lostAt = crashes.at(-1);
+  else if (isSilent && gap === null) lostAt ??= lastHeardAt;
+  // The same process is back, so it was only cut off for a while.
+  else if (health && lostAt !== undefined && health.processStartedAt < lostAt && restarts === 0) lostAt = undefined;
+  const { instance, pickedAt } = entry;
+  return {
+    app,
+    instance,
+    picked: {
+      instance,
+      pickedAt,
+      ...(lostAt !== undefined && { lostAt }),
+      ...(restarts > 0 && { restarts }),
+      ...(rejected && { hasRejected: true }),
+    },
+    state: rejected ? 'rejected' : isSilent ? 'silent' : health ? 'healthy' : 'candidate',
+    health,
+    isUsed: healthyReports.some(({ isUsed }) => isUsed),
+    rejection: rejected && describeRejection({ app, instance }, rejected.report?.reason),
+  };
+}
+
+/** A restart can reach one node shortly before another node notices that the old connection has closed. */
+const overlapMs = 250;
+
+const hasSuccessor = (process: HolderProcess, processes: readonly HolderProcess[]): boolean =>
+  processes.some(
+    ({ firstSeenAt }) => firstSeenAt > process.firstSeenAt && firstSeenAt >= process.lastSeenAt - overlapMs,
+  );
+
+/** Returns when the instance ended without a goodbye before it started again. Processes that ended together count once. */
+function findCrashes(processes: readonly HolderProcess[]): readonly number[] {
+  const crashed = processes.filter(
+    (process) => !process.isConnected && !process.hasLeft && hasSuccessor(process, processes),
+  );
+  const crashes: number[] = [];
+  for (const { firstSeenAt, lastSeenAt } of crashed.sort((a, b) => a.lastSeenAt - b.lastSeenAt))
+    if (firstSeenAt >= (crashes.at(-1) ?? -Infinity) - overlapMs) crashes.push(lastSeenAt);
+  return crashes;
+}
+
+function findHaltReason(
+  rollout: Rollout,
+  apps: readonly JudgedApp[],
+  { gap, checkResults }: Evidence,
+): string | undefined {
+  const holders = apps.flatMap((app) => app.holders);
+  const rejection = holders.find((holder) => holder.rejection)?.rejection;
+  if (rejection) return rejection;
+  const restarting = holders.find(({ picked }) => (picked.restarts ?? 0) >= maxRestarts);
+  if (restarting) return `${nameOf(restarting)} restarted twice without shutting down cleanly.`;
+  for (const { progress, holders: picked } of gap === null ? apps : []) {
+    const silent = picked.filter(({ state }) => state === 'silent').map(({ instance }) => instance);
+    if (silent.length > 0 && silent.length * 2 >= picked.length)
+      return `${silent.length} of ${picked.length} picked instances of ${progress.app} crashed, hang or are cut off: ${listNames(silent)}.`;
+  }
+  for (const { name } of checksOf(rollout)) {
+    const bad = checkResults.get(name)?.filter(({ outcome }) => outcome === 'bad') ?? [];
+    if (bad.length >= requiredResults)
+      return `The check ${JSON.stringify(name)} failed ${requiredResults} times: ${bad.at(-1)?.detail}`;
+  }
+  return undefined;
+}
+
+function findProgress(rollout: Rollout, apps: readonly JudgedApp[], evidence: Evidence): Outcome {
+  const { now, gap, connectedApps } = evidence;
+  if (rollout.state === 'paused') return { kind: 'wait', waitingFor: 'The rollout is paused.' };
+  const deserted = apps
+    .filter(({ progress, holders }) => progress.cut !== null && holders.length === 0 && connectedApps.has(progress.app))
+    .map(({ progress }) => progress);
+  const raisable = deserted.filter(({ raisedInStage }) => raisedInStage !== rollout.stage).map(({ app }) => app);
+  const noHolder = deserted[0] && `No instance of ${deserted[0].app} uses the change.`;
+  if (noHolder && raisable.length > 0 && gap === null) return { kind: 'raise', apps: raisable, waitingFor: noHolder };
+  const endsAt = stageEndOf(rollout);
+  if (now < endsAt)
+    return { kind: 'wait', waitingFor: gap ?? noHolder ?? 'The stage has not run for its full time yet.' };
+  const waitingFor = gap ?? noHolder ?? findMissingEvidence(rollout, apps, evidence);
+  if (waitingFor === undefined) return { kind: 'pass' };
+  return now - Math.max(endsAt, Date.parse(rollout.stateChangedAt)) >= maxWaitMs
+    ? { kind: 'halt', reason: `Waited for an hour. ${waitingFor}` }
+    : { kind: 'wait', waitingFor };
+}
+
+export const stageEndOf = (rollout: Rollout): number =>
+  Date.parse(rollout.stageStartedAt) + stageOf(rollout).seconds * 1_000;
+
+function findMissingEvidence(
+  rollout: Rollout,
+  apps: readonly JudgedApp[],
+  { checkResults }: Evidence,
+): string | undefined {
+  const [endsAt, stageMs] = [stageEndOf(rollout), stageOf(rollout).seconds * 1_000];
+  const tried = apps.filter(({ holders }) => holders.length > 0);
+  if (tried.length === 0) return 'No connected instance can try the change.';
+  for (const { progress, holders } of tried) {
+    const missing = holders.filter(
+      ({ health, picked }) => !health || health.at < endsAt || picked.lostAt !== undefined,
+    );
+    if (missing.length * 10 > holders.length)
+      return `${missing.length} of ${holders.length} picked instances of ${progress.app} have not proved healthy yet: ${listNames(missing.map(({ instance }) => instance))}.`;
+    if (!holders.some(({ health }) => health && health.at - health.healthySince >= stageMs))
+      return `No instance of ${progress.app} has been healthy for a whole stage yet.`;
+  }
+  if (!tried.some(({ holders }) => holders.some(({ isUsed }) => isUsed)))
+    return 'No instance has read the changed configs yet.';
+  for (const { name } of checksOf(rollout)) {
+    const latest = checkResults.get(name)?.slice(-requiredResults) ?? [];
+    const notGood = latest.findLast(({ outcome }) => outcome !== 'good');
+    if (notGood || latest.length < requiredResults)
+      return `The check ${JSON.stringify(name)} needs ${requiredResults} good results in a row.${notGood ? ` ${notGood.detail}` : ''}`;
+  }
+  return undefined;
+}
