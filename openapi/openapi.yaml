@@ -28429,6 +28429,30 @@ components:
           maxLength: 500
           example: Checkout is down.
           description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+    PrometheusCheckDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: error rate
+        query:
+          type: string
+          maxLength: 2000
+          example: sum(rate(http_errors_total{pod=~"$holders"}[1m]))
+          description: A PromQL query. `$holders` becomes a regular expression of the instances that use the candidates.
+        max:
+          type: number
+          example: 0.05
+          description: The highest good value. Specify `max`, `min` or both.
+        min:
+          type: number
+          description: The lowest good value.
+      required:
+        - name
+        - query
     SafeguardsDto:
       type: object
       properties:
@@ -28442,7 +28466,7 @@ components:
           description: The checks that every rollout of the project runs, in addition to its own.
           type: array
           items:
-            $ref: "#/components/schemas/CheckDto"
+            $ref: "#/components/schemas/PrometheusCheckDto"
         sizeGuard:
           type: boolean
           example: false
@@ -28473,7 +28497,7 @@ components:
           description: The checks that every rollout of the project runs, in addition to its own.
           type: array
           items:
-            $ref: "#/components/schemas/CheckDto"
+            $ref: "#/components/schemas/PrometheusCheckDto"
         sizeGuard:
           type: boolean
           default: false
@@ -28672,7 +28696,7 @@ components:
           description: Present together with `stages`.
           type: array
           items:
-            $ref: "#/components/schemas/CheckDto"
+            $ref: "#/components/schemas/PrometheusCheckDto"
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -28994,7 +29018,7 @@ components:
           description: Prometheus queries that must stay within their bounds during the rollout. Requires `stages`.
           type: array
           items:
-            $ref: "#/components/schemas/CheckDto"
+            $ref: "#/components/schemas/PrometheusCheckDto"
       required:
         - title
     NamedSchemaDto:
@@ -29308,7 +29332,7 @@ components:
           description: Present together with `stages`.
           type: array
           items:
-            $ref: "#/components/schemas/CheckDto"
+            $ref: "#/components/schemas/PrometheusCheckDto"
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -29498,7 +29522,7 @@ components:
           description: Prometheus queries that must stay within their bounds during the rollout. Requires `stages`.
           type: array
           items:
-            $ref: "#/components/schemas/CheckDto"
+            $ref: "#/components/schemas/PrometheusCheckDto"
       required:
         - title
     DecideRequestDto:

@@ -9,7 +9,7 @@ import { ChangeDto } from '../configs/config-revisions.dto';
 import { configContentProperty, keyProperty, versionProperty } from '../configs/configs.dto';
 import { skippedProperty } from '../environments/promotions.dto';
 import type { SkippedConfigDto } from '../environments/promotions.dto';
-import { CheckDto, StageDto } from '../rollouts/core/stages.dto';
+import { PrometheusCheckDto, StageDto } from '../rollouts/core/stages.dto';
 import { AnyJson } from '../schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
 import { requestEventTypes } from './core/request-event.entity';
@@ -130,8 +130,8 @@ export class RequestDto {
   @ApiPropertyOptional({ type: [StageDto], description: 'Present if the change is rolled out in stages.' })
   readonly stages?: readonly StageDto[];
 
-  @ApiPropertyOptional({ type: [CheckDto], description: 'Present together with `stages`.' })
-  readonly checks?: readonly CheckDto[];
+  @ApiPropertyOptional({ type: [PrometheusCheckDto], description: 'Present together with `stages`.' })
+  readonly checks?: readonly PrometheusCheckDto[];
 
   @ApiPropertyOptional({
     type: RequestRolloutDto,

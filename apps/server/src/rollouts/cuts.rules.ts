@@ -16,8 +16,8 @@ export interface PickedInstance {
   readonly pickedAt: number;
   /** When it crashed or was last heard from, as long as that counts against the rollout. */
   readonly lostAt?: number;
-  /** How often it restarted without shutting down cleanly. */
-  readonly restarts?: number;
+  /** For each restart without a goodbye, the client ID of a process that ended. */
+  readonly crashes?: readonly string[];
   readonly hasRejected?: true;
 }
 
@@ -70,15 +70,13 @@ function rankByApp(rolloutId: string, names: readonly InstanceName[]): ReadonlyM
   const instancesByApp = new Map<string, Set<string>>();
   for (const { app, instance } of names) instancesByApp.set(app, (instancesByApp.get(app) ?? new Set()).add(instance));
   return new Map(
-    [...instancesByApp.keys()]
-      .sort()
-      .map((app) => [
-        app,
-        Array.from(instancesByApp.get(app) ?? [], (instance) => ({
-          instance,
-          rank: rankOf(rolloutId, { app, instance }),
-        })).sort((a, b) => a.rank - b.rank),
-      ]),
+    [...instancesByApp.keys()].sort().map((app) => [
+      app,
+      Array.from(instancesByApp.get(app) ?? [], (instance) => ({
+        instance,
+        rank: rankOf(rolloutId, { app, instance }),
+      })).sort((a, b) => a.rank - b.rank),
+    ]),
   );
 }
 

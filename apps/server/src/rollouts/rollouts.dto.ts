@@ -5,7 +5,7 @@ import { ChangeIntentDto } from '../change-requests/core/change-intent.dto';
 import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
 import { checkOutcomes } from './check-results.rules';
-import { CheckDto, StageDto } from './core/stages.dto';
+import { PrometheusCheckDto, StageDto } from './core/stages.dto';
 
 const requestIdExample = { example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' };
 const time = { type: String, format: 'date-time', example: '2026-01-31T12:00:00.000Z' };
@@ -171,7 +171,7 @@ export class CheckResultDto {
   readonly detail: string;
 }
 
-export class RolloutCheckDto extends CheckDto {
+export class RolloutCheckDto extends PrometheusCheckDto {
   @ApiProperty({ ...optionalText, description: 'The latest query as it was sent.' })
   readonly sentQuery: string | null;
 

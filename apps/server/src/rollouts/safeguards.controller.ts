@@ -12,7 +12,7 @@ import { setSafeguards } from './commands/set-safeguards.command';
 import { safeguardsOf } from './core/safeguards.rules';
 import type { Safeguards } from './core/safeguards.rules';
 import {
-  CheckDto,
+  PrometheusCheckDto,
   ChecksProperty,
   serializeChecks,
   serializeStages,
@@ -45,8 +45,8 @@ export class SafeguardsDto {
   @ApiProperty({ type: [StageDto], nullable: true, description: descriptions.stages })
   readonly stages: readonly StageDto[] | null;
 
-  @ApiProperty({ type: [CheckDto], description: descriptions.checks })
-  readonly checks: readonly CheckDto[];
+  @ApiProperty({ type: [PrometheusCheckDto], description: descriptions.checks })
+  readonly checks: readonly PrometheusCheckDto[];
 
   @ApiProperty({ example: false, description: descriptions.sizeGuard })
   readonly sizeGuard: boolean;

@@ -175,12 +175,14 @@ function judgeHolder(
   const isHealthy = !isSilent && !rejected && connected.length > 0 && healthyReports.length === current.length;
   const health = isHealthy ? healthyReports.toSorted((a, b) => a.at - b.at)[0] : undefined;
 
-  const restarts = Math.max(entry.restarts ?? 0, crashes.length);
+  const newCrashes = crashes.filter(({ clients }) => !clients.some((client) => entry.crashes?.includes(client)));
+  const allCrashes = [...(entry.crashes ?? []), ...newCrashes.map(({ clients: [first] }) => first)].slice(-maxRestarts);
   let { lostAt } = entry;
-  if (restarts > (entry.restarts ?? 0)) lostAt = crashes.at(-1);
+  if (newCrashes.length > 0) lostAt = newCrashes.at(-1)?.at;
   else if (isSilent && gap === null) lostAt ??= lastHeardAt;
   // The same process is back, so it was only cut off for a while.
-  else if (health && lostAt !== undefined && health.processStartedAt < lostAt && restarts === 0) lostAt = undefined;
+  else if (health && lostAt !== undefined && health.processStartedAt < lostAt && allCrashes.length === 0)
+    lostAt = undefined;
   const { instance, pickedAt } = entry;
   return {
     app,
@@ -189,7 +191,7 @@ function judgeHolder(
       instance,
       pickedAt,
       ...(lostAt !== undefined && { lostAt }),
-      ...(restarts > 0 && { restarts }),
+      ...(allCrashes.length > 0 && { crashes: allCrashes }),
       ...(rejected && { hasRejected: true }),
     },
     state: rejected ? 'rejected' : isSilent ? 'silent' : health ? 'healthy' : 'candidate',
@@ -207,14 +209,22 @@ const hasSuccessor = (process: HolderProcess, processes: readonly HolderProcess[
     ({ firstSeenAt }) => firstSeenAt > process.firstSeenAt && firstSeenAt >= process.lastSeenAt - overlapMs,
   );
 
-/** Returns when the instance ended without a goodbye before it started again. Processes that ended together count once. */
-function findCrashes(processes: readonly HolderProcess[]): readonly number[] {
+interface Crash {
+  readonly at: number;
+  readonly clients: [string, ...string[]];
+}
+
+/** Returns when the instance ended without a goodbye and started again. Processes that ran side by side count once. */
+function findCrashes(processes: readonly HolderProcess[]): readonly Crash[] {
   const crashed = processes.filter(
     (process) => !process.isConnected && !process.hasLeft && hasSuccessor(process, processes),
   );
-  const crashes: number[] = [];
-  for (const { firstSeenAt, lastSeenAt } of crashed.sort((a, b) => a.lastSeenAt - b.lastSeenAt))
-    if (firstSeenAt >= (crashes.at(-1) ?? -Infinity) - overlapMs) crashes.push(lastSeenAt);
+  const crashes: Crash[] = [];
+  for (const { client, firstSeenAt, lastSeenAt } of crashed.sort((a, b) => a.lastSeenAt - b.lastSeenAt)) {
+    const last = crashes.at(-1);
+    if (last && firstSeenAt < last.at) last.clients.push(client);
+    else crashes.push({ at: lastSeenAt, clients: [client] });
+  }
   return crashes;
 }
 
@@ -226,7 +236,7 @@ function findHaltReason(
   const holders = apps.flatMap((app) => app.holders);
   const rejection = holders.find((holder) => holder.rejection)?.rejection;
   if (rejection) return rejection;
-  const restarting = holders.find(({ picked }) => (picked.restarts ?? 0) >= maxRestarts);
+  const restarting = holders.find(({ picked }) => picked.crashes?.length === maxRestarts);
   if (restarting) return `${nameOf(restarting)} restarted twice without shutting down cleanly.`;
   for (const { progress, holders: picked } of gap === null ? apps : []) {
     const silent = picked.filter(({ state }) => state === 'silent').map(({ instance }) => instance);

@@ -46,7 +46,7 @@ export class StageDto {
   readonly seconds: number;
 }
 
-export class CheckDto {
+export class PrometheusCheckDto {
   @ApiProperty({ ...nameSchema, example: 'error rate' })
   @IsName()
   readonly name: string;
@@ -82,7 +82,7 @@ export const StagesProperty = (description: string) =>
 
 export const ChecksProperty = (description: string) =>
   applyDecorators(
-    ApiPropertyOptional({ type: [CheckDto], maxItems: maxChecks, description }),
+    ApiPropertyOptional({ type: [PrometheusCheckDto], maxItems: maxChecks, description }),
     IsOptional(),
     IsArray(),
     ArrayMaxSize(maxChecks),
@@ -125,7 +125,7 @@ export function serializeChecks(input: readonly unknown[] | null | undefined): s
   const names = new Set<string>();
   const checks = input.map((entry, position): Check => {
     const pointer = `/checks/${position}`;
-    const { name, query, max = null, min = null } = parseEntry(entry, CheckDto, pointer);
+    const { name, query, max = null, min = null } = parseEntry(entry, PrometheusCheckDto, pointer);
     if (max === null && min === null) rejectAt(pointer, 'needs max or min');
     if (max !== null && min !== null && min > max) rejectAt(`${pointer}/min`, 'must not be higher than max');
     if (names.has(name)) rejectAt(`${pointer}/name`, 'is the name of another check');

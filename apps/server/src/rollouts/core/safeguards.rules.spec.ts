@@ -1,0 +1,43 @@
+import { findSuspiciousChange } from './size-guard.rules';
+import { satisfiesStages } from './stages.rules';
+
+describe('the size guard', () => {
+  const list = (length: number) => Array.from({ length }, (_, n) => n);
+  const object = (length: number) => Object.fromEntries(list(length).map((n) => [`k${n}`, n]));
+  const locationOf = (before: unknown, after: unknown) =>
+    findSuspiciousChange('menu', JSON.stringify(before), JSON.stringify(after))?.message.split(' ')[0];
+
+  it.each([
+    [list(10), list(4), 'menu'],
+    [list(10), list(20), 'menu'],
+    [{ a: { 'b/c': object(11) } }, { a: { 'b/c': object(5) } }, 'menu#/a/b~1c'],
+    [{ a: list(10) }, {}, 'menu#/a'],
+    [{ a: list(10) }, { a: 'gone' }, 'menu#/a'],
+    [[{ hosts: list(10) }], [{ hosts: [] }], 'menu#/0/hosts'],
+    [[{ hosts: list(10) }], [], 'menu#/0/hosts'],
+    [list(10), list(5), undefined],
+    [list(10), list(19), undefined],
+    [list(9), [], undefined],
+    [list(9), list(900), undefined],
+    [[list(10)], [[], list(10)], undefined],
+  ])('judges %j becoming %j', (before, after, location) => {
+    expect(locationOf(before, after)).toBe(location);
+  });
+});
+
+describe('the required stages 10%/60 50%/60 100%/60', () => {
+  const parse = (text: string) =>
+    text.split(' ').map((stage) => ({ percent: Number.parseInt(stage, 10), seconds: Number(stage.split('/')[1]) }));
+
+  it.each([
+    ['10%/60 50%/60 100%/60', true],
+    ['1%/5 5%/90 20%/60 80%/1 100%/60', true],
+    ['11%/60 50%/60 100%/60', false],
+    ['10%/59 50%/60 100%/60', false],
+    ['10%/900 100%/60', false],
+    ['10%/60 50%/60 90%/60 100%/1', false],
+    ['100%/900', false],
+  ])('are satisfied by %s: %s', (stages, isEnough) => {
+    expect(satisfiesStages(parse(stages), parse('10%/60 50%/60 100%/60'))).toBe(isEnough);
+  });
+});

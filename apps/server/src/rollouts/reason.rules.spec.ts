@@ -1,0 +1,24 @@
+import { sanitizeReason } from './reason.rules';
+
+describe("an instance's reason", () => {
+  const secret = 'p@ss "word"\nsecond line';
+
+  it.each([
+    ['as it is', `bad ${secret}!`],
+    ['as JSON', `bad ${JSON.stringify(secret).slice(1, -1)}!`],
+    ['in a URL', `bad ${encodeURIComponent(secret)}!`],
+    ['by one line', 'bad second line!'],
+  ])('does not quote a secret %s', (_form, reason) => {
+    expect(sanitizeReason(reason, [secret])).toBe('bad ***!');
+  });
+
+  it('does not end with the beginning of a secret, or show the rest of overlapping secrets', () => {
+    expect(sanitizeReason('cut off at p@ss "w', [secret])).toBe('cut off at ***');
+    expect(sanitizeReason('abcdefgh!', ['abcde', 'defgh'])).toBe('***!');
+  });
+
+  it('is bounded plain text', () => {
+    expect(sanitizeReason('a\0\u001b[2J\u202eb\n', [])).toBe('a [2J b');
+    expect(sanitizeReason('😀'.repeat(1_000), [])).toMatch(/^(😀){249} …$/u);
+  });
+});

@@ -1,0 +1,200 @@
+import { eventually } from '../../support/eventually';
+import { expectProblem } from '../../support/problem';
+import { longStages, quickStages } from '../../support/rollouts';
+import { discount, initial, RolloutSuite } from './suite';
+
+const suite = new RolloutSuite();
+const changed = { ...initial, discount: 20 };
+const containing = (text: string): unknown => expect.stringContaining(text);
+
+describe('a good rollout', () => {
+  it('reaches exact shares of each app, and is then published once as the change of its author', async () => {
+    const { world, shop, menu, rollouts } = suite;
+    const author = await world.aMember(shop, 'editor');
+    await rollouts.connectMany(10);
+    await rollouts.connectMany(3, { app: 'mail' });
+    const only = await rollouts.connect({ app: 'cron', instance: 'only' });
+    const old = await rollouts.connect({ app: 'legacy', instance: 'old', supportsRollouts: false });
+    const id = await menu.open(discount(20), { stages: quickStages }, author);
+    const { body: started } = await rollouts.start(id);
+    expect(started).toMatchObject({ state: 'running', stage: 1, bystanders: [{ app: 'legacy', instance: 'old' }] });
+
+    await rollouts.waitFor(id, { state: 'finished' });
+    await eventually(() => rollouts.holders.length === 0 && old.stream.events.length > 0);
+
+    const frames = only.stream.events.flatMap(({ event, data }) =>
+      event === 'candidates' ? (data as { rollouts: never[] }).rollouts : [],
+    );
+    const holdersAt = (frame: never): string =>
+      rollouts.instances.flatMap((instance) => (instance.holds(frame) ? instance.identity.app[0] : [])).join('');
+    expect(frames.map(holdersAt)).toEqual(['sm', 'sssssmm', 'ssssssssssmmmcl']);
+    expect(only.stream.events.map(({ event }) => event).slice(-2)).toEqual(['change', 'candidates']);
+    expect(old.stream.events).toMatchObject([{ event: 'change', data: { version: 2, content: changed } }]);
+    expect(await menu.read()).toMatchObject({ version: 2, content: changed, updatedBy: author.userId });
+    expect(await menu.request(id)).toMatchObject({ state: 'published', stages: quickStages });
+    expect((await rollouts.get(id)).events.map(({ type }: { type: string }) => type)).toEqual([
+      'started',
+      'advanced',
+      'advanced',
+      'finished',
+    ]);
+    expect((await world.asAdmin('get', '/v1/audit/verify').expect(200)).body).toMatchObject({ valid: true });
+    expect(await menu.undo(await menu.lastIndex())).toMatchObject({ status: 201 });
+    expect(await suite.served()).toEqual(initial);
+  });
+
+  it('waits for health and for use, however much time has passed', async () => {
+    const { rollouts } = suite;
+    const instance = await rollouts.connect({ instance: 'a', status: 'starting' });
+    instance.isUsed = false;
+    const id = await suite.roll(20, { stages: [{ percent: 100, seconds: 1 }] });
+    await rollouts.waitFor(id, { waitingFor: containing('have not proved healthy yet: a.') });
+    instance.status = 'healthy';
+    await rollouts.waitFor(id, { waitingFor: 'No instance has read the changed configs yet.' });
+    expect(await suite.served()).toEqual(initial);
+    await rollouts.control(id, 'pause').expect(200);
+    instance.isUsed = true;
+    expect(await rollouts.get(id)).toMatchObject({ state: 'paused', actions: ['resume', 'halt', 'finish'] });
+    await rollouts.control(id, 'resume').expect(200);
+    await rollouts.waitFor(id, { state: 'finished' });
+    expectProblem(await rollouts.control(id, 'halt'), 409, 'rollout-not-ready');
+  });
+
+  it('picks another holder when the only one shuts down', async () => {
+    const { rollouts } = suite;
+    await rollouts.connectMany(4);
+    const [holder] = await rollouts.holdersOf(await suite.roll());
+    await holder?.leave();
+    await eventually(() => rollouts.holders.filter((other) => other !== holder).length === 1);
+  });
+
+  it('offers a candidate only to the streams that follow its config', async () => {
+    const { rollouts } = suite;
+    const other = await rollouts.connect({ instance: 'other', keys: 'prices' });
+    await rollouts.connect({ instance: 'menu', keys: 'menu,prices' });
+    const id = await suite.roll();
+    expect((await rollouts.get(id)).apps).toMatchObject([{ total: 1, instances: [{ instance: 'menu' }] }]);
+    await eventually(() => rollouts.holders.length === 1);
+    expect(other.offered).toEqual([]);
+  });
+});
+
+describe('a bad rollout', () => {
+  it('halts on a rejection, writes nothing, and can be started again', async () => {
+    const { world, shop, menu, rollouts } = suite;
+    await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-hunter2' }).expect(200);
+    await rollouts.connectMany(3);
+    const id = await suite.roll();
+    const [holder] = await rollouts.holdersOf(id);
+    const first = holder?.held;
+    expect(await holder?.reject('cannot log in\u001b[31m with hunter2-hunter2')).toBe(204);
+
+    const reason = `shop/${holder?.identity.instance} rejected the change: cannot log in [31m with ***`;
+    expect(await rollouts.get(id)).toMatchObject({
+      state: 'halted',
+      reason,
+      apps: [{ instances: [{ state: 'rejected' }] }],
+    });
+    await eventually(() => rollouts.instances.every(({ offered }) => offered.length === 0));
+    expect(await menu.read()).toMatchObject({ version: 1, content: initial });
+    expect(await menu.request(id)).toMatchObject({
+      state: 'approved',
+      rollout: { state: 'halted', reason },
+      actions: expect.arrayContaining(['start']),
+    });
+
+    expect((await rollouts.start(id)).body).toMatchObject({ state: 'running', reason: null, earlierReason: reason });
+    expect(await holder?.reject('a late repetition', first)).toBe(204);
+    const { body } = await world.asAdmin('get', `/v1/rollouts?projectId=${shop.id}`).expect(200);
+    expect(body.items).toMatchObject([{ requestId: id, state: 'running' }]);
+  });
+
+  it('halts when a holder restarts twice without a goodbye, even if it never reports', async () => {
+    const { rollouts } = suite;
+    let holder = await rollouts.connect({ instance: 'a', status: 'silent' });
+    const id = await suite.roll();
+    for (let restart = 0; restart < 2; restart++) {
+      await holder.crash();
+      holder = await rollouts.connect({ instance: 'a', status: 'silent' });
+    }
+    await rollouts.waitFor(id, { state: 'halted', reason: 'shop/a restarted twice without shutting down cleanly.' });
+  });
+
+  it('ignores a rejection with the API key of another project', async () => {
+    const { world, rollouts } = suite;
+    const holder = await rollouts.connect({ instance: 'a' });
+    const id = await suite.roll();
+    await rollouts.holdersOf(id);
+    const report = { ...holder.identity, rollout: id, attempt: holder.held?.attempt, status: 'rejected' };
+    const post = (apiKey: string) => world.http('post', '/v1/watch/health').set('X-API-Key', apiKey).send(report);
+    await post((await world.aProject()).apiKey).expect(204);
+    expectProblem(await post('wrong'), 401, 'invalid-api-key');
+    expect(await rollouts.get(id)).toMatchObject({ state: 'running' });
+  });
+});
+
+describe('starting', () => {
+  it('is refused if no instance can take part, unless the change may go out unstaged', async () => {
+    const { menu, rollouts, requests, world } = suite;
+    await rollouts.connect({ instance: 'old', supportsRollouts: false });
+    const id = await menu.open(discount(20), { stages: longStages });
+    expectProblem(await requests.decide(id, 'publish', world.admin), 409, 'request-not-ready');
+    expect(expectProblem(await rollouts.start(id), 409, 'no-participants').detail).toContain('shop/old');
+    expect((await rollouts.start(id, { unstaged: true })).body).toMatchObject({ state: 'finished', unstaged: true });
+    expect(await suite.served()).toEqual(changed);
+  });
+
+  it('needs the approvals, which then hold even if the author is deleted', async () => {
+    const { world, shop, menu, rollouts, requests } = suite;
+    const [author, viewer] = [await world.aMember(shop, 'editor'), await world.aMember(shop, 'viewer')];
+    await requests.protect(shop).expect(200);
+    await rollouts.connectMany(2);
+    const id = await menu.open(discount(20), { stages: longStages }, author);
+    expect(await rollouts.start(id)).toMatchObject({ body: { code: 'approval-required' } });
+    await requests.decide(id, 'approve', world.admin);
+    expectProblem(await rollouts.start(id, {}, viewer), 403, 'forbidden');
+    expect(await rollouts.start(id, {}, author)).toMatchObject({ status: 201 });
+    expectProblem(await rollouts.control(id, 'halt', viewer), 403, 'forbidden');
+    expectProblem(await rollouts.control(id, 'halt', await world.aUser()), 404, 'rollout-not-found');
+    await world.asAdmin('delete', `/v1/users/${author.userId}`).expect(204);
+    expect((await rollouts.control(id, 'finish').expect(200)).body).toMatchObject({ state: 'finished' });
+    expect(await suite.served()).toEqual(changed);
+  });
+
+  it('happens on approval only once, so that another approval does not restart a halted rollout', async () => {
+    const { world, shop, menu, rollouts, requests } = suite;
+    const [first, second] = [await world.aMember(shop, 'editor'), await world.aMember(shop, 'editor')];
+    await requests.protect(shop).expect(200);
+    await rollouts.connectMany(2);
+    const id = await menu.open(discount(20), { stages: longStages, publishOnApproval: true });
+    await requests.decide(id, 'approve', first);
+    await rollouts.waitFor(id, { state: 'running' });
+    await rollouts.control(id, 'halt', second).send({ note: 'Not today.' }).expect(200);
+    expect((await requests.decide(id, 'approve', second)).body).toMatchObject({
+      rollout: { state: 'halted', reason: 'Not today.' },
+    });
+  });
+
+  it.each([
+    [{ stages: [{ percent: 50, seconds: 1 }] }, '/stages/0/percent'],
+    [{ stages: [quickStages[1], quickStages[0], quickStages[2]] }, '/stages/1/percent'],
+    [{ stages: [{ percent: 100, seconds: '1m' }] }, '/stages/0/seconds'],
+    [{ stages: [null] }, '/stages/0'],
+    [{ stages: quickStages, until: '2999-01-01T00:00:00Z' }, '/until'],
+    [{ stages: quickStages, checks: [{ name: 'errors', query: 'up' }] }, '/checks/0'],
+    [{ checks: [{ name: 'errors', query: 'up', max: 1 }] }, '/checks'],
+  ])('rejects %j at %s', async (fields, pointer) => {
+    const { world, menu } = suite;
+    const response = await world
+      .asAdmin('post', '/v1/requests')
+      .send({ title: 'Edit', items: [menu.item(...discount(20))], ...fields });
+    expect(expectProblem(response, 400, 'validation-failed').errors).toMatchObject([{ pointer }]);
+  });
+
+  it('rejects stages for a deletion', async () => {
+    const { world, shop } = suite;
+    const items = [{ projectId: shop.id, key: 'menu', operation: 'delete' }];
+    const response = await world.asAdmin('post', '/v1/requests').send({ title: 'Edit', items, stages: quickStages });
+    expect(expectProblem(response, 400, 'validation-failed').detail).toContain('only updates existing configs');
+  });
+});

@@ -1,0 +1,123 @@
+import { createHash, randomBytes } from 'node:crypto';
+import { EventStream } from './event-stream';
+
+export interface OfferedRollout {
+  readonly id: string;
+  readonly attempt: number;
+  readonly everyone: boolean;
+  readonly cuts: readonly { readonly app: string; readonly cut: number; readonly reportCut: number | null }[];
+  readonly reportMs: number;
+  readonly candidates: readonly { readonly key: string; readonly content: unknown }[];
+}
+
+export interface HolderOptions {
+  readonly app?: string;
+  readonly instance: string;
+  readonly keys?: string;
+  /** False for a client of an earlier release. */
+  readonly supportsRollouts?: boolean;
+  /** What it reports while it holds candidates. */
+  readonly status?: 'healthy' | 'starting' | 'silent';
+}
+
+const reportIntervalMs = 200;
+
+/** An instance that speaks the rollout protocol without the client library, so that a test can script its behavior. */
+export class RolloutHolder {
+  status: NonNullable<HolderOptions['status']>;
+  isUsed = true;
+  readonly #startedAt = performance.now();
+  #healthy: { readonly attempt: number; readonly since: number } | undefined;
+  readonly #timer = setInterval(() => this.#reportIfHolding(), reportIntervalMs).unref();
+
+  private constructor(
+    private readonly url: string,
+    private readonly apiKey: string,
+    readonly identity: { readonly app: string; readonly instance: string; readonly client: string },
+    readonly stream: EventStream,
+    status: HolderOptions['status'],
+  ) {
+    this.status = status ?? 'healthy';
+  }
+
+  static async connect(url: string, apiKey: string, options: HolderOptions): Promise<RolloutHolder> {
+    const { app = 'shop', instance, keys, supportsRollouts = true, status } = options;
+    const client = randomBytes(8).toString('hex');
+    const headers = {
+      'X-API-Key': apiKey,
+      'X-Config-App': encodeURIComponent(app),
+      'X-Config-Instance': encodeURIComponent(instance),
+      'X-Config-Client': client,
+      ...(supportsRollouts && { 'X-Config-Rollouts': '1' }),
+    };
+    const stream = await EventStream.open(`${url}/v1/watch${keys ? `?keys=${keys}` : ''}`, { headers });
+    await stream.until('the first heartbeat', () => stream.comments.length > 1);
+    return new RolloutHolder(url, apiKey, { app, instance, client }, stream, status);
+  }
+
+  /** The rollouts of the latest `candidates` event. */
+  get offered(): readonly OfferedRollout[] {
+    const latest = this.stream.events.findLast(({ event }) => event === 'candidates');
+    return (latest?.data as { rollouts: OfferedRollout[] } | undefined)?.rollouts ?? [];
+  }
+
+  /** The first rollout whose candidates this instance uses. */
+  get held(): OfferedRollout | undefined {
+    return this.offered.find((rollout) => this.holds(rollout));
+  }
+
+  holds({ id, everyone, cuts }: OfferedRollout): boolean {
+    const { app, instance } = this.identity;
+    const digest = createHash('sha256').update(JSON.stringify([id, app, instance]));
+    const rank = Number.parseInt(digest.digest('hex').slice(0, 12), 16);
+    return everyone || cuts.some((entry) => entry.app === app && rank <= entry.cut);
+  }
+
+  /** Rejects the candidates, by default those that it holds. Resolves with the HTTP status. */
+  reject(reason: string, rollout = this.held): Promise<number> {
+    this.status = 'silent';
+    return this.report({ rollout: rollout?.id, attempt: rollout?.attempt, status: 'rejected', reason });
+  }
+
+  report(fields: object): Promise<number> {
+    return this.#post('health', fields);
+  }
+
+  /** Shuts down cleanly. */
+  async leave(): Promise<void> {
+    clearInterval(this.#timer);
+    await this.#post('applied', { index: 0, leaving: true });
+    this.stream.close();
+  }
+
+  /** Disconnects without a goodbye. */
+  async crash(): Promise<void> {
+    clearInterval(this.#timer);
+    this.stream.close();
+    await this.stream.closed;
+  }
+
+  #reportIfHolding(): void {
+    const { held, status } = this;
+    if (!held || status !== 'healthy') this.#healthy = undefined;
+    if (!held || status === 'silent') return;
+    const [{ id: rollout, attempt }, now] = [held, performance.now()];
+    if (status === 'healthy' && this.#healthy?.attempt !== attempt) this.#healthy = { attempt, since: now };
+    const times = {
+      uptimeMs: Math.floor(now - this.#startedAt),
+      healthyMs: Math.floor(now - (this.#healthy?.since ?? now)),
+    };
+    // The node may be stopping at the end of a test.
+    this.report({ rollout, attempt, status, used: this.isUsed, ...times }).catch(() => undefined);
+  }
+
+  async #post(route: string, fields: object): Promise<number> {
+    const response = await fetch(`${this.url}/v1/watch/${route}`, {
+      method: 'POST',
+      headers: { 'X-API-Key': this.apiKey, 'Content-Type': 'application/json' },
+      body: JSON.stringify({ ...this.identity, ...fields }),
+    });
+    await response.arrayBuffer();
+    return response.status;
+  }
+}
