@@ -1,6 +1,7 @@
 import { inBatches } from '../../common/batches';
 import { mapInSlices } from '../../common/time-slicer';
-import type { MergedTexts, OverrideText } from './merge-texts';
+import { mergeTexts } from './merge-texts';
+import type { MergedTexts, MergeRequest, OverrideText } from './merge-texts';
 
 /**
  * A merge result as sent by the worker thread. The overrides are sent as batches of JSON, because receiving 100,000
@@ -27,6 +28,8 @@ export const encodeReply = ({ content, kept, ended }: MergedTexts): MergeReply =
   kept: encode(kept),
   ended: encode(ended),
 });
+
+export const mergeToReply = (request: MergeRequest): MergeReply => encodeReply(mergeTexts(request));
 
 export const decodeReply = async ({ content, kept, ended }: MergeReply): Promise<MergedTexts> => ({
   content,

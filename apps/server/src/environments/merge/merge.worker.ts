@@ -1,6 +1,4 @@
 import { handleJobs } from '../../common/threads/thread-messages';
-import { encodeReply } from './merge-reply';
-import type { MergeRequest } from './merge-texts';
-import { mergeTexts } from './merge-texts';
+import { mergeToReply } from './merge-reply';
 
-handleJobs((request: MergeRequest) => encodeReply(mergeTexts(request)));
+handleJobs(mergeToReply);
