@@ -1,13 +1,14 @@
+import type { JsonValue } from '@config-guardian/values';
+import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { ChangeValidator } from '../../apps/server/src/configs/change-validator';
-import { ConfigsService } from '../../apps/server/src/configs/configs.service';
 import type { ConfigHistory } from '../../apps/server/src/configs/config-history';
+import type { ConfigVersions } from '../../apps/server/src/configs/config-versions';
+import { ConfigsService } from '../../apps/server/src/configs/configs.service';
 import { SchemaChangesService } from '../../apps/server/src/configs/schema-changes.service';
 import { SchemaImpact } from '../../apps/server/src/configs/schema-impact';
-import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import type { JsonValue } from '@config-guardian/values';
 import type { History } from '../../apps/server/src/consensus/history';
-import { SchemaHolds } from '../../apps/server/src/schemas/schema-holds';
 import { SchemaChecks } from '../../apps/server/src/schemas/schema-checks';
+import { SchemaHolds } from '../../apps/server/src/schemas/schema-holds';
 import { SchemasService } from '../../apps/server/src/schemas/schemas.service';
 import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema-validator';
 import { aConfigMachine, aContext, consensusOf } from './config-machine';
@@ -41,7 +42,7 @@ export function createServices(
     const checks = new SchemaChecks(consensus, validator, schemaLocks, settings);
     const history = {} as ConfigHistory;
     const secrets = secretsOf(consensus, machine.events);
-    const impact = new SchemaImpact(consensus, checks, validator, secrets.values);
+    const impact = new SchemaImpact(consensus, checks, validator, secrets.values, {} as ConfigVersions);
     return {
       schemas: new SchemasService(consensus, {} as History, checks, settings),
       changes: new SchemaChangesService(consensus, checks, impact, schemaLocks),

@@ -1,31 +1,83 @@
-import { applyInverse } from '@config-guardian/values';
+import { isDeepStrictEqual } from 'node:util';
+import { applyInverse, followBase } from '@config-guardian/values';
 import { changeRequests, temporaryValues } from '../change-requests/core/change-request.table';
+import type { TemporaryValuesEntity } from '../change-requests/core/temporary-values.entity';
 import { parseContent, parseInverse, serializeOrNull } from '../change-requests/core/temporary-values.rules';
 import type { StateView } from '../consensus/state/state';
+import { environments } from '../projects/projects.table';
 import { secretNamesIn } from '../secrets/core/secret-references';
 import { secrets } from '../secrets/core/secrets.table';
+import type { ConfigVersions, VersionLookup } from './config-versions';
 import type { ConfigEntity } from './config.entity';
-import { configs } from './configs.table';
+import { configBases, configs } from './configs.table';
 
 /** The fields of a config that a schema change is checked against. */
 export interface CheckedConfig extends Pick<ConfigEntity, 'projectId' | 'key' | 'content' | 'secrets'> {
   /** Set if this is the content that the config will have once that temporary change has expired. */
   readonly afterExpiryOf?: string;
+  /** Set if that content depends on a promotion that arrived during the temporary change. */
+  readonly followsPromotion?: boolean;
 }
 
-/** Yields each content that expiries will write under the schema, including in soft-deleted projects. */
-export function* configsAfterExpiries(state: StateView, schemaId: string): Generator<CheckedConfig> {
+/** Returns the base config's versions then and now, if a promotion has arrived since the temporary change began. */
+function promotedVersionsOf(state: StateView, { projectId, key, ...row }: TemporaryValuesEntity) {
+  const parentId = state.withDeleted(environments).get(projectId)?.parentId;
+  const current = state.withDeleted(configBases).get(projectId, key)?.baseVersion ?? null;
+  if (parentId === undefined || current === row.baseVersion || current === row.promotedVersion) return [];
+  return [row.baseVersion, current].map((version) => ({ projectId: parentId, key, version }));
+}
+
+/** Like `configsAfterExpiries`, but with the promoted values that the expiries return to. */
+export async function loadConfigsAfterExpiries(
+  state: StateView,
+  schemaId: string,
+  versions: ConfigVersions,
+): Promise<readonly CheckedConfig[]> {
+  const listNeeded = () =>
+    [...state.withDeleted(temporaryValues).all()]
+      .filter((row) => usesSchema(state, row, schemaId))
+      .flatMap((row) => promotedVersionsOf(state, row));
+  for (;;) {
+    const needed = listNeeded();
+    if (needed.length === 0) return [...configsAfterExpiries(state, schemaId)];
+    const lookUp = await versions.readAll(needed);
+    // Another promotion may have arrived while the versions were read.
+    if (isDeepStrictEqual(needed, listNeeded())) return [...configsAfterExpiries(state, schemaId, lookUp)];
+  }
+}
+
+/** Returns whether the config uses the schema now, or after one of its expiries. */
+const usesSchema = (state: StateView, { projectId, key }: TemporaryValuesEntity, schemaId: string): boolean =>
+  [
+    state.withDeleted(configs).get(projectId, key),
+    ...state.withDeleted(temporaryValues).list('byConfig', [projectId, key]),
+  ].some((row) => row?.schemaId === schemaId);
+
+/**
+ * Yields each content that expiries will write under the schema, including in soft-deleted projects. Without `lookUp`,
+ * it ignores the values of promotions.
+ */
+export function* configsAfterExpiries(
+  state: StateView,
+  schemaId: string,
+  lookUp?: VersionLookup,
+): Generator<CheckedConfig> {
   const table = state.withDeleted(temporaryValues);
   const untilOf = (requestId: string): number =>
     Date.parse(state.withDeleted(changeRequests).get(requestId)?.until ?? '');
   const names = new Map(Array.from(table.all(), (row) => [`${row.projectId} ${row.key}`, row]));
-  for (const { projectId, key } of names.values()) {
+  for (const name of names.values()) {
+    if (!usesSchema(state, name, schemaId)) continue;
+    const { projectId, key } = name;
     const current = state.withDeleted(configs).get(projectId, key);
     const rows = [...table.list('byConfig', [projectId, key])];
-    if (current?.schemaId !== schemaId && rows.every((row) => row.schemaId !== schemaId)) continue;
+    const followsPromotion = rows.some((row) => promotedVersionsOf(state, row).length > 0);
     let [value, schemaIdThen] = [parseContent(current?.content), current?.schemaId];
     for (const row of rows.sort((a, b) => untilOf(a.requestId) - untilOf(b.requestId))) {
-      value = applyInverse(parseInverse(row.inverse), value);
+      const inverse = parseInverse(row.inverse);
+      const bases = lookUp ? promotedVersionsOf(state, row).map((ref) => parseContent(lookUp(ref)?.content)) : [];
+      const isFollowed = inverse !== undefined && value !== undefined && bases.length > 0;
+      value = applyInverse(isFollowed ? followBase(inverse, bases[0], bases[1]) : inverse, value);
       schemaIdThen = row.schemaId ?? schemaIdThen;
       const content = schemaIdThen === schemaId ? serializeOrNull(value) : null;
       if (content !== null)
@@ -35,6 +87,7 @@ export function* configsAfterExpiries(state: StateView, schemaId: string): Gener
           content,
           secrets: currentSecretsOf(state, projectId, content),
           afterExpiryOf: row.requestId,
+          followsPromotion,
         };
     }
   }

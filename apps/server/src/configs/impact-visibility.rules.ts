@@ -2,6 +2,7 @@ import type { Caller } from '../common/caller';
 import type { StateView } from '../consensus/state/state';
 import type { RoleName } from '../roles/role.entity';
 import { roleOf } from '../roles/roles.permissions';
+import { secrets as secretsTable } from '../secrets/core/secrets.table';
 import { requireActor } from '../users/users.permissions';
 import { configs } from './configs.table';
 import { configsAfterExpiries } from './expired-configs';
@@ -52,8 +53,13 @@ export function impactVisibilityFor(
   if (requireActor(state, caller).isAdmin) return fullVisibility;
   const roleIn = createRoleLookup(state, caller);
   // Resolved secrets are visible only to project admins, who can create the API keys that read them.
-  const mayRead = ({ projectId, secrets }: CheckedConfig): boolean =>
-    secrets ? roleIn(projectId) === 'admin' : roleIn(projectId) !== null;
+  // A promoted value is not in memory, so it may refer to any secret of its project.
+  const hasSecrets = (projectId: string): boolean => {
+    const [first] = state.withDeleted(secretsTable).list('byProject', [projectId]);
+    return first !== undefined;
+  };
+  const mayRead = ({ projectId, secrets, followsPromotion }: CheckedConfig): boolean =>
+    secrets || (followsPromotion && hasSecrets(projectId)) ? roleIn(projectId) === 'admin' : roleIn(projectId) !== null;
   const unreadable = new Set<string>();
   for (const schemaId of schemaIds)
     for (const rows of [state.withDeleted(configs).list('bySchema', [schemaId]), configsAfterExpiries(state, schemaId)])

@@ -1,27 +1,28 @@
 import { Injectable } from '@nestjs/common';
 import { setImmediate } from 'node:timers/promises';
+import { parseStored } from '@config-guardian/values';
 import { BoundedQueue } from '../common/bounded-queue';
 import type { Deadline } from '../common/deadline';
 import { reject, Rejected } from '../common/problems/rejected';
-import { parseStored } from '@config-guardian/values';
 import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
 import { findDeletedProject } from '../projects/deleted-project.rules';
 import { candidatesOf, SchemaCatalogue, sourceOf } from '../schemas/schema-bundle';
-import type { InspectedSchema } from '../schemas/schema-checks';
 import { candidateOf, withContentPointer, SchemaChecks } from '../schemas/schema-checks';
+import type { InspectedSchema } from '../schemas/schema-checks';
 import type { SchemaEntity } from '../schemas/schema.entity';
 import { SchemaValidator } from '../schemas/validation/schema-validator';
+import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
 import { redactSecretErrors } from '../secrets/core/secret-validation';
 import { SecretValues } from '../secrets/core/secret-values';
-import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
+import { ConfigVersions } from './config-versions';
 import { configs } from './configs.table';
-import { configsAfterExpiries } from './expired-configs';
+import { loadConfigsAfterExpiries } from './expired-configs';
 import type { CheckedConfig } from './expired-configs';
-import type { ResolvedConfig } from './resolved-configs';
-import { ConfigResolver } from './resolved-configs';
-import type { ImpactVisibility } from './impact-visibility.rules';
 import { fullVisibility } from './impact-visibility.rules';
+import type { ImpactVisibility } from './impact-visibility.rules';
+import { ConfigResolver } from './resolved-configs';
+import type { ResolvedConfig } from './resolved-configs';
 import { schemasAffectedBy } from './schema-change.rules';
 
 export interface BrokenConfig {
@@ -78,6 +79,7 @@ export class SchemaImpact {
     private readonly checks: SchemaChecks,
     private readonly validator: SchemaValidator,
     private readonly secrets: SecretValues,
+    private readonly versions: ConfigVersions,
   ) {
     this.#resolver = new ConfigResolver(consensus, secrets);
   }
@@ -135,7 +137,7 @@ export class SchemaImpact {
   ): Promise<Impact> {
     const impact: MutableImpact = { breaks: [], brokenCount: 0, hidden: visibility.hidden, checked: 0 };
     for (const { schemaId, bundle } of affected) {
-      for (const fullChunk of this.#chunksWithExpiries(schemaId, since)) {
+      for await (const fullChunk of this.#chunksWithExpiries(schemaId, since)) {
         const chunk = fullChunk.filter(visibility.mayValidate);
         // Building the chunk resolved its secrets to measure their size, which can be slow, so let other requests run.
         await setImmediate();
@@ -193,9 +195,9 @@ export class SchemaImpact {
   }
 
   /** Temporary changes are few, so every round checks all of them. */
-  *#chunksWithExpiries(schemaId: string, since: number): Generator<readonly CheckedConfig[]> {
+  async *#chunksWithExpiries(schemaId: string, since: number): AsyncGenerator<readonly CheckedConfig[]> {
     yield* this.#chunks(schemaId, since);
-    yield* this.#inChunks(configsAfterExpiries(this.consensus.state, schemaId));
+    yield* this.#inChunks(await loadConfigsAfterExpiries(this.consensus.state, schemaId, this.versions));
   }
 
   /**

@@ -1,14 +1,15 @@
 import type { JsonValue } from '@config-guardian/values';
-import { closeValidator, namedSchema, createServices, validator } from '../../../../test/support/schema-services';
 import { aConfigMachine, aContext, consensusOf } from '../../../../test/support/config-machine';
+import { closeValidator, namedSchema, createServices, validator } from '../../../../test/support/schema-services';
 import { secretsOf } from '../../../../test/support/secret-services';
-import { parseSettings } from '../common/settings/settings';
 import type { Rejected } from '../common/problems/rejected';
-import type { ConsensusService } from '../consensus/consensus.service';
-import { SchemaHolds } from '../schemas/schema-holds';
-import { SchemaChecks } from '../schemas/schema-checks';
+import { parseSettings } from '../common/settings/settings';
+import type { ConfigVersions } from '../configs/config-versions';
 import { SchemaChangesService } from '../configs/schema-changes.service';
 import { SchemaImpact } from '../configs/schema-impact';
+import type { ConsensusService } from '../consensus/consensus.service';
+import { SchemaChecks } from '../schemas/schema-checks';
+import { SchemaHolds } from '../schemas/schema-holds';
 import { SecretsService } from './secrets.service';
 
 afterAll(closeValidator);
@@ -52,7 +53,7 @@ function schemaChangesWithOtherKey(machine: ReturnType<typeof aConfigMachine>): 
   return new SchemaChangesService(
     consensus,
     checks,
-    new SchemaImpact(consensus, checks, validator, values),
+    new SchemaImpact(consensus, checks, validator, values, {} as ConfigVersions),
     writePauses,
   );
 }
