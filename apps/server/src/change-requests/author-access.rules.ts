@@ -1,11 +1,18 @@
 import { findAuthorProblem } from '../changesets/publication.rules';
-import type { ChangeRequestEntity } from './core/change-request.entity';
-import { authorsOf, hasRequiredRoles, requiredRolesOf, changeRequestsOf } from './core/change-request.rules';
-import type { Caller } from '../common/caller';
 import { hasRestrictedToken } from '../common/caller';
+import type { Caller } from '../common/caller';
 import { reject } from '../common/problems/rejected';
 import type { StateView } from '../consensus/state/state';
-import { requireAuthor } from './write-change-request.rules';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import {
+  authorsOf,
+  hasRequiredRoles,
+  requiredRolesOf,
+  changeRequestsOf,
+  requireChangeRequest,
+  requireRoles,
+} from './core/change-request.rules';
+import { requireAuthor, requireUnchangedHash } from './write-change-request.rules';
 
 // An API token may have less access than its user, so being the author of a change request is not enough to edit or
 // withdraw it. The released commands check only authorship and must not change, so the service applies these
@@ -31,6 +38,15 @@ export function mayWithdraw(state: StateView, caller: Caller, changeRequest: Cha
 export const mayReopen = (state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean =>
   findAuthorProblem(state, changeRequest) !== undefined &&
   hasRequiredRoles(state, caller, requiredRolesOf(state, changeRequest));
+
+export function requireReopenable(state: StateView, caller: Caller, id: string, hash: string): ChangeRequestEntity {
+  const changeRequest = requireChangeRequest(state, caller, id);
+  requireRoles(state, caller, requiredRolesOf(state, changeRequest));
+  requireUnchangedHash(changeRequest, hash);
+  if (!mayReopen(state, caller, changeRequest))
+    reject('request-not-ready', 'Its author can still publish this change request, so it cannot be reopened.');
+  return changeRequest;
+}
 
 export function requireMayEdit(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): void {
   requireAuthor(changeRequest, caller);

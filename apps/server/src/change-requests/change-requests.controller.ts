@@ -236,7 +236,7 @@ export class ChangeRequestsController {
   @Post(':requestId/reopen')
   @HttpCode(200)
   @AllowApiTokens()
-  @Executes(openChangeRequest)
+  @Executes(openChangeRequestV2)
   @ApiOperation({
     operationId: 'reopenRequest',
     summary: 'Reopen a change request as your own',

@@ -13,7 +13,12 @@ import type { CommandDefinition } from '../consensus/command';
 import { ConsensusService } from '../consensus/consensus.service';
 import { PromotionsService } from '../environments/promotions.service';
 import { validateAndPropose } from '../schemas/validate-and-propose';
-import { mayReopen, requireMayEdit, requireTokenMayReplace, requireTokenMayWithdraw } from './author-access.rules';
+import {
+  requireMayEdit,
+  requireReopenable,
+  requireTokenMayReplace,
+  requireTokenMayWithdraw,
+} from './author-access.rules';
 import { baseVersionField, ChangeRequestContents } from './change-request-contents';
 import type { ChangeRequestContent } from './change-request-contents';
 import type { CreateRequestDto, DecideRequestDto } from './change-request-input.dto';
@@ -24,14 +29,13 @@ import { ChangeRequestRebaser } from './change-request-rebaser';
 import { approveChangeRequest } from './commands/approve-change-request.command';
 import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
 import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
-import { stopChangeRequest } from './commands/stop-change-request.command';
+import type { Reopening } from './commands/open-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
 import { intentOf } from './core/change-intent';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
   approvalsNeeded,
   authorsOf,
-  requireRoles,
   requiredRolesOf,
   requireChangeRequest,
   isDueOnApproval,
@@ -41,7 +45,6 @@ import { parseMetadata, parsePromotion } from './parse-change-request';
 import type { ChangeRequestMetadata } from './parse-change-request';
 import { precheckAccess } from './precheck-access';
 import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
-import { requireUnchangedHash } from './write-change-request.rules';
 
 const maxEdits = 100;
 
@@ -156,34 +159,16 @@ export class ChangeRequestsService {
 
   /** Replaces a change request that its author can no longer publish by a copy of the caller's, without approvals. */
   async reopen(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    this.consensus.requireSupported(openChangeRequest);
+    this.consensus.requireSupported(openChangeRequestV2);
     const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
     if (repeated) return this.reader.get(repeated.result.id, context);
-    const { state } = this.consensus;
-    const original = requireChangeRequest(state, context, id);
-    requireRoles(state, context, requiredRolesOf(state, original));
-    requireUnchangedHash(original, dto.hash);
-    if (!mayReopen(state, context, original))
-      reject('request-not-ready', 'Its author can still publish this change request, so it cannot be reopened.');
+    const original = requireReopenable(this.consensus.state, context, id, dto.hash);
     const content = await this.contents.read(original, context.deadline);
     const { metadata, items } = await this.#toRebased(original, content, context);
     // The earlier authors stay co-authors, so that they cannot approve their own change if they return.
     const copy = { requestId: randomUUID(), ...metadata, source: null, authors: [...authorsOf(original)] };
-    const { result } = await this.#propose(openChangeRequest, copy, items, context);
-    const problem = `Reopened as the change request ${result.id}.`;
-    try {
-      await this.consensus.executeAsSystem(stopChangeRequest, {
-        requestId: id,
-        hash: dto.hash,
-        as: 'withdrawn',
-        problem,
-      });
-    } catch (error) {
-      // Another user has reopened or withdrawn it in the meantime.
-      if (error instanceof Rejected && error.code.startsWith('request-'))
-        await this.#withdrawOwn(result.id, error, context);
-      throw error;
-    }
+    const reopens = { requestId: id, hash: dto.hash };
+    const { result } = await this.#propose(openChangeRequest, { ...copy, reopens }, items, context);
     // A change that has missed its time must be published by hand.
     if (original.publishAt === null) await this.#publishIfReady(result.id, deriveContext(context, 'publish'));
     return this.reader.get(result.id, context);
@@ -274,7 +259,7 @@ export class ChangeRequestsService {
 
   async #propose(
     command: CommandDefinition<ChangeRequestInput, ChangeRequestResult>,
-    metadata: ChangeRequestMetadata & { readonly requestId: string },
+    metadata: ChangeRequestMetadata & Reopening & { readonly requestId: string },
     items: readonly ChangeInput[],
     context: RequestContext,
   ) {
@@ -295,6 +280,7 @@ export class ChangeRequestsService {
       metadata.reverts ||
       metadata.publishOnApproval ||
       metadata.confirm ||
+      metadata.reopens ||
       items.some(({ operation }) => operation === 'patch');
     const v2 = command === openChangeRequest ? openChangeRequestV2 : editChangeRequestV2;
     return validateAndPropose(this.consensus, needsV2 ? v2 : command, prepare, context);

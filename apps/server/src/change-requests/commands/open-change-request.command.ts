@@ -2,6 +2,8 @@ import { defineCommand } from '../../consensus/command';
 import type { ApplyContext } from '../../consensus/command';
 import type { WritableState } from '../../consensus/state/transaction';
 import { anyUser } from '../../users/users.permissions';
+import { requireReopenable } from '../author-access.rules';
+import type { ChangeRequestEntity } from '../core/change-request.entity';
 import {
   authorsOf,
   closeChangeRequest,
@@ -36,8 +38,29 @@ export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
     changeRequestAuditNote('open', requestId, result ?? { id: requestId, title, projectId: null }),
 });
 
-/** Like version 1, but the payload may have patches, `reverts` and `publishOnApproval`. */
-export const openChangeRequestV2 = defineCommand({ ...openChangeRequest, version: 2, ...valueChanges });
+export interface Reopening {
+  /** The change request that the new one replaces, because its author can no longer publish it. */
+  readonly reopens?: { readonly requestId: string; readonly hash: string };
+}
+
+/** Like version 1, but the payload may have patches, `reverts`, `publishOnApproval` and `reopens`. */
+export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening, ChangeRequestResult>({
+  ...openChangeRequest,
+  version: 2,
+  ...valueChanges,
+  apply(state, { reopens, ...payload }, context) {
+    if (reopens) {
+      const original = requireReopenable(state, context, reopens.requestId, reopens.hash);
+      withdraw(state, original, `Reopened as the change request ${payload.requestId}.`, context);
+    }
+    return openChangeRequest.apply(state, payload, context);
+  },
+});
+
+function withdraw(state: WritableState, changeRequest: ChangeRequestEntity, note: string, context: ApplyContext): void {
+  recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'withdrawn', note }, context);
+  closeChangeRequest(state, { ...changeRequest, problem: note }, 'withdrawn', context);
+}
 
 /**
  * Withdraws the author's earlier change requests from the same source, such as a Git branch, because the new one
@@ -50,8 +73,6 @@ function withdrawSuperseded(state: WritableState, { source, items }: ChangeReque
   for (const changeRequest of new Set(earlier)) {
     const isAuthor = context.actorId !== null && authorsOf(changeRequest).has(context.actorId);
     if (changeRequest.source !== source || changeRequest.state === 'published' || !isAuthor) continue;
-    const note = 'A newer request from the same source takes its place.';
-    recordEvent(state, changeRequest, requiredRolesOf(state, changeRequest), { type: 'withdrawn', note }, context);
-    closeChangeRequest(state, { ...changeRequest, problem: note }, 'withdrawn', context);
+    withdraw(state, changeRequest, 'A newer request from the same source takes its place.', context);
   }
 }
