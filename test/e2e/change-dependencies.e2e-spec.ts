@@ -1,7 +1,7 @@
-import { LogClock } from '../../apps/server/src/consensus/log-clock';
-import { History } from '../../apps/server/src/consensus/history';
-import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import { Deadline } from '../../apps/server/src/common/deadline';
+import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
+import { History } from '../../apps/server/src/consensus/history';
+import { LogClock } from '../../apps/server/src/consensus/log-clock';
 import { formatChatMessage } from '../../apps/server/src/webhooks/chat-text';
 import { readProjectEvents } from '../../apps/server/src/webhooks/project-events';
 import { ChangeRequests } from '../support/change-requests';
@@ -92,6 +92,29 @@ describe('the schema that an expiry needs', () => {
     expect((await narrow()).body).toMatchObject({ code: 'schema-breaks-configs', breaks });
     await config.patch(discount(50)).expect(201);
     await narrow().expect(200);
+  });
+
+  it('must accept the value of a promotion that arrived during the temporary change', async () => {
+    const schema = await world.aSchema({});
+    const base = new ValueChanges(world, east.project, 'sale');
+    await base.create({ discount: 10 }, schema.id);
+    const environments = `/v1/projects/${east.project.id}/environments`;
+    const { body: project } = await world.asAdmin('post', environments).send({ name: 'production' }).expect(201);
+    const production = new ValueChanges(world, project, 'sale');
+    const promote = () => world.asAdmin('post', `/v1/projects/${project.id}/promotions`).send({}).expect(200);
+    await promote();
+    const id = await production.open(discount(50), { until: inMinutes(1) });
+    await base.patch(discount(30)).expect(201);
+    await promote();
+    await base.patch(discount(40)).expect(201);
+    const rejectOnly = (value: number) =>
+      world
+        .asAdmin('put', `/v1/schemas/${schema.id}`)
+        .send({ content: { properties: { discount: { not: { const: value } } } }, expectedVersion: 1 });
+    expect((await rejectOnly(30)).body).toMatchObject({ breaks: [{ projectId: project.id, afterExpiryOf: id }] });
+    await rejectOnly(10).expect(200);
+    skipMinutes(1);
+    await waitForDiscount(production, 30);
   });
 
   it('cannot be deleted or narrowed while its only config is temporarily deleted', async () => {
@@ -217,9 +240,22 @@ it('lets another editor reopen the approved schedule of a deleted user, for new 
   expect((await requests.get(id, editor)).body.actions).toContain('reopen');
 
   const { body: copy } = await requests.decide(id, 'reopen', editor);
+  // One log entry withdraws the original and opens the copy, so a crash cannot leave both open.
+  expect((await east.request(id)).events.at(-1)).toMatchObject({ type: 'withdrawn', index: copy.events[0].index });
   expect(copy).toMatchObject({ state: 'open', createdBy: editor.userId, approvals: [], publishAt });
   expect(await east.request(id)).toMatchObject({ state: 'withdrawn', problem: expect.stringContaining(copy.id) });
   await requests.decide(copy.id, 'approve', world.admin);
   skipMinutes(1);
   await waitForDiscount(east, 50);
+});
+
+it('reports what a temporary change still owns', async () => {
+  await east.put({ discount: 10, title: 'a', hosts: ['a'] });
+  const addHost = (value: string) => ({ op: 'add', path: '/hosts/0', value });
+  const id = await east.open([...discount(50), replace('/title', 'b'), addHost('mine')], { until: inMinutes(1) });
+  await east.patch([replace('/title', 'b'), addHost('theirs')]).expect(201);
+  const owned = { paths: ['/discount', '/hosts/1'], schema: false };
+  expect((await east.request(id)).items).toMatchObject([{ owned }]);
+  await east.patch([...discount(50), replace('/hosts/1', 'mine')]).expect(201);
+  expect((await east.request(id)).items[0]).not.toHaveProperty('owned');
 });

@@ -30,10 +30,11 @@ import { schemas } from '../schemas/schemas.table';
 import { toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
 import type { ChangeRequestView } from './change-request-view';
+import type { OwnedValuesDto } from './change-request.dto';
 import { openChangeRequest } from './commands/open-change-request.command';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import { requireChangeRequest } from './core/change-request.rules';
-import { changeRequests } from './core/change-request.table';
+import { changeRequests, temporaryChanges, temporaryValues } from './core/change-request.table';
 import { ClosedRequestEntity } from './core/closed-request.entity';
 import { RequestEventEntity } from './core/request-event.entity';
 import { RequestItemEntity } from './core/request-item.entity';
@@ -51,6 +52,7 @@ interface ItemView {
   readonly patch?: JsonText;
   readonly changes: JsonText;
   readonly errors: readonly InputError[];
+  readonly owned?: OwnedValuesDto;
 }
 
 export interface ChangeRequestResponse extends ChangeRequestView {
@@ -106,7 +108,7 @@ export class ChangeRequestReader {
       (item) => isVisible(item) && (!active || state.of(projects).get(item.projectId)),
     );
     const reasons = pending ? await this.contents.findOutdated(pending, visibleItems, context.deadline) : [];
-    const items = await this.#toItemViews(stored, visibleItems, pending, reasons, context);
+    const items = await this.#toItemViews(id, stored, visibleItems, pending, reasons, context);
     const now = new Date(this.consensus.now).toISOString();
     const view = stored.closed
       ? toClosedView(state, context, stored.closed, projectIds)
@@ -120,6 +122,7 @@ export class ChangeRequestReader {
   }
 
   async #toItemViews(
+    requestId: string,
     { replacedRevisions, items: allItems }: StoredHistory,
     items: readonly RequestItemEntity[],
     pending: ChangeRequestEntity | undefined,
@@ -152,6 +155,8 @@ export class ChangeRequestReader {
       const currentVersion = isUnchangedSince(state, item, expectedVersion)
         ? expectedVersion
         : lastVersionOf(state, item);
+      const owned = await this.#findOwned(requestId, item);
+      if (owned) budget.spend(owned);
       views.push({
         projectId,
         key,
@@ -164,10 +169,21 @@ export class ChangeRequestReader {
         ...(patch && { patch: new JsonText(patch) }),
         changes,
         errors: dryRun?.item.errors.filter(({ keyword }) => keyword !== 'approval-required') ?? [],
+        ...(owned && { owned }),
       });
       await setImmediate();
     }
     return views;
+  }
+
+  async #findOwned(requestId: string, { projectId, key }: RequestItemEntity): Promise<OwnedValuesDto | undefined> {
+    const { state } = this.consensus;
+    if (state.of(temporaryChanges).get(projectId, key)?.requestId === requestId) return { paths: [''], schema: false };
+    const row = state.of(temporaryValues).get(projectId, key, requestId);
+    if (!row) return undefined;
+    const content = state.of(configs).get(projectId, key)?.content ?? null;
+    const paths = await this.worker.run('findOwnedPaths', { inverse: row.inverse, content });
+    return { paths, schema: row.schemaId !== null };
   }
 
   /** Returns undefined if the patch does not fit the current content. */

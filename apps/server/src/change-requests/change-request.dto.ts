@@ -168,6 +168,22 @@ export class RequestDto {
   readonly actions: readonly string[];
 }
 
+export class OwnedValuesDto {
+  @ApiProperty({
+    type: [String],
+    nullable: true,
+    example: ['/discount'],
+    description:
+      'JSON Pointers into `currentVersion`. A patch that names them takes the values over. A removed field has its ' +
+      'former path, a removed list entry that of its list, and the whole config an empty one. Null if there are too ' +
+      'many to list.',
+  })
+  readonly paths: readonly string[] | null;
+
+  @ApiProperty({ example: false, description: 'Whether the expiry also restores the earlier schema.' })
+  readonly schema: boolean;
+}
+
 export class RequestItemDto {
   @ApiProperty(projectIdExample)
   readonly projectId: string;
@@ -216,6 +232,12 @@ export class RequestItemDto {
     description: 'The reasons why the item cannot currently be applied. Empty if it is valid.',
   })
   readonly errors: readonly InputErrorDto[];
+
+  @ApiPropertyOptional({
+    type: OwnedValuesDto,
+    description: 'Present while a temporary change has something left to restore in this config.',
+  })
+  readonly owned?: OwnedValuesDto;
 }
 
 export class RequestEventDto {
