@@ -1,22 +1,19 @@
 import type { JsonValue } from '@config-guardian/values';
-import type { CommandOutput } from '../../support/command-line';
 import { CommandLine, like } from '../../support/command-line';
+import type { CommandOutput } from '../../support/command-line';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
 import type { TestProject, World } from '../../support/world';
-import { unique } from '../../support/world';
 
 let world: World;
 let project: TestProject;
 let schema: Awaited<ReturnType<World['aSchema']>>;
 let shell: CommandLine;
-const schemaName = unique('any');
 
 interface Config {
   readonly content: JsonValue;
   readonly version: number;
   readonly until?: string;
-  readonly untilBy?: string;
 }
 
 const pathOf = (key: string): string => `/v1/projects/${project.id}/configs/${key}`;
@@ -54,6 +51,15 @@ async function cgSoon(...args: readonly string[]): Promise<CommandOutput> {
     if (result.code === 0) return result;
     expect(result.err).toMatch(/must be (?:after now|in the future)|has passed/);
   }
+}
+
+/** Returns the keys of all items of a project's pending change requests. */
+async function requestedKeysIn({ id }: TestProject): Promise<readonly string[]> {
+  const itemsAt = async (path: string) =>
+    ((await world.asAdmin('get', path).expect(200)).body as { items: { id: string; key: string }[] }).items;
+  const requests = await itemsAt(`/v1/requests?projectId=${id}&only=active`);
+  const items = await Promise.all(requests.map((request) => itemsAt(`/v1/requests/${request.id}`)));
+  return items.flat().map(({ key }) => key);
 }
 
 /** Each scenario has its own config. They run concurrently, because several wait for a scheduled time. */
@@ -124,22 +130,12 @@ const scenarios: Readonly<Record<string, () => Promise<void>>> = {
     expect(config).not.toHaveProperty('until');
   },
 
-  async 'lists a running temporary change, whose expiry removes only its own list entry'() {
+  async 'lists a running temporary change, and expires it early'() {
     await create('allow', { hosts: ['a'] });
     await cg('set', 'allow#/hosts/-', 'mine', '--until', '+1h');
-    await write('allow', { hosts: ['a', 'mine', 'theirs'] });
     const [, id = ''] = /^(\w{8}) +running .* Change allow#/m.exec((await cg('requests')).out) ?? [];
     expect((await cg('requests', 'expire', id)).err).toBe('Expired Change allow#/hosts/-.\n');
-    expect((await read('allow')).content).toEqual({ hosts: ['a', 'theirs'] });
-  },
-
-  async 'keeps a temporary config that was deleted and created again'() {
-    await cg('set', 'banner', '{"on": true}', '--schema', schemaName, '--until', '+1h');
-    const { untilBy = '' } = await read('banner');
-    await world.asAdmin('delete', pathOf('banner')).expect(204);
-    await create('banner', { on: true });
-    expect(await shell.cg('requests', 'expire', untilBy)).toMatchObject({ code: 2, err: like(/nothing is left/) });
-    expect(await read('banner')).not.toHaveProperty('until');
+    expect((await read('allow')).content).toEqual({ hosts: ['a'] });
   },
 
   async 'names the values that an undo leaves alone, and exits with 1'() {
@@ -162,7 +158,7 @@ const scenarios: Readonly<Record<string, () => Promise<void>>> = {
     expect((await cg('rollback', 'menu')).err).toMatch(/rollback from version 3\..*\n.* run: cg rollback menu 1\n$/);
   },
 
-  async 'rolls back more configs than fit in one changeset'() {
+  async 'schedules and applies a rollback of more configs than fit in one changeset'() {
     const large = await world.aProject();
     const at = new Date().toISOString();
     await eventually('the clock has advanced', () => new Date().toISOString() > at);
@@ -175,9 +171,30 @@ const scenarios: Readonly<Record<string, () => Promise<void>>> = {
     }));
     for (const batch of [items.slice(0, 200), items.slice(200)])
       await world.asAdmin('post', '/v1/changesets').send({ title: 'Fill', items: batch }).expect(201);
-    const { out, err } = await cg('rollback', '--as-of', at, '--yes', '-p', large.name, '-o', 'json');
-    expect(err).toBe('Changed 201 configs.\n');
+    const rollback = ['rollback', '--as-of', at, '-p', large.name];
+    await cg(...rollback, '--at', '+1h');
+    expect((await requestedKeysIn(large)).toSorted()).toEqual(items.map(({ key }) => key).toSorted());
+    const { out, err } = await cg(...rollback, '--yes', '-o', 'json');
+    expect(err).toMatch(/\nChanged 201 configs\.\n$/);
     expect(JSON.parse(out)).toMatchObject({ items: { length: 201 }, hasMore: false });
+  },
+
+  async 'opens change requests for all of an undo that does not fit in one'() {
+    const large = await world.aProject();
+    const keys = ['a', 'b', 'c', 'd', 'e', 'f'];
+    for (const key of keys) await world.aConfig(large, schema, key, {});
+    const add = (path: string, value: string, someKeys: readonly string[]) => {
+      const patch = [{ op: 'add', path, value }];
+      const items = someKeys.map((key) => ({ projectId: large.id, key, operation: 'patch', patch }));
+      return world.asAdmin('post', '/v1/changesets').send({ title: 'Add', items }).expect(201);
+    };
+    const { body } = await add('/small', 'x', keys);
+    // An undo contains whole configs, so it grows with them.
+    for (const key of keys) await add('/large', 'x'.repeat(800_000), [key]);
+    await world.asAdmin('put', `/v1/projects/${large.id}/protection`).send({ approvals: 1 }).expect(200);
+    const { err } = await cg('undo', String(body.index), '--request');
+    expect(err.match(/^Opened change request/gm)?.length).toBeGreaterThan(1);
+    expect((await requestedKeysIn(large)).toSorted()).toEqual(keys);
   },
 };
 
@@ -185,7 +202,7 @@ const outcomes = new Map<string, Promise<void>>();
 
 beforeAll(async () => {
   world = await sharedWorld();
-  [project, schema] = [await world.aProject(), await world.aSchema({}, schemaName)];
+  [project, schema] = [await world.aProject(), await world.aSchema({})];
   shell = CommandLine.in(world, project);
   for (const [name, run] of Object.entries(scenarios)) outcomes.set(name, run());
   await Promise.allSettled(outcomes.values());

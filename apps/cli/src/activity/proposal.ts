@@ -1,14 +1,15 @@
 import { shorten } from '@config-guardian/values';
+import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
-import type { Context } from '../command-line/command';
-import { formatCount } from '../command-line/output';
-import { abortCommand, exitCodes } from '../command-line/command-error';
-import { loadProjectLabels } from '../projects/project-labels';
-import type { ChangeOptions } from '../change-requests/change-options';
-import { opensChangeRequest } from '../change-requests/change-options';
-import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
 import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { opensChangeRequest } from '../change-requests/change-options';
+import type { ChangeOptions } from '../change-requests/change-options';
 import { describeItems } from '../change-requests/change-request';
+import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
+import type { Context } from '../command-line/command';
+import { abortCommand, exitCodes } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
+import { loadProjectLabels } from '../projects/project-labels';
 
 /** Changes that the server has computed but not applied. */
 export type Proposal = ApiSchemas['ProposedChangesDto'];
@@ -20,8 +21,12 @@ export interface ConfirmableOptions extends ChangeOptions {
 interface ProposalOptions {
   readonly title: string;
   readonly proposal: Proposal;
-  /** Asks the server for the next batch, after one with `hasMore` has been applied. */
-  readonly proposeRest?: () => Promise<Proposal>;
+  /** The parts of the proposal that each fit in a changeset. By default, it is one. */
+  readonly batches?: readonly Proposal[];
+  /** Asks the server for the next batch: the one after the given item, or else what is left to do now. */
+  readonly proposeRest?: (after?: Proposal['items'][number]) => Promise<Proposal>;
+  /** Printed if only some of the batches were applied. */
+  readonly retryHint?: string;
   /** The change that the proposal undoes. */
   readonly reverts?: number | undefined;
   /** The change may affect more than the user expects, so it requires `--yes`. */
@@ -45,7 +50,7 @@ const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.s
 
 type ProposalContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 
-/** Previews the changes, then applies the valid ones batch by batch, or opens a change request for them. */
+/** Previews the changes, then applies the valid ones batch by batch, or opens a change request for each batch. */
 export async function applyProposal(
   context: ProposalContext,
   options: ConfirmableOptions,
@@ -60,52 +65,93 @@ export async function applyProposal(
   }
   // Opening a change request prints its changes, so do not print them twice.
   const opensRequest = opensChangeRequest(options) && validCount > 0;
-  const batches: Proposal[] = [];
-  let changedCount = 0;
+  const rounds: Proposal[] = [];
+  const counts = { changed: 0, requested: 0 };
   try {
-    for (let batch: Proposal | undefined = proposal; batch;) {
-      batches.push(batch);
-      if (!opensRequest && isText(out)) out.differences(batch, await describePreview(context, batch.preview));
-      warnAboutAffectedRequests(context, batch.preview);
-      if (needsConfirmation && !options.yes && !opensChangeRequest(options)) {
+    for (let round: Proposal | undefined = proposal; round;) {
+      const isConfirmed = !needsConfirmation || options.yes || opensChangeRequest(options);
+      // A change request leaves the configs as they are, so the rest cannot be asked for afterwards.
+      const needsRequest = opensChangeRequest(options) || (options.emergency === undefined && needsApproval(round));
+      const batches: readonly Proposal[] =
+        plan.batches ?? (isConfirmed && needsRequest ? await fetchAllBatches(round, plan, rounds) : [round]);
+      round = mergeBatches(round, batches);
+      rounds.push(round);
+      if (!opensRequest && isText(out)) out.differences(round, await describePreview(context, round.preview));
+      warnAboutAffectedRequests(context, round.preview);
+      if (!isConfirmed) {
         const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
         const hint = `Nothing was changed. Add --yes to change ${count}.${approvalHint(proposal.preview)}`;
         if (!previewsByDefault) abortCommand('failed', hint);
         out.message(hint);
         return requireAllValid(proposal.preview);
       }
-      const appliedCount = await submitBatch(context, options, plan, batch);
-      changedCount += appliedCount;
-      batch = appliedCount > 0 && batch.hasMore && proposeRest ? withoutSeen(await proposeRest(), batches) : undefined;
+      const changedBefore = counts.changed;
+      // Start with the batches that need approval, so that a refusal comes before anything is changed.
+      for (const batch of batches.toSorted((a, b) => Number(needsApproval(b)) - Number(needsApproval(a))))
+        counts[await submitBatch(context, options, plan, batch)] += validItemsOf(batch).length;
+      const continues: boolean = round.hasMore && counts.changed > changedBefore;
+      round = continues && proposeRest ? withoutSeen(await proposeRest(), rounds) : undefined;
     }
+  } catch (error) {
+    if (counts.requested > 0)
+      out.message(`Incomplete: the change requests cover only ${formatCount(counts.requested, 'config')}.`);
+    if (counts.changed > 0)
+      out.message(`Incomplete: changed only ${formatCount(counts.changed, 'config')}. ${plan.retryHint ?? resumeHint}`);
+    throw error;
   } finally {
     // Programs expect one JSON document, however many batches there were.
-    if (!opensRequest && !isText(out)) out.object(mergeBatches(proposal, batches), '');
-    if (changedCount > 0) out.message(`Changed ${formatCount(changedCount, 'config')}.`);
+    if (!opensRequest && !isText(out) && rounds.length > 0) out.object(mergeBatches(proposal, rounds), '');
   }
-  const { preview, hasMore } = mergeBatches(proposal, batches);
+  if (counts.changed > 0) out.message(`Changed ${formatCount(counts.changed, 'config')}.`);
+  const { preview, hasMore } = mergeBatches(proposal, rounds);
   if (opensRequest && preview.some(isInvalid)) out.message(await describePreview(context, preview.filter(isInvalid)));
   if (hasMore) {
-    const when = opensRequest ? 'Once the change request is published, run' : 'Run';
-    out.message(`More configs remain. ${when} the same command again to continue.`);
+    out.message(`More configs remain. ${resumeHint}`);
     process.exitCode = exitCodes.differs;
   }
   requireAllValid(preview);
 }
 
-/** Returns the number of configs that were changed, which is 0 if a change request was opened instead. */
+const resumeHint = 'Run the same command again to continue.';
+
+const needsApproval = ({ preview }: Proposal): boolean => preview.some(({ errors }) => errors.some(isApprovalError));
+
+/** Fetches the batches after `first`. Fails if the server is too old to return them. */
+async function fetchAllBatches(
+  first: Proposal,
+  { proposeRest }: ProposalOptions,
+  earlier: readonly Proposal[],
+): Promise<readonly Proposal[]> {
+  const batches = [first];
+  for (let batch = first; batch.hasMore; batches.push(batch)) {
+    // An older server either rejects the continuation, or ignores it and repeats the batch.
+    const next = await proposeRest?.(batch.items.at(-1)).catch((error: unknown) => {
+      if (!(error instanceof ApiError) || error.status !== 400) throw error;
+    });
+    if (!next || (next.items.length > 0 && withoutSeen(next, batches).items.length === 0))
+      return abortCommand(
+        'failed',
+        'No change request was opened: the changes do not fit in one, and this server cannot split them. Upgrade the ' +
+          'server, or roll the configs back one by one with cg rollback KEY --request.',
+      );
+    batch = next;
+  }
+  return batches.map((batch) => withoutSeen(batch, earlier));
+}
+
+/** Applies the valid items of a batch, or opens a change request for them. */
 async function submitBatch(
   context: ProposalContext,
   options: ChangeOptions,
   { title, reverts }: ProposalOptions,
   batch: Proposal,
-): Promise<number> {
+): Promise<'changed' | 'requested'> {
   const { note, emergency } = options;
   const items = validItemsOf(batch);
-  if (items.length === 0) return 0;
+  if (items.length === 0) return 'changed';
   const draft = { title: shorten(title, 200), note, reverts, items };
   const apply = (): Promise<object> => context.api.change('POST', '/v1/changesets', { ...draft, emergency });
-  return (await applyOrOpenRequest(context, options, () => draft, apply)) ? items.length : 0;
+  return (await applyOrOpenRequest(context, options, () => draft, apply)) ? 'changed' : 'requested';
 }
 
 const isText = ({ format }: Context['out']): boolean => format === undefined || format === 'table';

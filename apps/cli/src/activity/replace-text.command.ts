@@ -1,17 +1,10 @@
-import { shorten } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { Api } from '../api/api';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
-import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
-import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
-import { describeItems } from '../change-requests/change-request';
-import { applyOrOpenRequest, approvalHint, isApprovalError } from '../change-requests/open-request';
+import { withChangeOptions } from '../change-requests/change-options';
 import { defineCommand, withContext } from '../command-line/command';
-import type { Context } from '../command-line/command';
-import { abortCommand } from '../command-line/command-error';
 import { formatCount, formatShortValue } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
-import { loadProjectLabels } from '../projects/project-labels';
 import { applyProposal } from './proposal';
 import type { ConfirmableOptions } from './proposal';
 
@@ -48,16 +41,15 @@ export const replaceCommand = (): Command =>
         const title = `Replace ${formatShortValue(find)} with ${formatShortValue(replace)}`;
         const emptyMessage = `No value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}.`;
         try {
-          if (pages.length > 1 && (options.yes || opensChangeRequest(options)))
-            await applyPages(context, options, title, pages);
-          else
-            await applyProposal(context, options, {
-              title,
-              proposal,
-              needsConfirmation: true,
-              previewsByDefault: true,
-              emptyMessage,
-            });
+          await applyProposal(context, options, {
+            title,
+            proposal,
+            batches: pages,
+            needsConfirmation: true,
+            previewsByDefault: true,
+            emptyMessage,
+            retryHint,
+          });
         } finally {
           if (proposal.partialMatches?.length) context.out.message(describePartialMatches(proposal.partialMatches));
         }
@@ -83,44 +75,9 @@ const mergePages = (pages: readonly Page[]): Page => ({
   partialMatches: pages.flatMap(({ partialMatches = [] }) => partialMatches),
 });
 
-/** Applies the valid items of each page as a changeset, or opens a change request for them. */
-async function applyPages(context: Context, options: Options, title: string, pages: readonly Page[]): Promise<void> {
-  const { api, out } = context;
-  const { note, emergency } = options;
-  const all = mergePages(pages);
-  const previews = all.preview.map((item) => ({
-    ...item,
-    errors: item.errors.filter((error) => !isApprovalError(error)),
-  }));
-  const invalid = previews.filter(({ errors }) => errors.length > 0);
-  const labelOf = await loadProjectLabels(api, previews);
-  // Opening a change request prints its changes, so do not print them twice.
-  if (!opensChangeRequest(options)) out.differences(all, describeItems(previews, labelOf));
-  else if (invalid.length > 0) out.message(describeItems(invalid, labelOf));
-  warnAboutAffectedRequests(context, previews);
-  // Start with the pages that need approval, so that a refusal comes before anything is changed.
-  const rankOf = ({ preview }: Page): number => (approvalHint(preview) === '' ? 1 : 0);
-  let changedCount = 0;
-  try {
-    for (const page of pages.toSorted((a, b) => rankOf(a) - rankOf(b))) {
-      const items = page.items.filter((_item, position) => page.preview[position]?.errors.every(isApprovalError));
-      if (items.length === 0) continue;
-      const draft = { title: shorten(title, 200), note, items };
-      const apply = (): Promise<object> => api.change('POST', '/v1/changesets', { ...draft, emergency });
-      if (await applyOrOpenRequest(context, options, () => draft, apply)) changedCount += items.length;
-    }
-  } catch (error) {
-    if (changedCount > 0)
-      out.message(
-        `Changed only ${changedCount} of ${all.items.length} configs. If the replacement contains the search text, ` +
-          'undo these changes before you retry, or they are made twice. To find them, run: cg activity',
-      );
-    throw error;
-  }
-  if (changedCount > 0) out.message(`Changed ${formatCount(changedCount, 'config')}.`);
-  if (invalid.length > 0)
-    abortCommand('differs', `${formatCount(invalid.length, 'config')} could not be changed. See the errors above.`);
-}
+const retryHint =
+  'If the replacement contains the search text, undo these changes before you retry, or they are made twice. To ' +
+  'find them, run: cg activity';
 
 const maxListedMatches = 10;
 

@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
+import { withChangeOptions } from '../change-requests/change-options';
+import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { loadProjectLabels } from '../projects/project-labels';
-import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
-import { withChangeOptions } from '../change-requests/change-options';
-import type { ConfirmableOptions, Proposal } from './proposal';
 import { applyProposal } from './proposal';
+import type { ConfirmableOptions, Proposal } from './proposal';
 
 /** The server's plan for an undo. Older servers send only the items. */
 type UndoPlan = WithOptional<ApiSchemas['ProposedUndoDto'], 'reverts' | 'leftAlone'>;
@@ -29,7 +29,8 @@ export const undoCommand = (): Command =>
     .action(withContext(undoChange));
 
 async function undoChange(context: Context, change: number, options: ConfirmableOptions): Promise<void> {
-  const propose = () => context.api.check<UndoPlan>(`/v1/activity/${change}/undo`, {});
+  const propose = (after?: Proposal['items'][number]) =>
+    context.api.check<UndoPlan>(`/v1/activity/${change}/undo`, { after: after && `${after.projectId}/${after.key}` });
   const plan = await propose();
   const { items, hasMore, leftAlone = [] } = plan;
   const projectLabelOf = await loadProjectLabels(context.api, [...items, ...leftAlone]);

@@ -1,25 +1,25 @@
 import type { Command } from 'commander';
 import { isSameJsonValue } from '@config-guardian/values';
-import type { ApiSchemas } from '../api/api-schemas';
-import type { Api } from '../api/api';
-import type { ConfirmableOptions, Proposal } from '../activity/proposal';
 import { applyProposal } from '../activity/proposal';
+import type { ConfirmableOptions, Proposal } from '../activity/proposal';
+import type { Api } from '../api/api';
+import type { ApiSchemas } from '../api/api-schemas';
 import { confirm } from '../auth/prompt';
-import type { Context } from '../command-line/command';
+import { withChangeOptions } from '../change-requests/change-options';
+import { applyOneOrOpenRequest } from '../change-requests/open-request';
+import type { ChangesetItem } from '../change-requests/open-request';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../command-line/command';
+import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 import { reportChangedSecrets, requireNoLaterRotation, warnAboutChangedSecrets } from '../secrets/changed-secrets';
-import { withChangeOptions } from '../change-requests/change-options';
-import type { ChangesetItem } from '../change-requests/open-request';
-import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
-import type { Revision } from './revisions';
 import { listRevisions } from './revisions';
-import type { StoredConfig } from './stored-config';
+import type { Revision } from './revisions';
 import { findConfig, configUrlPath } from './stored-config';
+import type { StoredConfig } from './stored-config';
 
 interface Options extends ConfirmableOptions {
   readonly withSchema?: true;
@@ -113,9 +113,9 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
   const { id, name } = await context.currentProject();
   const keys = key === undefined ? undefined : [requireKey(key)];
   const changedSecrets = new Set<string>();
-  const propose = async (): Promise<Proposal> => {
+  const propose = async (after?: Proposal['items'][number]): Promise<Proposal> => {
     const path = `/v1/projects/${id}/restorations`;
-    const batch = await context.api.check<ApiSchemas['RestorationDto']>(path, { at, keys });
+    const batch = await context.api.check<ApiSchemas['RestorationDto']>(path, { at, keys, after: after?.key });
     for (const secret of batch.changedSecrets ?? []) changedSecrets.add(secret);
     return batch;
   };

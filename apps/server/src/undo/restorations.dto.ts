@@ -29,6 +29,16 @@ export class RestoreDto {
   @IsString({ each: true })
   @Matches(keyPattern, { each: true, message: 'must contain only valid config keys' })
   readonly keys?: readonly string[];
+
+  @ApiPropertyOptional({
+    example: 'database.primary',
+    description:
+      'Continues a result with `hasMore` without applying it first: send the key of its last item. Ignored with `keys`.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsString()
+  @Matches(keyPattern, { message: 'must be a valid config key' })
+  readonly after?: string;
 }
 
 export class RestorationDto extends ProposedChangesDto {

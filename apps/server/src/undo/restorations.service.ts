@@ -44,14 +44,14 @@ export class RestorationsService {
 
   async propose(
     projectId: string,
-    { at, keys }: RestoreDto,
+    { at, keys, after }: RestoreDto,
     context: RequestContext,
   ): Promise<Proposal & { readonly changedSecrets?: readonly string[] }> {
     const pointInTime = await this.pointsInTime.find({ projectId }, at, { pointer: '/at' }, context);
     const project = { projectId, pointInTime };
     const changedKeyBatches = keys
       ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
-      : this.#changedKeys(project, context);
+      : this.#changedKeys(project, after, context);
     const range = { projectId, after: pointInTime.index };
     const changedSecretsIn = await findChangedSecrets(this.consensus, this.history, range, context.deadline);
     const names = new Set<string>();
@@ -80,8 +80,12 @@ export class RestorationsService {
     });
   }
 
-  *#changedKeys(project: ProjectAtTime, { deadline }: RequestContext): Generator<readonly ChangedKey[], void> {
-    for (let after: string | undefined; ;) {
+  *#changedKeys(
+    project: ProjectAtTime,
+    start: string | undefined,
+    { deadline }: RequestContext,
+  ): Generator<readonly ChangedKey[], void> {
+    for (let after = start; ;) {
       if (deadline.isExpired) reject('timeout');
       const { state } = this.consensus;
       const range = { prefix: '', after };

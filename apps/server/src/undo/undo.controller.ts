@@ -5,13 +5,14 @@ import { ProposedChanges } from '../changesets/proposed-changes';
 import { UndoPlans } from '../changesets/undo-plans';
 import { Reads } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
+import { ApiOptionalBody, OptionalBody } from '../common/http/optional-body';
 import { indexPattern } from '../common/http/read-query';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
 import { AllowApiTokens, Requires } from '../consensus/access.decorators';
 import { ConsensusService } from '../consensus/consensus.service';
 import { anyUser } from '../users/users.permissions';
-import { ProposedUndoDto } from './undo.dto';
+import { ProposedUndoDto, ProposeUndoDto } from './undo.dto';
 
 /** Parses a log index from a path parameter. */
 class LogIndexPipe implements PipeTransform<string, number> {
@@ -35,6 +36,7 @@ export class UndoController {
   @Post(':index/undo')
   @HttpCode(200)
   @Requires(anyUser)
+  @ApiOptionalBody(ProposeUndoDto)
   @ApiOperation({
     operationId: 'proposeUndo',
     summary: 'Preview the undo of a change',
@@ -44,9 +46,17 @@ export class UndoController {
       '`leftAlone`. Requires a role in an affected project.',
   })
   @Reads(ProposedUndoDto, { problems: ['changeset-not-found', 'cluster-upgrading'] })
-  async proposeUndo(@Param('index', LogIndexPipe) index: number, @Ctx() context: RequestContext) {
+  async proposeUndo(
+    @Param('index', LogIndexPipe) index: number,
+    @OptionalBody(ProposeUndoDto) dto: object,
+    @Ctx() context: RequestContext,
+  ) {
+    const { after }: ProposeUndoDto = dto;
     const { items, leftAlone } = await this.plans.plan(await this.plans.load(index, context), context);
+    const last = items.findIndex(({ projectId, key }) => `${projectId}/${key}` === after);
+    if (after !== undefined && last === -1)
+      reject('version-conflict', 'The config named by `after` is not part of the undo now. Preview the undo again.');
     const reverts = this.consensus.state.clusterVersion >= valueChanges.since ? index : null;
-    return { ...(await this.proposals.propose(items, context)), reverts, leftAlone };
+    return { ...(await this.proposals.propose(items.slice(last + 1), context)), reverts, leftAlone };
   }
 }

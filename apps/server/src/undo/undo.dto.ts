@@ -1,4 +1,5 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsString, MaxLength, ValidateIf } from 'class-validator';
 import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 
 export class UndoDto {
@@ -12,6 +13,18 @@ export class UndoDto {
 
   @ApiProperty({ example: false, description: 'Whether the undo needs approval. If so, open a change request.' })
   readonly needsApproval: boolean;
+}
+
+export class ProposeUndoDto {
+  @ApiPropertyOptional({
+    maxLength: 500,
+    example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90/menu',
+    description: 'Continues a result with `hasMore` without applying it first: send `PROJECT_ID/KEY` of its last item.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsString()
+  @MaxLength(500)
+  readonly after?: string;
 }
 
 export class LeftAloneDto {
