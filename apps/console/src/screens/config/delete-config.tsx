@@ -1,15 +1,15 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
-import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import type { EditSession } from '../../document/edit-session';
-import { AffectedRequests } from '../../publishing/affected-requests';
-import { truncateTitle } from '../../publishing/request-notices';
+import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
-import type { PastChange } from '../../publishing/undo-changes';
+import { truncateTitle } from '../../publishing/request-notices';
 import { undoChanges } from '../../publishing/undo-changes';
+import type { PastChange } from '../../publishing/undo-changes';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { notifySuccess } from '../../ui/notices';
 
@@ -67,7 +67,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
           onClose={dialog.close}
           footer={(isConfirmed) => (
             <>
-              <AffectedRequests items={items} />
+              <DryRunWarnings items={items} />
               <PublishActions
                 projectId={projectId}
                 label="Delete"

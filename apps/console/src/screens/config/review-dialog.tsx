@@ -9,7 +9,7 @@ import { type EditSession, toBaseVersion } from '../../document/edit-session';
 import type { Change } from '../../json/json-changes';
 import { patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
-import { AffectedRequests } from '../../publishing/affected-requests';
+import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
 import { PlaintextWarning } from '../../secrets/plaintext-warning';
@@ -17,7 +17,6 @@ import { ChangeList, formatChangePath, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
 import { type Publication, publishText } from './publish-config';
 import { notifyPublished } from './published-version';
-import { ContentUndoWarning } from './undo-warnings';
 
 /** Publishes the draft. While the write is being retried, `retryReason` holds the reason. */
 function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: EditSession, onDone: () => void) {
@@ -84,14 +83,13 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
   return (
     <Modal opened onClose={onClose} size="xl" title={`Publish ${current.key}`} onKeyDown={onKeyDown}>
       <Stack>
-        <ContentUndoWarning config={current} text={text} />
         <ChangeList
           changes={changes}
           schemas={latestSchema && [currentSchema, { ...currentSchema, version: latestSchema.version }]}
         />
         <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
         <PlaintextWarning changes={changes} />
-        <AffectedRequests items={[item]} />
+        <DryRunWarnings items={[item]} />
         <NoteInput value={note} onChange={setNote} autoFocus />
         {retryReason && <Text role="status">{retryReason} Retrying…</Text>}
         <PublishActions

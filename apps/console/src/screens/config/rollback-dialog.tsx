@@ -4,20 +4,20 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery, revisionQuery, schemaQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
-import type { EditSession } from '../../document/edit-session';
-import { toBaseVersion } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
+import { toBaseVersion } from '../../document/edit-session';
+import type { EditSession } from '../../document/edit-session';
 import { changesBetween } from '../../json/json-changes';
 import { JsonText } from '../../json/json-text';
-import { AffectedRequests } from '../../publishing/affected-requests';
+import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
-import { QueryView } from '../../ui/query-view';
 import { ChangeList, isSchemaChanged, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
+import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
+import { RevisionSecretsWarning } from './changed-secrets-warning';
 import { rollBack, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
-import { ContentUndoWarning, RevisionSecretsWarning } from './undo-warnings';
 
 interface RollbackDialogProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -68,7 +68,6 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   return (
     <Stack>
       <RevisionSecretsWarning config={current} at={targetRevision.createdAt} text={after.text} />
-      <ContentUndoWarning config={current} text={after.text} />
       {isIdentical ? (
         <Text>This version has the same content as the current one.</Text>
       ) : (
@@ -88,7 +87,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
         </Text>
       )}
       {!isIdentical && (
-        <AffectedRequests
+        <DryRunWarnings
           items={[
             {
               projectId,

@@ -12,7 +12,7 @@ import { changesBetween } from '../../json/json-changes';
 import { patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
-import { AffectedRequests } from '../../publishing/affected-requests';
+import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
 import { useProjectFamily } from '../../shell/project-family';
 import { ChangeList } from '../../ui/change-list';
@@ -134,7 +134,7 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
             </Stack>
           );
         })}
-        <AffectedRequests items={buildChangeset(selectedDrafts).items} />
+        <DryRunWarnings items={buildChangeset(selectedDrafts).items} />
         <Group align="flex-start">
           <TextInput
             label="Title"

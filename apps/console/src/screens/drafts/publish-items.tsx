@@ -1,29 +1,29 @@
 import { truncate } from '@config-guardian/values';
 import { Alert, Button, Checkbox, Stack } from '@mantine/core';
 import type { QueryKey } from '@tanstack/react-query';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useMutation, useQueries, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
-import type { ApiSchemas } from '../../api/client';
+import { projectProtectionQuery } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { hasCode, messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
-import { AffectedRequestsWarning } from '../../publishing/affected-requests';
-import { truncateTitle } from '../../publishing/request-notices';
+import { AffectedRequestsWarning, PartialUndoWarning, useDryRun } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
-import type { LeftAlone, PastChange } from '../../publishing/undo-changes';
+import { truncateTitle } from '../../publishing/request-notices';
 import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../publishing/undo-changes';
+import type { LeftAlone, PastChange } from '../../publishing/undo-changes';
 import { PublishTarget } from '../../shell/connected-instances';
 import { isInProduction, QualifiedName, useProjectInfos } from '../../shell/project-info';
-import { QueryView } from '../../ui/query-view';
-import { NoteInput } from '../../ui/note-input';
 import { Icon } from '../../ui/icons';
+import { NoteInput } from '../../ui/note-input';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
+import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
-import { PartialUndoWarning } from '../config/undo-warnings';
-import { DeletionWarning } from '../promotion/deletion-warning';
 import { wouldBeRejected, needsApproval, ConfigPreview } from '../promotion/config-preview';
+import { DeletionWarning } from '../promotion/deletion-warning';
 
 type Item = ApiSchemas['DryRunItemDto'];
 type ConfigRef = Pick<Item, 'projectId' | 'key'>;
@@ -167,6 +167,7 @@ function ItemSelection({
   const projectInfos = useProjectInfos(previews.map(({ projectId }) => projectId));
   const isSelected = (item: Item): boolean =>
     !wouldBeRejected(item) && isInitiallySelected !== toggledIds.has(idOf(item));
+  const hasCheckboxes = previews.length > 1 || !isInitiallySelected;
   const selectableItems = previews.filter((item) => !wouldBeRejected(item));
   const selectedItems = selectableItems.filter(isSelected);
   const setSelected = (group: readonly Item[], shouldSelect: boolean): void => {
@@ -200,6 +201,12 @@ function ItemSelection({
   const isUndo = leftAlone !== undefined;
   // Leaving a config out is a choice, except in an undo, where it leaves a state that never existed before.
   const omittedCount = previews.length - (isUndo ? selectedItems : selectableItems).length;
+  // The proposal's warnings describe all of its items, so a subset needs a dry run. A partial undo has its own warning.
+  const isSubset = selectedItems.length < previews.length;
+  const protections = useQueries({
+    queries: (isSubset && !isUndo ? affectedProjectIds : []).map(projectProtectionQuery),
+  });
+  const subsetPreviews = useDryRun(protections.some(({ data }) => data?.approvals) ? (selectedBatches[0] ?? []) : []);
   const report = ({ changes, publishedItems, error }: Outcome): void => {
     const subject = describeItems(publishedItems);
     const failedCount = selectedItems.length - publishedItems.length;
@@ -265,14 +272,13 @@ function ItemSelection({
                   item={item}
                   isSelected={isSelected(item)}
                   isLocked={wouldBeRejected(item)}
-                  onSelect={previews.length > 1 ? (shouldSelect) => setSelected([item], shouldSelect) : undefined}
+                  onSelect={hasCheckboxes ? (shouldSelect) => setSelected([item], shouldSelect) : undefined}
                 />
               ))}
             </Stack>
           )
         );
       })}
-      {!selectedItems.some(needsApproval) && <PartialUndoWarning items={buildChangesets()[0]?.items ?? []} />}
       {visibleCount < previews.length && (
         <Button variant="subtle" onClick={() => setVisibleCount(visibleCount + pageSize)}>
           Show more
@@ -280,6 +286,7 @@ function ItemSelection({
       )}
       <DeletionWarning items={selectedItems} />
       <AffectedRequestsWarning previews={selectedItems} />
+      <PartialUndoWarning previews={isSubset ? subsetPreviews : previews} />
       {isUndo && omittedCount > 0 && selectedItems.length > 0 && (
         <p className="error">
           This undoes only a part of the change. The result is a combination that was never published or approved.
@@ -294,7 +301,7 @@ function ItemSelection({
       <NoteInput value={note} onChange={setNote} />
       <PublishActions
         projectId={strictestProjectId}
-        label={previews.length > 1 ? `${submitLabel} ${selectedItems.length}` : submitLabel}
+        label={hasCheckboxes ? `${submitLabel} ${selectedItems.length}` : submitLabel}
         onPublish={(emergency) => publish.mutate(emergency)}
         isPublishing={publish.isPending}
         error={

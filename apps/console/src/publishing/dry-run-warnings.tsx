@@ -1,8 +1,8 @@
 import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ChangeItem } from '../api/change-requests';
-import type { ApiSchemas } from '../api/client';
 import { api, dataOf } from '../api/client';
+import type { ApiSchemas } from '../api/client';
 import { formatPointer } from '../ui/change-list';
 import { Icon } from '../ui/icons';
 import { ScheduledTime } from '../ui/scheduled-time';
@@ -39,10 +39,20 @@ export function AffectedRequestsWarning({ previews }: { previews: readonly Previ
   );
 }
 
-/** Finds the affected change requests with a dry run. The warning is advisory, so a failure does not block publishing. */
-export function AffectedRequests({ items }: { items: readonly ChangeItem[] }) {
+/** Warns if the items undo only part of an approved change, unless they cannot be published anyway. */
+export function PartialUndoWarning({ previews }: { previews: readonly ApiSchemas['DryRunItemDto'][] }) {
+  if (previews.some(({ errors }) => errors.length > 0)) return null;
+  return [...new Set(previews.flatMap(({ partlyUndoes }) => partlyUndoes?.message ?? []))].map((warning) => (
+    <Alert key={warning} color="orange" icon={<Icon name="alert" />} role="status">
+      <UserText>{warning}</UserText>
+    </Alert>
+  ));
+}
+
+/** Previews the items. Its warnings are advisory, so a failure returns nothing and does not block publishing. */
+export function useDryRun(items: readonly ChangeItem[]): readonly ApiSchemas['DryRunItemDto'][] {
   const { data } = useQuery({
-    queryKey: ['affected requests', items],
+    queryKey: ['dry run', items],
     enabled: items.length > 0,
     gcTime: 0,
     queryFn: async ({ signal }) => {
@@ -50,5 +60,16 @@ export function AffectedRequests({ items }: { items: readonly ChangeItem[] }) {
       return (await dataOf(api.POST('/v1/changesets', { body, signal }))) as ApiSchemas['ChangesetDryRunDto'];
     },
   });
-  return <AffectedRequestsWarning previews={data?.items ?? []} />;
+  return data?.items ?? [];
+}
+
+/** Shows all warnings of one dry run. */
+export function DryRunWarnings({ items }: { items: readonly ChangeItem[] }) {
+  const previews = useDryRun(items);
+  return (
+    <>
+      <PartialUndoWarning previews={previews} />
+      <AffectedRequestsWarning previews={previews} />
+    </>
+  );
 }

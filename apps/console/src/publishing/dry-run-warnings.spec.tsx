@@ -1,0 +1,18 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { screen } from '@testing-library/react';
+import { mockApi, renderPage } from '../../test/render-page';
+import { DryRunWarnings } from './dry-run-warnings';
+
+afterEach(() => jest.restoreAllMocks());
+
+it('warns about a partial undo and an affected change request with one dry run', async () => {
+  const config = { projectId: 'shop', key: 'web' };
+  const affectedRequests = [{ id: '1', title: 'Sale', publishAt: null, pointer: '' }];
+  const preview = { ...config, errors: [], affectedRequests, partlyUndoes: { message: 'This undoes only part.' } };
+  const dryRun = jest.fn(() => ({ valid: true, items: [preview] }));
+  mockApi({ 'POST /v1/changesets': dryRun });
+  renderPage(<DryRunWarnings items={[{ ...config, operation: 'delete' }]} />);
+  const warnings = (await screen.findAllByRole('status')).map(({ textContent }) => textContent);
+  expect(warnings).toEqual(['This undoes only part.', expect.stringContaining('“Sale” also changes web')]);
+  expect(dryRun).toHaveBeenCalledTimes(1);
+});
