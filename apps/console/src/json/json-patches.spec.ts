@@ -1,7 +1,7 @@
 import { applyPatch, jsonText, parseStored } from '@config-guardian/values';
 import type { PatchStep } from '@config-guardian/values';
+import { editPatch, patchBetween, repeatPatch, schedulablePaths } from './json-patches';
 import type { PatchOperation } from './json-patches';
-import { editPatch, patchBetween, repeatPatch } from './json-patches';
 import { JsonText, writeJson } from './json-text';
 
 const replace = (path: string, text: string): PatchOperation => ({ op: 'replace', path, value: new JsonText(text) });
@@ -31,17 +31,15 @@ describe('editPatch', () => {
     expect(editPatch([replace('/on', 'true')], base, base)).toEqual([replace('/on', 'false')]));
 });
 
-describe('repeatPatch', () => {
-  it.each([
-    ['a changed value', '{"a":1,"b":1}', '{"a":2,"b":1}', '{"a":2,"b":5}', ['/a']],
-    ['nothing that was changed later', '{"a":1}', '{"a":2}', '{"a":3}', []],
-    ['an added field', '{}', '{"a":2}', '{"a":2}', ['/a']],
-    ['a removed field without its siblings', '{"a":1,"b":1}', '{"b":1}', '{"b":1}', ['/a']],
-    ['an added entry that has moved', '{"l":[1]}', '{"l":[1,2]}', '{"l":[0,1,2]}', ['/l/2']],
-    ['the list of removed entries', '{"l":[1,2,3]}', '{"l":[2]}', '{"l":[2]}', ['/l']],
-  ])('names %s, and changes nothing', (_name, original, written, current, paths) => {
-    const patch = repeatPatch(patchBetween(original, written), written, current);
-    const result = applyPatch(parseStored(current), parseStored(writeJson(patch)) as unknown as PatchStep[]);
-    expect([jsonText(result.document), result.writtenPaths]).toEqual([current, paths]);
-  });
+it('repeats values and removed fields without changing anything', () => {
+  const [current, paths] = ['{"a":1.0,"l":[0,1],"other":1}', ['/a', '/removed', '/l/1']];
+  const patch = parseStored(writeJson(repeatPatch(paths, current))) as unknown as PatchStep[];
+  const result = applyPatch(parseStored(current), patch);
+  expect([jsonText(result.document), result.writtenPaths]).toEqual([current, paths]);
+});
+
+it('offers the scalars outside lists for scheduling', () => {
+  const content = { on: false, 'a/b': { n: null }, list: [1], password: { $secret: 'db' } };
+  expect([...schedulablePaths(content)]).toEqual(['/on', '/a~1b/n']);
+  expect([...schedulablePaths(true)]).toEqual(['']);
 });

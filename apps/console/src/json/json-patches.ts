@@ -1,5 +1,14 @@
-import { diffJson, isJsonArray, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
-import { pointerOf, tokensOf, valueAt } from '@config-guardian/values';
+import {
+  diffJson,
+  isJsonArray,
+  isJsonObject,
+  jsonText,
+  parseStored,
+  pointerOf,
+  referencedSecretName,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
 import { JsonText } from './json-text';
@@ -42,32 +51,22 @@ export function editPatch(
 }
 
 /**
- * The patch that sets again what an earlier patch wrote, without changing `currentText`. The server treats that as
- * taking the values over from a temporary change. Values that differ from `writtenText` by now are left out.
+ * The patch that names these paths without changing `text`. The server treats that as taking their values over from a
+ * temporary change, and a scheduled change sets them again.
  */
-export function repeatPatch(
-  earlier: readonly PatchOperation[],
-  writtenText: string,
-  currentText: string,
-): readonly PatchOperation[] {
-  const [written, current] = [parseStored(writtenText), parseStored(currentText)];
-  const stepsFor = ({ op, path, value }: PatchOperation): readonly PatchOperation[] => {
-    if (op === 'test') return [];
-    const parent = path === '' ? undefined : findValue(current, parentOf(path));
-    if (isJsonArray(parent) && op !== 'replace') {
-      // A removed entry has no path, so only its list can be named. An added entry may have moved.
-      if (!value) return [replace(parentOf(path), parent)];
-      const entry = parseStored(value.text);
-      const position = parent.findIndex((other) => isSame(other, entry));
-      return position === -1 ? [] : [replace(`${parentOf(path)}/${position}`, entry)];
-    }
-    const currentValue = findValue(current, path);
-    if (!isSame(currentValue, findValue(written, path))) return [];
-    if (currentValue !== undefined) return [replace(path, currentValue)];
+export function repeatPatch(paths: readonly string[], text: string): readonly PatchOperation[] {
+  const document = parseStored(text);
+  return paths.flatMap((path): readonly PatchOperation[] => {
+    const value = findValue(document, path);
+    if (value !== undefined) return [replace(path, value)];
     // Only an existing value can be replaced. Naming the whole object would also take over its other fields.
-    return isJsonObject(parent)
-      ? [{ op: 'add', path, value: exactText(null) }, replace(path, null), { op: 'remove', path }]
-      : [];
-  };
-  return [...new Map(earlier.map(stepsFor).map((steps) => [steps[0]?.path, steps])).values()].flat();
+    return [{ op: 'add', path, value: exactText(null) }, replace(path, null), { op: 'remove', path }];
+  });
+}
+
+/** The paths of the scalars outside lists. Only there does a scheduled change overwrite what an earlier one wrote. */
+export function* schedulablePaths(value: JsonValue, path = ''): Generator<string> {
+  if (isJsonArray(value) || referencedSecretName(value) !== undefined) return;
+  if (!isJsonObject(value)) return yield path;
+  for (const [name, field] of Object.entries(value)) yield* schedulablePaths(field, path + pointerOf([name]));
 }

@@ -2,21 +2,28 @@ import { ActionIcon, Button, Group, Menu, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import type { ReactNode, Ref } from 'react';
 import { useEffect, useState } from 'react';
+import { projectProtectionQuery } from '../api/change-requests';
+import type { ChangeRequestDetail } from '../api/change-requests';
 import { hasCode } from '../api/problem';
 import { queryClient } from '../api/queries';
-import type { ChangeRequestDetail } from '../api/change-requests';
-import { projectProtectionQuery } from '../api/change-requests';
 import { PublishTarget } from '../shell/connected-instances';
 import { PublishButton } from '../shell/publish-button';
 import { ChangeButton } from '../ui/change-button';
 import { DateTimeInput } from '../ui/date-time-input';
-import { Icon } from '../ui/icons';
 import { ErrorAlert } from '../ui/error-alert';
+import { Icon } from '../ui/icons';
 import { useDeferredAction } from '../ui/use-deferred-action';
-import type { RequestInputs } from './request-notices';
 import { formatApprovals, openRequests } from './request-notices';
+import type { RequestInputs } from './request-notices';
+import {
+  PublishOnApproval,
+  ScheduleFields,
+  validateTimes,
+  emptyTimes,
+  timeLabels,
+  toScheduleFields,
+} from './schedule-fields';
 import type { ScheduleTimes } from './schedule-fields';
-import { PublishOnApproval, ScheduleFields, validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
 import { useProtection } from './use-protection';
 
 /** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */
@@ -26,16 +33,17 @@ interface PublishActionsProps {
   readonly projectId: string;
   /** The label of the button that applies the change immediately. */
   readonly label: string;
-  readonly onPublish: (emergency?: string) => void;
-  readonly isPublishing: boolean;
+  /** Not needed if `scheduling` requires a time. */
+  readonly onPublish?: (emergency?: string) => void;
+  readonly isPublishing?: boolean;
   /** The error from the last attempt, if any. */
-  readonly error: unknown;
+  readonly error?: unknown;
   /** Builds a change request for the same change. */
   readonly buildRequest: () => RequestInputs | Promise<RequestInputs>;
   /** Called after a change request is opened. */
   readonly onRequested: (request: ChangeRequestDetail) => void;
-  /** `none` offers no times, and `expiry` requires an expiry. By default, the user can choose both times. */
-  readonly scheduling?: 'none' | 'expiry';
+  /** `none` offers no times, and the name of a time requires that one. By default, the user can choose both. */
+  readonly scheduling?: 'none' | keyof ScheduleTimes;
   /** Undefined if there is no previous step. */
   readonly onBack?: (() => void) | undefined;
   readonly backLabel?: string;
@@ -72,7 +80,8 @@ export function PublishActions({
     children = <PublishTarget projectId={projectId} />,
   } = props;
   const { isLoaded, approvals, canBypassApproval } = useProtection(projectId);
-  const initialMode = props.scheduling === 'expiry' ? 'until' : 'normal';
+  const requiredTime = props.scheduling === 'none' ? undefined : props.scheduling;
+  const initialMode = requiredTime ?? 'normal';
   const [mode, setMode] = useState<PublishMode>(initialMode);
   const [publishOnApproval, setPublishOnApproval] = useState(true);
   /** Whether the user has just returned from another mode, so that the focus can be restored. */
@@ -91,7 +100,7 @@ export function PublishActions({
   // scheduled.
   const needsApproval = wasApprovalRequired || ((isScheduled ? undefined : props.needsApproval) ?? approvals > 0);
   const isImmediate = isEmergency || (mode === 'normal' && !needsApproval);
-  const waitsOnlyForApproval = needsApproval && !isEmergency && times.publishAt === '';
+  const waitsOnlyForApproval = needsApproval && !isEmergency && times.publishAt === '' && requiredTime !== 'publishAt';
   const submitRequest = useMutation({
     mutationFn: async () =>
       openRequests(await buildRequest(), {
@@ -107,7 +116,7 @@ export function PublishActions({
   const isBlocked = disabled || blockedReason !== undefined;
   const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
     if (isBlocked) return;
-    if (isImmediate) onPublish(isEmergency ? reason.trim() : undefined);
+    if (isImmediate) onPublish?.(isEmergency ? reason.trim() : undefined);
     else submitRequest.mutate();
   });
   const switchMode = (next: PublishMode): void => {
@@ -129,8 +138,12 @@ export function PublishActions({
   };
   return (
     <>
-      {props.scheduling === 'expiry' ? (
-        <DateTimeInput label="Expires at" value={times.until} onChange={(until) => setTimes({ ...times, until })} />
+      {requiredTime ? (
+        <DateTimeInput
+          label={timeLabels[requiredTime]}
+          value={times[requiredTime]}
+          onChange={(time) => setTimes({ ...times, [requiredTime]: time })}
+        />
       ) : (
         isScheduled && <ScheduleFields {...{ times, needsApproval }} focus={mode} onChange={setTimes} />
       )}
@@ -177,7 +190,7 @@ export function PublishActions({
             </PublishButton>
           ) : (
             <ChangeButton {...buttonProps}>
-              {needsApproval ? 'Request approval' : props.scheduling === 'expiry' ? label : 'Schedule'}
+              {needsApproval ? 'Request approval' : requiredTime ? label : 'Schedule'}
             </ChangeButton>
           )}
           {mode === 'normal' && props.scheduling === undefined && (

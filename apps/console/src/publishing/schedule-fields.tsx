@@ -12,7 +12,7 @@ export interface ScheduleTimes {
 
 export const emptyTimes: ScheduleTimes = { publishAt: '', until: '' };
 
-const labels = { publishAt: 'Publish at', until: 'Expires at' } as const;
+export const timeLabels = { publishAt: 'Publish at', until: 'Expires at' } as const;
 
 /** The times of a change request that is being edited. */
 type SavedTimes = Readonly<Record<keyof ScheduleTimes | 'timeZone', string | null>>;
@@ -36,7 +36,7 @@ export function toScheduleFields(times: ScheduleTimes, saved = noSavedTimes): Sa
 /** Returns the reason why these times cannot be submitted, if any. */
 export function validateTimes(times: ScheduleTimes, saved = noSavedTimes, now = Date.now()): string | undefined {
   for (const name of ['publishAt', 'until'] as const)
-    if (validateDateTimeField(times[name]) !== undefined) return `Correct or clear “${labels[name]}”`;
+    if (validateDateTimeField(times[name]) !== undefined) return `Correct or clear “${timeLabels[name]}”`;
   const { publishAt, until } = toScheduleFields(times, saved);
   const start = publishAt === null ? now : Date.parse(publishAt);
   if (publishAt !== null && start <= now) return 'The publish time must be in the future';
@@ -69,7 +69,7 @@ export const PublishOnApproval = ({ isChecked, onChange }: PublishOnApprovalProp
 export const ScheduleFields = ({ times, saved, onChange, focus, needsApproval }: ScheduleFieldsProps) => (
   <Group align="flex-start">
     <DateTimeInput
-      label={labels.publishAt}
+      label={timeLabels.publishAt}
       instant={saved?.publishAt}
       description={needsApproval ? 'Leave empty to publish after approval' : 'Leave empty to publish now'}
       className="grow"
@@ -78,7 +78,7 @@ export const ScheduleFields = ({ times, saved, onChange, focus, needsApproval }:
       onChange={(publishAt) => onChange({ ...times, publishAt })}
     />
     <DateTimeInput
-      label={labels.until}
+      label={timeLabels.until}
       instant={saved?.until}
       description="Leave empty for a permanent change"
       className="grow"

@@ -1,13 +1,12 @@
-import { Button, Modal, Stack } from '@mantine/core';
+import { Alert, Button, Modal, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
 import { cacheRequest } from '../../api/change-requests';
+import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
-import { hasCode } from '../../api/problem';
-import { configQuery, queryClient, revisionQuery } from '../../api/queries';
+import { configQuery, queryClient } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import { patchBetween, repeatPatch } from '../../json/json-patches';
+import { repeatPatch } from '../../json/json-patches';
 import { PublishActions } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
 import { fetchUndoPlan, toUndoBody } from '../../publishing/undo-changes';
@@ -58,22 +57,33 @@ const queryKeysOf = ({ projectIds }: ChangeRequestDetail) => [
   ['activity'],
 ];
 
-/** The item that sets the temporary values of one config again, or nothing if the config has none of them. */
-async function buildTakeover(item: ChangeRequestDetail['items'][number]): Promise<readonly ChangeItem[]> {
-  const { projectId, key, operation, expectedVersion, content } = item;
-  const current = await queryClient
-    .fetchQuery({ ...configQuery(projectId, key), staleTime: 0 })
-    .catch((error: unknown) => (hasCode(error, 'config-not-found') ? undefined : Promise.reject(error)));
-  if (current?.until === undefined || operation === 'delete') return [];
-  const fetchBefore = async () =>
-    (await queryClient.fetchQuery(revisionQuery(projectId, key, expectedVersion))).content.text;
-  const written =
-    item.patch ??
-    (operation === 'create'
-      ? [{ op: 'replace' as const, path: '', value: content }]
-      : patchBetween(await fetchBefore(), content.text));
-  const patch = [...repeatPatch(written, content.text, current.content.text)];
-  return patch.length === 0 ? [] : [{ projectId, key, operation: 'patch', patch, expectedVersion: current.version }];
+type RequestItem = ChangeRequestDetail['items'][number];
+
+/** Bypasses the cache, which returns the old state if the page stops showing the change request during the fetch. */
+const fetchRequest = (requestId: string) =>
+  dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } } }));
+
+/** The item that sets the temporary values of one config again, or nothing if a patch can take none of them over. */
+async function buildTakeover({ projectId, key, operation, currentVersion, owned }: RequestItem): Promise<ChangeItem[]> {
+  if (!owned?.paths?.length || operation === 'delete') return [];
+  const { content } = await queryClient.fetchQuery({ ...configQuery(projectId, key), staleTime: 0 });
+  const patch = [...repeatPatch(owned.paths, content.text)];
+  return [{ projectId, key, operation: 'patch', patch, expectedVersion: currentVersion }];
+}
+
+/** Names what a patch cannot take over in one config, and how to repeat it after the expiry. */
+function describeRest({ key, operation, owned }: RequestItem): readonly string[] {
+  if (!owned) return [];
+  if (operation === 'delete') return [`The deletion of ${key}: delete the config again.`];
+  return [
+    ...(owned.schema ? [`The schema of ${key}: change the schema again.`] : []),
+    ...(owned.paths === null ? [`The values of ${key}, which are too many: edit the config again.`] : []),
+  ];
+}
+
+async function planTakeover(requestId: string) {
+  const { items } = await fetchRequest(requestId);
+  return { items: (await Promise.all(items.map(buildTakeover))).flat(), rest: items.flatMap(describeRest) };
 }
 
 /** Sets the values again, which takes them over from the temporary change: permanently, or until another time. */
@@ -83,16 +93,13 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
     queryKey: ['takeover', request.id],
     gcTime: 0,
     refetchOnWindowFocus: false,
-    queryFn: async () => (await Promise.all(request.items.map(buildTakeover))).flat(),
+    queryFn: () => planTakeover(request.id),
   });
-  const items = query.data ?? [];
+  const { items = [], rest = [] } = query.data ?? {};
   const title = `${isExtension ? 'Extend' : 'Make permanent'}: ${request.title.replace(/^Extend: /, '')}`;
   const buildChangeset = () => ({ title: truncateTitle(title), note: note || null, items });
-  /** Only the server knows which values the change still owns, so ask it whether any are left. */
   const checkResult = async (successMessage?: string): Promise<void> => {
-    // Bypass the cache, which returns the old state if the page stops showing the change request during the fetch.
-    const params = { path: { requestId: request.id } };
-    const latest = await dataOf(api.GET('/v1/requests/{requestId}', { params })).catch(() => null);
+    const latest = await fetchRequest(request.id).catch(() => null);
     if (latest) cacheRequest(latest);
     if (!latest) notifyWarning(`Published, but “${request.title}” could not be checked for values that still expire.`);
     else if (latest.isLive) notifyWarning(`A part of “${request.title}” still expires at its original time.`);
@@ -111,7 +118,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
       <QueryView query={query}>
         {() =>
           items.length === 0 ? (
-            <p>This change has no values that can be set again. Let it expire, then make the change again.</p>
+            rest.length === 0 && <p>Later changes have replaced all of its values, so nothing is left to expire.</p>
           ) : (
             <>
               <p>
@@ -131,11 +138,24 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
           )
         }
       </QueryView>
+      {rest.length > 0 && (
+        <Alert color="orange" role="status" title={`This cannot be ${isExtension ? 'extended' : 'made permanent'}`}>
+          Choose “{labels.expire}”, then repeat the change {isExtension ? 'with the new expiry' : 'without an expiry'}.
+          Services read the original config in between.
+          <ul className="changes">
+            {[...new Set(rest)].map((line) => (
+              <li key={line}>
+                <UserText>{line}</UserText>
+              </li>
+            ))}
+          </ul>
+        </Alert>
+      )}
       <NoteInput value={note} onChange={setNote} />
       <PublishActions
         projectId={items[0]?.projectId ?? request.projectIds[0] ?? ''}
         label={labels[isExtension ? 'extend' : 'keep']}
-        scheduling={isExtension ? 'expiry' : 'none'}
+        scheduling={isExtension ? 'until' : 'none'}
         onPublish={(emergency) => keep.mutate(emergency)}
         isPublishing={keep.isPending}
         error={keep.error}

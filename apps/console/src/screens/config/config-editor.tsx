@@ -186,7 +186,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
         <PublishedVersion current={current} editSession={editSession} />
         {isEditorTab && (
           <EditBar
-            {...{ editSession, state, isReadOnly, disabledReason, isWaiting }}
+            {...{ current, editSession, state, isReadOnly, disabledReason, isWaiting }}
             onReview={trigger}
             onGoToError={goToError}
           />

@@ -1,16 +1,18 @@
 import { ActionIcon, Button, Group, Tooltip } from '@mantine/core';
-import { useParams } from '@tanstack/react-router';
 import { useId } from 'react';
+import type { ApiSchemas } from '../../api/client';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import { Icon } from '../../ui/icons';
 import { disabledAttributes } from '../../ui/use-deferred-action';
 import { goToNewerVersion } from './newer-version';
-import type { DraftState } from './use-draft-state';
+import { ScheduleValues } from './schedule-values';
 import { newerVersionReason } from './use-disabled-reason';
+import type { DraftState } from './use-draft-state';
 
 interface EditBarProps {
+  readonly current: ApiSchemas['ConfigDto'];
   readonly editSession: EditSession;
   readonly state: DraftState;
   readonly isReadOnly: boolean;
@@ -30,6 +32,7 @@ const pluralize = (count: number, noun: string): string => `${count} ${noun}${co
  * dialog.
  */
 export function EditBar({
+  current,
   editSession,
   state,
   isReadOnly,
@@ -38,7 +41,6 @@ export function EditBar({
   onReview,
   onGoToError,
 }: EditBarProps) {
-  const { projectId } = useParams({ from: '/projects/$projectId/configs/$key' });
   const isDraftSaved = useSubject(editSession.isDraftSaved);
   const { view, changes, errors } = state;
   const { undo, redo } = editSession.document;
@@ -92,7 +94,9 @@ export function EditBar({
         )}
         {!isDraftSaved && ' · too large to save as a draft'}
       </span>
-      {!isUnchanged && (
+      {isUnchanged ? (
+        <ScheduleValues current={current} />
+      ) : (
         <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>
           Discard
         </Button>
@@ -109,7 +113,7 @@ export function EditBar({
             )}
           </span>
         )}
-        <CurrentEnvironment projectId={projectId} />
+        <CurrentEnvironment projectId={current.projectId} />
         <Tooltip label="Review the diff and publish (Ctrl+S)">
           <Button
             flex="none"
