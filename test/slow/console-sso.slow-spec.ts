@@ -3,13 +3,13 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { generateDeviceCode } from '../../apps/cli/src/auth/device-code';
-import { SsoSetup } from '../support/sso-setup';
 import { ConsoleUser } from '../support/console-page';
 import { describeConsole } from '../support/console-suite';
 import { launchChromium } from '../support/documentation-page';
 import { allowOfflineAccess, signInAtProvider, blockExternalRequests } from '../support/provider-pages';
-import type { TestProject, World } from '../support/world';
+import { SsoSetup } from '../support/sso-setup';
 import { aWorld } from '../support/world';
+import type { TestProject, World } from '../support/world';
 
 const group = 'shop/developers';
 
@@ -114,6 +114,25 @@ describeConsole('console SSO', () => {
     const { x, width } = (await button('Dismiss').boundingBox()) ?? { x: NaN, width: NaN };
     expect(x + width).toBeLessThanOrEqual(page.viewportSize()?.width ?? 0);
     await page.getByText(`Group ${longName} now has the viewer role.`).waitFor();
+  });
+
+  it('names the environments that a new group role leaves untouched, and can include them', async () => {
+    const base = await world.aProject();
+    const environments = `/v1/projects/${base.id}/environments`;
+    const { body: production } = await world.asAdmin('post', environments).send({ name: 'production' }).expect(201);
+    await user.open(`/projects/${base.id}/members`);
+    await button('Use a password').click();
+    await page.getByLabel('Email').fill(world.admin.email);
+    await password().fill(world.admin.password);
+    await button('Sign in').click();
+    await page.getByLabel('Add a group').fill('support');
+    await button('Add group').click();
+    const hint = page.getByText('Group support was not added to production.');
+    await hint.waitFor();
+    await button('Make viewer in all environments').click();
+    await hint.waitFor({ state: 'detached' });
+    const { body } = await world.asAdmin('get', `/v1/projects/${production.id}/group-roles`).expect(200);
+    expect(body.items).toMatchObject([{ group: 'support', role: 'viewer' }]);
   });
 
   it('asks an existing user for their password once, and keeps their roles', async () => {

@@ -227,7 +227,7 @@ it('webhook create names the environments that it leaves out', async () => {
   });
 });
 
-it('a user with a role only in an environment finds it as PROJECT/ENVIRONMENT', async () => {
+it('a user with a role only in an environment, and their API token, find it as PROJECT/ENVIRONMENT', async () => {
   await promoteEverywhere({ port: 1 });
   const user = await world.aUser();
   await grant(production, user.userId, 'viewer');
@@ -236,6 +236,13 @@ it('a user with a role only in an environment finds it as PROJECT/ENVIRONMENT', 
   expect(await cg('get', 'app#/port', '-p', label)).toMatchObject({ code: 0, out: '1\n' });
   expect((await cg('project', 'list')).out).toMatch(new RegExp(`PROTECTED\\n${label} +viewer .* no\\n$`));
   expect(await cg('env', 'list')).toMatchObject({ code: 0, out: like(/^NAME .*\nproduction .*\n$/) });
+  const { body: token } = await world
+    .as(user, 'post', `/v1/users/${user.userId}/tokens`)
+    .send({ name: 'deploy' })
+    .expect(201);
+  expect(await shell.with({ CG_TOKEN: token.token }, '', 'get', 'app#/port', '-p', label)).toMatchObject({
+    out: '1\n',
+  });
   const { body } = await world.as(user, 'get', `/v1/projects?include=environments-without-base&q=${project.name}`);
   expect(body.items).toMatchObject([{ id: production, parentName: project.name }]);
 });

@@ -1,7 +1,8 @@
 import type { Page } from 'playwright-core';
-import type { ConsoleUser } from '../../support/console-page';
 import { field } from '../../support/console-page';
+import type { ConsoleUser } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
+import { unique } from '../../support/world';
 import type { TestProject, World } from '../../support/world';
 
 const key = 'menu';
@@ -69,6 +70,88 @@ describeConsole('pending and temporary changes in the console', () => {
     await page.getByText('“Trial” is now permanent.').waitFor();
     const { content, until } = await readConfig();
     expect([content, until]).toEqual([{ pct: 20 }, undefined]);
+  });
+
+  it('schedules the value that a config has now', async () => {
+    await openRequest({ title: 'Ramp up', items: setPct(50), publishAt: inHours(1) });
+    await user.navigate(configPath());
+    await button('Set again later…').click();
+    await page.getByRole('checkbox', { name: 'pct: 1' }).check();
+    await page.getByLabel('Publish at').fill('2099-01-31T09:00');
+    await inDialog('Schedule').click();
+    const link = page.getByRole('link', { name: 'menu: pct' });
+    const id = (await link.getAttribute('href'))?.split('/').at(-1);
+    expect((await world.asAdmin('get', `/v1/requests/${id}`).expect(200)).body).toMatchObject({
+      publishAt: expect.stringMatching(/^2099-/),
+      items: [{ patch: [{ op: 'replace', path: '/pct', value: 1 }] }],
+    });
+  });
+
+  it('explains how to keep a temporary deletion or schema switch', async () => {
+    await world.aConfig(project, await world.aSchema({}), 'old', 1);
+    const { id: otherSchemaId } = await world.aSchema({});
+    const content = { pct: 1, title: 'a' };
+    const items = [
+      { projectId: project.id, key, operation: 'update', expectedVersion: 1, content, schemaId: otherSchemaId },
+      { projectId: project.id, key: 'old', operation: 'delete' },
+    ];
+    const { id } = await openRequest({ title: 'Trial', items, until: inHours(1) });
+    await user.navigate(`/projects/${project.id}/requests/${id}`);
+    await button('Make permanent').click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('The schema of menu: change the schema again.').waitFor();
+    await dialog.getByText('The deletion of old: delete the config again.').waitFor();
+    expect(await dialog.getByRole('button', { name: 'Make permanent', exact: true }).isDisabled()).toBe(true);
+    await inDialog('Back').click();
+  });
+
+  it('reopens the change request of a deleted user', async () => {
+    const author = await world.aMember(project, 'editor');
+    const body = { title: 'Ramp up', items: setPct(50), publishAt: inHours(1) };
+    const { id } = (await world.as(author, 'post', '/v1/requests').send(body).expect(201)).body;
+    await world.asAdmin('delete', `/v1/users/${author.userId}`).expect(204);
+    await user.navigate(`/projects/${project.id}/requests/${id}`);
+    await button('Reopen as mine').waitFor();
+    await button('Reopen as mine').click();
+    await page.waitForURL(({ pathname }) => !pathname.endsWith(id));
+    const active = await world.asAdmin('get', `/v1/requests?projectId=${project.id}&only=active`).expect(200);
+    expect(active.body.items).toMatchObject([{ id: page.url().split('/').at(-1), createdBy: world.admin.userId }]);
+  });
+
+  it('names the configs that a promotion skips', async () => {
+    const environments = `/v1/projects/${project.id}/environments`;
+    const { body: production } = await world.asAdmin('post', environments).send({ name: 'production' }).expect(201);
+    await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({}).expect(200);
+    await openRequest({ title: 'Trial', items: setPct(50), until: inHours(1) });
+    await world.aConfig(project, await world.aSchema({}), 'other', 1);
+    await user.navigate(`/projects/${project.id}/environments`);
+    await button('Promote to production').click();
+    await page.getByRole('dialog').getByText('Skipped, because the source holds a temporary value').waitFor();
+    await page
+      .getByRole('dialog')
+      .getByRole('listitem')
+      .filter({ hasText: /^menu until / })
+      .waitFor();
+    await page.keyboard.press('Escape');
+  });
+
+  it('flags matches inside a longer word when replacing, and can skip them', async () => {
+    const host = unique('db');
+    const content = { pct: 1, primary: `${host}1`, replica: `${host}12` };
+    await world.asAdmin('put', `/v1${configPath()}`).send({ content, expectedVersion: 1 }).expect(200);
+    await user.navigate(`/search?q=${host}1`);
+    await button('Replace').click();
+    await page.getByLabel('Replace with').fill('new');
+    await inDialog('Preview changes').click();
+    const flagged = page.getByRole('dialog').getByText(`menu: ${host}12`);
+    await flagged.waitFor();
+    await page.getByLabel('Whole words only').check();
+    await flagged.waitFor({ state: 'detached' });
+    await page.getByRole('dialog').getByText('primary').waitFor();
+    await page.getByRole('dialog').getByRole('checkbox', { name: /^menu/ }).check();
+    await inDialog('Replace in 1').click();
+    await page.getByText(`Replaced ${host}1 in menu.`).waitFor();
+    expect((await readConfig()).content).toEqual({ ...content, primary: 'new' });
   });
 
   it('publishes a change request on approval by default, and otherwise says that it is not live', async () => {
