@@ -16,8 +16,9 @@ import { SchemaValidator } from '../schemas/validation/schema-validator';
 import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
 import { redactSecretErrors } from '../secrets/core/secret-validation';
 import { SecretValues } from '../secrets/core/secret-values';
+import { ConfigVersions } from './config-versions';
 import { configs } from './configs.table';
-import { configsAfterExpiries } from './expired-configs';
+import { loadConfigsAfterExpiries } from './expired-configs';
 import type { CheckedConfig } from './expired-configs';
 import { fullVisibility } from './impact-visibility.rules';
 import type { ImpactVisibility } from './impact-visibility.rules';
@@ -79,6 +80,7 @@ export class SchemaImpact {
     private readonly checks: SchemaChecks,
     private readonly validator: SchemaValidator,
     private readonly secrets: SecretValues,
+    private readonly versions: ConfigVersions,
   ) {
     this.#resolver = new ConfigResolver(consensus, secrets);
   }
@@ -136,7 +138,7 @@ export class SchemaImpact {
   ): Promise<Impact> {
     const impact: MutableImpact = { breaks: [], brokenCount: 0, hidden: visibility.hidden, checked: 0 };
     for (const { schemaId, bundle } of affected) {
-      for (const fullChunk of this.#chunksWithPending(schemaId, since)) {
+      for await (const fullChunk of this.#chunksWithPending(schemaId, since)) {
         const chunk = fullChunk.filter(visibility.mayValidate);
         // Building the chunk resolved its secrets to measure their size, which can be slow, so let other requests run.
         await setImmediate();
@@ -195,11 +197,10 @@ export class SchemaImpact {
   }
 
   /** Temporary changes and rollouts are few, so every round checks all of them. */
-  *#chunksWithPending(schemaId: string, since: number): Generator<readonly CheckedConfig[]> {
+  async *#chunksWithPending(schemaId: string, since: number): AsyncGenerator<readonly CheckedConfig[]> {
     yield* this.#chunks(schemaId, since);
-    const { state } = this.consensus;
-    yield* this.#inChunks(configsAfterExpiries(state, schemaId));
-    const rolledOut = [...state.of(candidates).all()].filter((row) => row.schemaId === schemaId);
+    yield* this.#inChunks(await loadConfigsAfterExpiries(this.consensus.state, schemaId, this.versions));
+    const rolledOut = [...this.consensus.state.of(candidates).all()].filter((row) => row.schemaId === schemaId);
     yield* this.#inChunks(rolledOut.map((row) => ({ ...row, candidateOf: row.requestId })));
   }
 
