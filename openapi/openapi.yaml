@@ -11367,6 +11367,12 @@ paths:
             maxLength: 500
             example: Checkout is down.
             type: string
+        - name: confirm
+          required: false
+          in: query
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+          schema:
+            type: boolean
         - name: Idempotency-Key
           in: header
           description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
@@ -22131,6 +22137,29 @@ paths:
             type: string
           description: The project ID.
           example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: note
+          required: false
+          in: query
+          description: The reason for the change. Shown in the history and the audit log.
+          schema:
+            maxLength: 500
+            nullable: true
+            example: The payment provider migrates on Monday.
+            type: string
+        - name: emergency
+          required: false
+          in: query
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+          schema:
+            maxLength: 500
+            example: Checkout is down.
+            type: string
+        - name: confirm
+          required: false
+          in: query
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+          schema:
+            type: boolean
         - name: dryRun
           required: false
           in: query
@@ -22149,15 +22178,6 @@ paths:
               - fail
               - skip
               - replace
-        - name: note
-          required: false
-          in: query
-          description: The reason for the change. Shown in the history and the audit log.
-          schema:
-            maxLength: 500
-            nullable: true
-            example: The payment provider migrates on Monday.
-            type: string
         - name: request
           required: false
           in: query
@@ -22165,14 +22185,6 @@ paths:
           schema:
             default: false
             type: boolean
-        - name: emergency
-          required: false
-          in: query
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
-          schema:
-            maxLength: 500
-            example: Checkout is down.
-            type: string
       requestBody:
         required: true
         content:
@@ -22981,6 +22993,12 @@ paths:
             minimum: 0
             format: int64
           description: Wait until the node has applied this log index.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ProposeUndoDto"
       responses:
         "200":
           description: OK
@@ -26073,6 +26091,10 @@ components:
           type: boolean
           example: false
           description: Whether the last required approval also publishes the change request.
+        confirm:
+          type: boolean
+          example: true
+          description: Present if the author confirmed the change for the size guard.
         reverts:
           type: integer
           nullable: true
@@ -26162,7 +26184,7 @@ components:
       required:
         - items
         - nextCursor
-    PatchOperationDto:
+    JsonPatchOperationDto:
       type: object
       properties:
         op:
@@ -26232,7 +26254,7 @@ components:
           description: A JSON Patch (RFC 6902). Required for `patch`. It is applied to the content that the config has when the change is published, so it needs no `expectedVersion`. It takes over any temporary values that it names.
           type: array
           items:
-            $ref: "#/components/schemas/PatchOperationDto"
+            $ref: "#/components/schemas/JsonPatchOperationDto"
         schemaId:
           type: string
           example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
@@ -26373,6 +26395,9 @@ components:
           type: boolean
           default: false
           description: Publishes the change request as soon as it has its approvals. Has no effect together with `publishAt`.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
       required:
         - title
     NamedSchemaDto:
@@ -26446,6 +26471,24 @@ components:
       required:
         - pointer
         - kind
+    OwnedValuesDto:
+      type: object
+      properties:
+        paths:
+          nullable: true
+          example:
+            - /discount
+          description: JSON Pointers into `currentVersion`. A patch that names them takes the values over. A removed field has its former path, a removed list entry that of its list, and the whole config an empty one. Null if there are too many to list.
+          type: array
+          items:
+            type: string
+        schema:
+          type: boolean
+          example: false
+          description: Whether the expiry also restores the earlier schema.
+      required:
+        - paths
+        - schema
     RequestItemDto:
       type: object
       properties:
@@ -26507,7 +26550,7 @@ components:
           description: Present if the item is a patch. Until it is published, `content` and `changes` show its effect on the current version.
           type: array
           items:
-            $ref: "#/components/schemas/PatchOperationDto"
+            $ref: "#/components/schemas/JsonPatchOperationDto"
         changes:
           description: The diff against `expectedVersion`.
           type: array
@@ -26518,6 +26561,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/InputErrorDto"
+        owned:
+          description: Present while a temporary change has something left to restore in this config.
+          allOf:
+            - $ref: "#/components/schemas/OwnedValuesDto"
       required:
         - projectId
         - key
@@ -26673,6 +26720,10 @@ components:
           type: boolean
           example: false
           description: Whether the last required approval also publishes the change request.
+        confirm:
+          type: boolean
+          example: true
+          description: Present if the author confirmed the change for the size guard.
         reverts:
           type: integer
           nullable: true
@@ -26841,6 +26892,9 @@ components:
           type: boolean
           default: false
           description: Publishes the change request as soon as it has its approvals. Has no effect together with `publishAt`.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
       required:
         - title
     DecideRequestDto:
@@ -26886,6 +26940,9 @@ components:
           maxLength: 500
           example: Checkout is down.
           description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
     ConfirmRequestDto:
       type: object
       properties:
@@ -27155,6 +27212,20 @@ components:
     PromoteDto:
       type: object
       properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
         from:
           type: string
           example: staging
@@ -27180,17 +27251,6 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/IncludedOverrideDto"
-        note:
-          type: string
-          nullable: true
-          maxLength: 500
-          example: The payment provider migrates on Monday.
-          description: The reason for the change. Shown in the history and the audit log.
-        emergency:
-          type: string
-          maxLength: 500
-          example: Checkout is down.
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
         dryRun:
           type: boolean
           description: If true, returns the diff and any errors without applying the changes.
@@ -27609,13 +27669,6 @@ components:
     CreateChangesetDto:
       type: object
       properties:
-        title:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: \S
-          example: Move the database
-          description: A short description of the changeset.
         note:
           type: string
           nullable: true
@@ -27627,6 +27680,16 @@ components:
           maxLength: 500
           example: Checkout is down.
           description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+        title:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: Move the database
+          description: A short description of the changeset.
         dryRun:
           type: boolean
           description: If true, returns the diff and any errors without applying the changes.
@@ -27773,6 +27836,9 @@ components:
           maxLength: 500
           example: Checkout is down.
           description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
         dryRun:
           type: boolean
           description: If true, returns the diff and any errors without applying the changes.
@@ -27999,6 +28065,20 @@ components:
     CreateConfigDto:
       type: object
       properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
         key:
           type: string
           pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
@@ -28023,17 +28103,6 @@ components:
             - type: string
             - type: number
             - type: boolean
-        note:
-          type: string
-          nullable: true
-          maxLength: 500
-          example: The payment provider migrates on Monday.
-          description: The reason for the change. Shown in the history and the audit log.
-        emergency:
-          type: string
-          maxLength: 500
-          example: Checkout is down.
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
       required:
         - key
         - schemaId
@@ -28145,6 +28214,20 @@ components:
     UpdateConfigDto:
       type: object
       properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -28169,17 +28252,6 @@ components:
           maximum: 2147483647
           example: 3
           description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-        note:
-          type: string
-          nullable: true
-          maxLength: 500
-          example: The payment provider migrates on Monday.
-          description: The reason for the change. Shown in the history and the audit log.
-        emergency:
-          type: string
-          maxLength: 500
-          example: Checkout is down.
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
       required:
         - content
     ContentDto:
@@ -28709,6 +28781,35 @@ components:
         - createdBy
         - createdByName
         - note
+    PatchOperationDto:
+      type: object
+      properties:
+        op:
+          type: string
+          enum:
+            - add
+            - remove
+            - replace
+          example: replace
+        path:
+          type: string
+          description: A JSON Pointer into the content.
+          example: /port
+        value:
+          description: The new value. Omitted for `remove`.
+          example: 5433
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+      required:
+        - op
+        - path
     DiffDto:
       type: object
       properties:
@@ -28748,6 +28849,20 @@ components:
     RollbackDto:
       type: object
       properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
         targetVersion:
           type: integer
           minimum: 1
@@ -28763,17 +28878,6 @@ components:
           maximum: 2147483647
           example: 3
           description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-        note:
-          type: string
-          nullable: true
-          maxLength: 500
-          example: The payment provider migrates on Monday.
-          description: The reason for the change. Shown in the history and the audit log.
-        emergency:
-          type: string
-          maxLength: 500
-          example: Checkout is down.
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
       required:
         - targetVersion
     UpdateSchemaDto:
@@ -30694,6 +30798,14 @@ components:
       required:
         - items
         - nextCursor
+    ProposeUndoDto:
+      type: object
+      properties:
+        after:
+          type: string
+          maxLength: 500
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90/menu
+          description: "Continues a result with `hasMore` without applying it first: send `PROJECT_ID/KEY` of its last item."
     LeftAloneDto:
       type: object
       properties:
@@ -30795,6 +30907,10 @@ components:
           type: array
           items:
             type: string
+        after:
+          type: string
+          example: database.primary
+          description: "Continues a result with `hasMore` without applying it first: send the key of its last item. Ignored with `keys`."
       required:
         - at
     RestorationDto:

@@ -13,7 +13,7 @@ import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
 import { JsonText } from './json-text';
 
-export type PatchOperation = ApiSchemas['PatchOperationDto'];
+export type PatchOperation = ApiSchemas['JsonPatchOperationDto'];
 
 const exactText = (value: JsonValue): JsonText => new JsonText(jsonText(value));
 const replace = (path: string, value: JsonValue): PatchOperation => ({ op: 'replace', path, value: exactText(value) });

@@ -38,7 +38,7 @@ const operationProperty = { enum: operations, example: 'update' };
 const titleProperty = { ...nameSchema, example: 'Move the database' };
 const positiveIntegerError = { message: 'must be a positive integer' };
 
-export class PatchOperationDto {
+export class JsonPatchOperationDto {
   @ApiProperty({ enum: ['add', 'replace', 'remove', 'test'], example: 'replace' })
   readonly op: 'add' | 'replace' | 'remove' | 'test';
 
@@ -50,7 +50,7 @@ export class PatchOperationDto {
 }
 
 export const patchProperty = {
-  type: [PatchOperationDto] as [typeof PatchOperationDto],
+  type: [JsonPatchOperationDto] as [typeof JsonPatchOperationDto],
   minItems: 1,
   maxItems: maxPatchOperations,
 };
