@@ -4920,6 +4920,1969 @@ paths:
       summary: Redeliver an event
       tags:
         - Webhooks
+  /v1/watch/health:
+    post:
+      description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      operationId: reportHealth
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/HealthReportDto"
+      responses:
+        "204":
+          description: Recorded, or the rollout has ended
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`invalid-api-key`: Invalid API key."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/invalid-api-key
+                title: Invalid API key
+                status: 401
+                detail: The API key is unknown, or was rotated and its grace period has ended. A project admin can create a new one.
+                instance: /v1/...
+                code: invalid-api-key
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - apiKey: []
+      summary: Report health during a rollout
+      tags:
+        - Read
+  /v1/rollouts:
+    get:
+      description: Returns the latest rollout of each change request in the projects that you can access, newest first.
+      operationId: listRollouts
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: limit
+          required: false
+          in: query
+          description: The maximum number of items to return.
+          schema:
+            minimum: 1
+            maximum: 200
+            default: 50
+            type: integer
+        - name: cursor
+          required: false
+          in: query
+          description: The `nextCursor` of the previous page.
+          schema:
+            type: string
+        - name: projectId
+          required: false
+          in: query
+          description: Only return the rollouts of this project.
+          schema:
+            type: string
+        - name: only
+          required: false
+          in: query
+          description: Only return running and paused rollouts.
+          schema:
+            type: string
+            enum:
+              - active
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfRolloutSummaryDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: List rollouts
+      tags:
+        - Rollouts
+    post:
+      description: Starts the rollout of a change request that has stages, under the same conditions as publishing. The configs keep their values until the last stage has passed. A halted rollout can be started again.
+      operationId: startRollout
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/StartRolloutDto"
+      responses:
+        "201":
+          description: Created
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            Location:
+              description: The URL of the new resource.
+              schema:
+                type: string
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RolloutDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`request-not-found`: Change request not found. `config-not-found`: Config not found. `schema-not-found`: Schema not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-not-found
+                title: Change request not found
+                status: 404
+                detail: No change request has this ID, or you have no access to any project that it changes.
+                instance: /v1/...
+                code: request-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/stages-required
+                title: Rollout required
+                status: 409
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
+                instance: /v1/...
+                code: stages-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Start a rollout
+      tags:
+        - Rollouts
+  /v1/rollouts/{requestId}:
+    get:
+      description: Returns the stage, what it waits for, the instances of each app and the results of the checks.
+      operationId: getRollout
+      parameters:
+        - name: requestId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The change request ID.
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RolloutDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`rollout-not-found`: Rollout not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-found
+                title: Rollout not found
+                status: 404
+                detail: No rollout of this change request has started, or you have no role in its project.
+                instance: /v1/...
+                code: rollout-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Get a rollout
+      tags:
+        - Rollouts
+  /v1/rollouts/{requestId}/pause:
+    post:
+      description: Keeps the rollout in its stage. It can still halt by itself. Requires the `editor` role.
+      operationId: pauseRollout
+      parameters:
+        - name: requestId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The change request ID.
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ControlRolloutDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RolloutDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`rollout-not-found`: Rollout not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-found
+                title: Rollout not found
+                status: 404
+                detail: No rollout of this change request has started, or you have no role in its project.
+                instance: /v1/...
+                code: rollout-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`rollout-not-ready`: Rollout cannot take this step."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-ready
+                title: Rollout cannot take this step
+                status: 409
+                detail: The detail says why. See GET /v1/rollouts/{requestId} for its current state.
+                instance: /v1/...
+                code: rollout-not-ready
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Pause a rollout
+      tags:
+        - Rollouts
+  /v1/rollouts/{requestId}/resume:
+    post:
+      description: Lets a paused rollout continue. Requires the `editor` role.
+      operationId: resumeRollout
+      parameters:
+        - name: requestId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The change request ID.
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ControlRolloutDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RolloutDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`rollout-not-found`: Rollout not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-found
+                title: Rollout not found
+                status: 404
+                detail: No rollout of this change request has started, or you have no role in its project.
+                instance: /v1/...
+                code: rollout-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`rollout-not-ready`: Rollout cannot take this step."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-ready
+                title: Rollout cannot take this step
+                status: 409
+                detail: The detail says why. See GET /v1/rollouts/{requestId} for its current state.
+                instance: /v1/...
+                code: rollout-not-ready
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Resume a rollout
+      tags:
+        - Rollouts
+  /v1/rollouts/{requestId}/halt:
+    post:
+      description: Returns all instances to the published values. Nothing is written. Requires the `editor` role, but no approval.
+      operationId: haltRollout
+      parameters:
+        - name: requestId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The change request ID.
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ControlRolloutDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RolloutDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`rollout-not-found`: Rollout not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-found
+                title: Rollout not found
+                status: 404
+                detail: No rollout of this change request has started, or you have no role in its project.
+                instance: /v1/...
+                code: rollout-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`rollout-not-ready`: Rollout cannot take this step."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-ready
+                title: Rollout cannot take this step
+                status: 409
+                detail: The detail says why. See GET /v1/rollouts/{requestId} for its current state.
+                instance: /v1/...
+                code: rollout-not-ready
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Halt a rollout
+      tags:
+        - Rollouts
+  /v1/rollouts/{requestId}/finish:
+    post:
+      description: Publishes the change without the remaining stages. If the safeguards require stages, this needs `emergency`.
+      operationId: finishRollout
+      parameters:
+        - name: requestId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The change request ID.
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FinishRolloutDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RolloutDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`rollout-not-found`: Rollout not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-found
+                title: Rollout not found
+                status: 404
+                detail: No rollout of this change request has started, or you have no role in its project.
+                instance: /v1/...
+                code: rollout-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`rollout-not-ready`: Rollout cannot take this step. `stages-required`: Rollout required. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rollout-not-ready
+                title: Rollout cannot take this step
+                status: 409
+                detail: The detail says why. See GET /v1/rollouts/{requestId} for its current state.
+                instance: /v1/...
+                code: rollout-not-ready
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Finish a rollout early
+      tags:
+        - Rollouts
+  /v1/projects/{projectId}/safeguards:
+    get:
+      description: Requires the `viewer` role.
+      operationId: getSafeguards
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafeguardsDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Get the safeguards of a project
+      tags:
+        - Rollouts
+    put:
+      description: Omitted fields are turned off. Project admins can add or tighten safeguards. Only system administrators can weaken them. Each environment has its own.
+      operationId: setSafeguards
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SetSafeguardsDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafeguardsDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Replace the safeguards of a project
+      tags:
+        - Rollouts
   /v1/projects/{projectId}/protection:
     get:
       description: "`approvals` is 0 if the project is not protected. Requires the `viewer` role."
@@ -5784,7 +7747,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`request-not-ready`: Change request cannot be published. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -6168,7 +8131,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
           content:
             application/problem+json:
               schema:
@@ -7098,7 +9061,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
           content:
             application/problem+json:
               schema:
@@ -7341,7 +9304,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -7584,7 +9547,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -7827,7 +9790,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
           content:
             application/problem+json:
               schema:
@@ -8707,18 +10670,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/too-many-emergencies
-                title: Too many unacknowledged emergency changes
+                type: /problems/stages-required
+                title: Rollout required
                 status: 409
-                detail: Ask another editor to acknowledge some of your emergency changes, or to make this change.
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
-                code: too-many-emergencies
+                code: stages-required
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -9270,18 +11233,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/too-many-emergencies
-                title: Too many unacknowledged emergency changes
+                type: /problems/stages-required
+                title: Rollout required
                 status: 409
-                detail: Ask another editor to acknowledge some of your emergency changes, or to make this change.
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
-                code: too-many-emergencies
+                code: stages-required
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -9665,18 +11628,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/too-many-emergencies
-                title: Too many unacknowledged emergency changes
+                type: /problems/stages-required
+                title: Rollout required
                 status: 409
-                detail: Ask another editor to acknowledge some of your emergency changes, or to make this change.
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
-                code: too-many-emergencies
+                code: stages-required
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -10738,18 +12701,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/too-many-emergencies
-                title: Too many unacknowledged emergency changes
+                type: /problems/stages-required
+                title: Rollout required
                 status: 409
-                detail: Ask another editor to acknowledge some of your emergency changes, or to make this change.
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
-                code: too-many-emergencies
+                code: stages-required
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -11174,18 +13137,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/too-many-emergencies
-                title: Too many unacknowledged emergency changes
+                type: /problems/stages-required
+                title: Rollout required
                 status: 409
-                detail: Ask another editor to acknowledge some of your emergency changes, or to make this change.
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
-                code: too-many-emergencies
+                code: stages-required
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "412":
           description: "`version-conflict`: Version conflict."
@@ -11480,18 +13443,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/too-many-emergencies
-                title: Too many unacknowledged emergency changes
+                type: /problems/stages-required
+                title: Rollout required
                 status: 409
-                detail: Ask another editor to acknowledge some of your emergency changes, or to make this change.
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
-                code: too-many-emergencies
+                code: stages-required
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "412":
           description: "`version-conflict`: Version conflict."
@@ -12773,18 +14736,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/too-many-emergencies
-                title: Too many unacknowledged emergency changes
+                type: /problems/stages-required
+                title: Rollout required
                 status: 409
-                detail: Ask another editor to acknowledge some of your emergency changes, or to make this change.
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
-                code: too-many-emergencies
+                code: stages-required
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "412":
           description: "`version-conflict`: Version conflict."
@@ -22280,7 +24243,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`import-differs`: Import conflicts with existing data. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `key-taken`: Config key already exists. `version-conflict`: Version conflict."
+          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `key-taken`: Config key already exists. `version-conflict`: Version conflict."
           content:
             application/problem+json:
               schema:
@@ -24844,6 +26807,8 @@ tags:
     description: "Change requests: changes that need approval, are scheduled, or are temporary."
   - name: Roles
     description: Roles define what a user can do in a project.
+  - name: Rollouts
+    description: Staged rollouts that halt themselves, and the safeguards of a project.
   - name: Schemas
     description: JSON Schemas that configs are validated against.
   - name: Secrets
@@ -25928,6 +27893,621 @@ components:
         - lastDurationMs
         - url
         - body
+    HealthReportDto:
+      type: object
+      properties:
+        app:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout
+        instance:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout-7d9f
+          description: Identifies this instance among the instances of the service.
+        client:
+          type: string
+          maxLength: 64
+          example: 9f3c2a1b7d4e6f80
+          description: The stream's X-Config-Client header.
+        rollout:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The `id` from the `candidates` event.
+        attempt:
+          type: integer
+          minimum: 0
+          example: 42
+          description: The `attempt` from the `candidates` event.
+        status:
+          type: string
+          enum:
+            - healthy
+            - starting
+            - rejected
+            - dropped
+          example: healthy
+          description: "`starting` means alive, but not yet healthy with the candidates. `rejected` halts the rollout. `dropped` means that the instance gave the candidates up because its values became too old."
+        used:
+          type: boolean
+          default: false
+          description: Whether the program has read a candidate, or listens to its config.
+        uptimeMs:
+          type: integer
+          minimum: 0
+          default: 0
+          description: The time since the client was created.
+        healthyMs:
+          type: integer
+          minimum: 0
+          default: 0
+          description: How long it has been healthy with the candidates, without interruption.
+        reason:
+          type: string
+          maxLength: 2000
+          description: Why it rejected the candidates. The values of secrets are masked.
+      required:
+        - app
+        - instance
+        - client
+        - rollout
+        - attempt
+        - status
+    StageDto:
+      type: object
+      properties:
+        percent:
+          type: integer
+          minimum: 1
+          maximum: 100
+          example: 10
+          description: The share of each app's instances that use the candidates, rounded up.
+        seconds:
+          type: integer
+          minimum: 1
+          maximum: 604800
+          example: 600
+          description: How long the instances must stay healthy.
+      required:
+        - percent
+        - seconds
+    RolloutSummaryDto:
+      type: object
+      properties:
+        requestId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The ID of the change request, which also identifies the rollout.
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        title:
+          type: string
+          example: Raise the limit
+        keys:
+          example:
+            - limits
+          type: array
+          items:
+            type: string
+        state:
+          type: string
+          enum:
+            - running
+            - paused
+            - finished
+            - halted
+          example: running
+        stage:
+          type: integer
+          minimum: 1
+          example: 1
+          description: The current or last stage, starting at 1.
+        stages:
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        stageStartedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        stageEndsAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: The earliest time at which the stage can pass.
+        reason:
+          type: string
+          nullable: true
+          example: null
+          description: Why the rollout was halted or finished early. May quote an instance.
+        unstaged:
+          type: boolean
+          example: false
+          description: Whether it was published immediately, because no instance could take part.
+        startedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        startedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        startedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        endedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          nullable: true
+        actions:
+          type: array
+          description: The actions currently available to you.
+          items:
+            type: string
+            enum:
+              - pause
+              - resume
+              - halt
+              - finish
+      required:
+        - requestId
+        - projectId
+        - title
+        - keys
+        - state
+        - stage
+        - stages
+        - stageStartedAt
+        - stageEndsAt
+        - reason
+        - unstaged
+        - startedAt
+        - startedBy
+        - startedByName
+        - endedAt
+        - actions
+    PageOfRolloutSummaryDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/RolloutSummaryDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    StartRolloutDto:
+      type: object
+      properties:
+        hash:
+          type: string
+          pattern: ^[0-9a-f]{64}$
+          description: A hash of everything that an approval covers. Any edit changes it.
+          example: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
+        requestId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: A change request that has stages.
+        unstaged:
+          type: boolean
+          default: false
+          description: Publishes the change immediately if no connected instance can take part. Otherwise it has no effect.
+      required:
+        - hash
+        - requestId
+    RolloutInstanceDto:
+      type: object
+      properties:
+        instance:
+          type: string
+          example: checkout-7d9f
+        state:
+          type: string
+          enum:
+            - rejected
+            - silent
+            - candidate
+            - healthy
+            - former
+            - value
+          example: healthy
+          description: "`value`: uses the published values. `candidate`: picked, but has not reported health. `silent`: crashed, hangs or is cut off. `former`: held the candidates of a rollout that has ended."
+      required:
+        - instance
+        - state
+    RolloutAppDto:
+      type: object
+      properties:
+        app:
+          type: string
+          example: checkout
+        total:
+          type: integer
+          example: 20
+          description: The instances that take part. After the end, only the former holders.
+        holders:
+          type: integer
+          example: 2
+          description: The instances that were picked for the candidates.
+        instances:
+          description: At most 500, by name. Instances in trouble are never left out first.
+          type: array
+          items:
+            $ref: "#/components/schemas/RolloutInstanceDto"
+      required:
+        - app
+        - total
+        - holders
+        - instances
+    BystanderDto:
+      type: object
+      properties:
+        app:
+          type: string
+          example: billing
+        instance:
+          type: string
+          example: billing-0
+      required:
+        - app
+        - instance
+    CheckResultDto:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        stage:
+          type: integer
+          minimum: 1
+          example: 1
+        outcome:
+          type: string
+          enum:
+            - good
+            - bad
+            - unknown
+          example: good
+        value:
+          type: number
+          nullable: true
+          example: 0.01
+          description: The worst value of all series, if it is finite.
+        detail:
+          type: string
+          example: 0.01 is within the bounds.
+      required:
+        - at
+        - stage
+        - outcome
+        - value
+        - detail
+    RolloutCheckDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: error rate
+        query:
+          type: string
+          maxLength: 2000
+          example: sum(rate(http_errors_total{pod=~"$holders"}[1m]))
+          description: A PromQL query. `$holders` becomes a regular expression of the instances that use the candidates.
+        max:
+          type: number
+          example: 0.05
+          description: The highest good value. Specify `max`, `min` or both.
+        min:
+          type: number
+          description: The lowest good value.
+        sentQuery:
+          type: string
+          nullable: true
+          example: null
+          description: The latest query as it was sent.
+        results:
+          description: The latest results, oldest first. Empty once the rollout has ended.
+          type: array
+          items:
+            $ref: "#/components/schemas/CheckResultDto"
+      required:
+        - name
+        - query
+        - sentQuery
+        - results
+    RolloutEventDto:
+      type: object
+      properties:
+        index:
+          type: integer
+          example: 42
+          format: int64
+        type:
+          type: string
+          enum:
+            - started
+            - advanced
+            - paused
+            - resumed
+            - halted
+            - finished
+          example: started
+        at:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        actorId:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        actorName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        stage:
+          type: integer
+          minimum: 1
+          example: 1
+        reason:
+          type: string
+          nullable: true
+          example: null
+      required:
+        - index
+        - type
+        - at
+        - actorId
+        - actorName
+        - stage
+        - reason
+    RolloutDto:
+      type: object
+      properties:
+        requestId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The ID of the change request, which also identifies the rollout.
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        title:
+          type: string
+          example: Raise the limit
+        keys:
+          example:
+            - limits
+          type: array
+          items:
+            type: string
+        state:
+          type: string
+          enum:
+            - running
+            - paused
+            - finished
+            - halted
+          example: running
+        stage:
+          type: integer
+          minimum: 1
+          example: 1
+          description: The current or last stage, starting at 1.
+        stages:
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        stageStartedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        stageEndsAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: The earliest time at which the stage can pass.
+        reason:
+          type: string
+          nullable: true
+          example: null
+          description: Why the rollout was halted or finished early. May quote an instance.
+        unstaged:
+          type: boolean
+          example: false
+          description: Whether it was published immediately, because no instance could take part.
+        startedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        startedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        startedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        endedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          nullable: true
+        actions:
+          type: array
+          description: The actions currently available to you.
+          items:
+            type: string
+            enum:
+              - pause
+              - resume
+              - halt
+              - finish
+        waitingFor:
+          type: string
+          nullable: true
+          example: null
+          description: Why the current stage has not passed yet.
+        earlierReason:
+          type: string
+          nullable: true
+          example: null
+          description: Why the previous attempt of this change request was halted.
+        apps:
+          type: array
+          items:
+            $ref: "#/components/schemas/RolloutAppDto"
+        bystanders:
+          description: Up to 500 connected instances that cannot take part. They switch together when the rollout finishes.
+          type: array
+          items:
+            $ref: "#/components/schemas/BystanderDto"
+        bystanderCount:
+          type: integer
+          example: 0
+        checks:
+          type: array
+          items:
+            $ref: "#/components/schemas/RolloutCheckDto"
+        events:
+          description: The last 100 steps of all attempts, oldest first.
+          type: array
+          items:
+            $ref: "#/components/schemas/RolloutEventDto"
+      required:
+        - requestId
+        - projectId
+        - title
+        - keys
+        - state
+        - stage
+        - stages
+        - stageStartedAt
+        - stageEndsAt
+        - reason
+        - unstaged
+        - startedAt
+        - startedBy
+        - startedByName
+        - endedAt
+        - actions
+        - waitingFor
+        - earlierReason
+        - apps
+        - bystanders
+        - bystanderCount
+        - checks
+        - events
+    ControlRolloutDto:
+      type: object
+      properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+    FinishRolloutDto:
+      type: object
+      properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+    PrometheusCheckDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: error rate
+        query:
+          type: string
+          maxLength: 2000
+          example: sum(rate(http_errors_total{pod=~"$holders"}[1m]))
+          description: A PromQL query. `$holders` becomes a regular expression of the instances that use the candidates.
+        max:
+          type: number
+          example: 0.05
+          description: The highest good value. Specify `max`, `min` or both.
+        min:
+          type: number
+          description: The lowest good value.
+      required:
+        - name
+        - query
+    SafeguardsDto:
+      type: object
+      properties:
+        stages:
+          nullable: true
+          description: If set, updates need a rollout that is at least as cautious. Undo within the window and emergencies do not.
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        checks:
+          description: The checks that every rollout of the project runs, in addition to its own.
+          type: array
+          items:
+            $ref: "#/components/schemas/PrometheusCheckDto"
+        sizeGuard:
+          type: boolean
+          example: false
+          description: Rejects a change without `confirm` if a list or object of ten or more entries loses over half of them or doubles.
+        defaultStages:
+          description: "The stages to propose for a rollout: the required ones, if there are any."
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+      required:
+        - stages
+        - checks
+        - sizeGuard
+        - defaultStages
+    SetSafeguardsDto:
+      type: object
+      properties:
+        stages:
+          nullable: true
+          minItems: 1
+          maxItems: 10
+          description: If set, updates need a rollout that is at least as cautious. Undo within the window and emergencies do not.
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        checks:
+          maxItems: 10
+          description: The checks that every rollout of the project runs, in addition to its own.
+          type: array
+          items:
+            $ref: "#/components/schemas/PrometheusCheckDto"
+        sizeGuard:
+          type: boolean
+          default: false
+          description: Rejects a change without `confirm` if a list or object of ten or more entries loses over half of them or doubles.
     ProtectionDto:
       type: object
       properties:
@@ -26013,6 +28593,24 @@ components:
         - needed
         - missing
         - approvals
+    RequestRolloutDto:
+      type: object
+      properties:
+        state:
+          type: string
+          enum:
+            - running
+            - paused
+            - halted
+          example: running
+        reason:
+          type: string
+          nullable: true
+          example: null
+          description: Why the rollout was halted.
+      required:
+        - state
+        - reason
     RequestDto:
       type: object
       properties:
@@ -26095,6 +28693,20 @@ components:
           type: boolean
           example: true
           description: Present if the author confirmed the change for the size guard.
+        stages:
+          description: Present if the change is rolled out in stages.
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        checks:
+          description: Present together with `stages`.
+          type: array
+          items:
+            $ref: "#/components/schemas/PrometheusCheckDto"
+        rollout:
+          description: Present from the start of its rollout until the change request is published, edited or withdrawn.
+          allOf:
+            - $ref: "#/components/schemas/RequestRolloutDto"
         reverts:
           type: integer
           nullable: true
@@ -26146,6 +28758,7 @@ components:
               - seen
               - expire
               - reopen
+              - start
       required:
         - id
         - title
@@ -26394,10 +29007,24 @@ components:
         publishOnApproval:
           type: boolean
           default: false
-          description: Publishes the change request as soon as it has its approvals. Has no effect together with `publishAt`.
+          description: Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`.
         confirm:
           type: boolean
           description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+        stages:
+          nullable: true
+          minItems: 1
+          maxItems: 10
+          description: Rolls the change out in these stages instead of publishing it at once. See POST /v1/rollouts.
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        checks:
+          maxItems: 10
+          description: Prometheus queries that must stay within their bounds during the rollout. Requires `stages`.
+          type: array
+          items:
+            $ref: "#/components/schemas/PrometheusCheckDto"
       required:
         - title
     NamedSchemaDto:
@@ -26724,6 +29351,20 @@ components:
           type: boolean
           example: true
           description: Present if the author confirmed the change for the size guard.
+        stages:
+          description: Present if the change is rolled out in stages.
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        checks:
+          description: Present together with `stages`.
+          type: array
+          items:
+            $ref: "#/components/schemas/PrometheusCheckDto"
+        rollout:
+          description: Present from the start of its rollout until the change request is published, edited or withdrawn.
+          allOf:
+            - $ref: "#/components/schemas/RequestRolloutDto"
         reverts:
           type: integer
           nullable: true
@@ -26775,6 +29416,7 @@ components:
               - seen
               - expire
               - reopen
+              - start
         note:
           type: string
           nullable: true
@@ -26891,10 +29533,24 @@ components:
         publishOnApproval:
           type: boolean
           default: false
-          description: Publishes the change request as soon as it has its approvals. Has no effect together with `publishAt`.
+          description: Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`.
         confirm:
           type: boolean
           description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+        stages:
+          nullable: true
+          minItems: 1
+          maxItems: 10
+          description: Rolls the change out in these stages instead of publishing it at once. See POST /v1/rollouts.
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        checks:
+          maxItems: 10
+          description: Prometheus queries that must stay within their bounds during the rollout. Requires `stages`.
+          type: array
+          items:
+            $ref: "#/components/schemas/PrometheusCheckDto"
       required:
         - title
     DecideRequestDto:
