@@ -138,6 +138,25 @@ describe('a temporary change', () => {
     expect((await menu.activity()).at(-2)).toMatchObject({ changesetId: id, isUndone: false, isPartlyUndone: true });
   });
 
+  it('is not shown as undone if it only wrote the original value, which stays', async () => {
+    await menu.open(discount(50), { until: inMinutes(5) });
+    const id = await menu.open(discount(10), { until: inMinutes(1) });
+    skipMinutes(1);
+    await eventually(async (seen) => seen((await menu.request(id)).events.at(-1).type) === 'ended');
+    expect((await menu.activity())[0]).toMatchObject({ changesetId: id, isUndone: false });
+  });
+
+  it('cannot include an override in a promotion, because the source would lose it after the expiry', async () => {
+    const [staging, production] = [await anEnvironment('staging'), await anEnvironment('production')];
+    await staging.patch(discount(50)).expect(201);
+    const include = [{ key: 'menu', pointer: '/discount' }];
+    const promotion = { projectId: production.project.id, from: staging.project.id, include };
+    const open = (fields: object) =>
+      world.asAdmin('post', '/v1/requests').send({ title: 'Sale', promotion, ...fields });
+    expect((await open({ until: inMinutes(1) }).expect(400)).body.errors).toMatchObject([{ pointer: '/until' }]);
+    await open({}).expect(201);
+  });
+
   it('is extended by another one, which still returns to the original value', async () => {
     const first = await menu.open(discount(50), { until: inMinutes(1) });
     const other = await menu.open([replace('/title', 'Sale')], { until: inMinutes(2) });
@@ -247,6 +266,18 @@ describe('a temporary change', () => {
 });
 
 describe('an undo', () => {
+  it('leaves a change partly undone once the undo that completed it is undone', async () => {
+    await menu.patch([...discount(50), replace('/title', 'Sale')]).expect(201);
+    const edit = await menu.lastIndex();
+    await menu.patch(discount(30)).expect(201);
+    await menu.undo(edit);
+    await menu.patch(discount(50)).expect(201);
+    await menu.undo(edit);
+    expect((await menu.activity()).at(-2)).toMatchObject({ index: edit, isUndone: true });
+    await menu.undo(await menu.lastIndex());
+    expect((await menu.activity()).at(-2)).toMatchObject({ index: edit, isUndone: false, isPartlyUndone: true });
+  });
+
   it('names what it leaves alone, and accepts only its own plan', async () => {
     const creation = await menu.lastIndex();
     await menu.patch([...discount(20), replace('/title', 'Lunch')]).expect(201);

@@ -143,7 +143,9 @@ export async function loadAppliedChanges(
       const { createdAt, createdBy, note } = changeset;
       const items = changeset.items.filter(({ version, previousVersion }) => version !== previousVersion);
       const restoredCount = restoredCounts.get(index) ?? 0;
-      const isUndone = changeset.revertedBy !== null || (items.length > 0 && restoredCount === items.length);
+      // `revertedBy` stays set when the undo is undone, so the undo states take precedence.
+      const isReverted = changeset.revertedBy !== null && !undoStates.has(index);
+      const isUndone = isReverted || (items.length > 0 && restoredCount === items.length);
       const isPartlyUndone = !isUndone && restoredCount > 0;
       return { index, createdAt, createdBy, note, changeset, items, isSecretRotation: false, isUndone, isPartlyUndone };
     })

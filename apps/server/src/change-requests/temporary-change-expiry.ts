@@ -77,7 +77,8 @@ export class TemporaryChangeExpiry {
     const failure = first ? `Could not restore ${first.key}. ${first.reason}${more}` : null;
     // A retry that changes nothing must not add to the log, or notify again.
     if (failure !== null && failure === changeRequest.problem && items.length === 0) return false;
-    const isComplete = undo.isComplete && failure === null;
+    // A change that only wrote the original values of another one has nothing to restore, and so is not undone.
+    const isComplete = undo.isComplete && failure === null && steps.length + released.length > 0;
     await this.consensus.executeAsSystem(expireChanges, {
       changesetId: randomUUID(),
       title: shorten(`Expired: ${title}`, maxTitleLength),
