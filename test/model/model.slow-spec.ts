@@ -1,8 +1,8 @@
 import { ControlledNode } from './node';
 import { runSequences } from './run-sequence';
 
-const firstSeed = Number(process.env['MODEL_SEED'] ?? 1);
-const stepCount = Number(process.env['MODEL_STEPS'] ?? 2_000);
+const firstSeed = 1;
+const stepCount = 2_000;
 
 describe('a node', () => {
   it(

@@ -10,6 +10,15 @@ export const secretNames = ['one', 'two'];
 /** Everybody has the same role in the project and its environments. */
 export const roles = { ann: 'admin', bob: 'admin', cat: 'editor' } as const;
 export type Person = keyof typeof roles;
+/** These people only review, and have a role in only some projects. */
+export const reviewerRoles: Readonly<Record<'dan' | 'eve', Readonly<Record<string, string>>>> = {
+  dan: { production: 'admin' },
+  eve: { shop: 'editor', staging: 'editor' },
+};
+export type Reviewer = Person | keyof typeof reviewerRoles;
+
+export const roleOf = (person: Reviewer, { name }: Project): string | undefined =>
+  person === 'dan' || person === 'eve' ? reviewerRoles[person][name] : roles[person];
 
 /** The model predicts that the server rejects the operation and changes nothing. */
 export class Refusal extends Error {}
@@ -93,6 +102,7 @@ export class Config {
 export interface Write {
   readonly config: Config;
   readonly after: MaybeContent;
+  /** Infinity is the version that the same change creates in the base project. */
   readonly baseVersion?: number;
   /** The cells that a patch names. */
   readonly named?: readonly string[];
@@ -106,6 +116,7 @@ export interface Write {
 }
 
 export interface Written extends Write {
+  readonly baseVersion: number;
   readonly at: number;
   readonly version: number;
   readonly before: MaybeContent;
@@ -226,6 +237,7 @@ export class Model {
     const writeCounts = new Map(proposed.map(({ config }) => [config, config.writes.length]));
     const change = { ...intent, writeCounts, writes: written, projects: writes.map(({ config }) => config.project) };
     this.activity.push(change);
+    intent.undoes?.change.request?.endIfUndone();
     return change;
   }
 
@@ -248,9 +260,19 @@ export class Model {
     }
     if (isEmergency && config.project.isProtected)
       for (const pending of this.requests) pending.noteEmergency(config, changedCells(before, after));
-    config.versions.push({ at: this.now, content: after, baseVersion: write.baseVersion ?? baseBefore });
+    const baseVersion = write.baseVersion === Infinity ? config.base!.version : (write.baseVersion ?? baseBefore);
+    config.versions.push({ at: this.now, content: after, baseVersion });
     const isUndoable = config.project.isProtected && (isEmergency || request !== undefined);
-    const written = { ...write, at: this.now, version: config.version, before, baseBefore, taken, isUndoable };
+    const written = {
+      ...write,
+      at: this.now,
+      version: config.version,
+      baseVersion,
+      before,
+      baseBefore,
+      taken,
+      isUndoable,
+    };
     config.writes.push(written);
     return written;
   }

@@ -13,6 +13,7 @@ export interface Response<Body> {
 /** A real node in this process, whose log time moves only when the test sets it. */
 export class ControlledNode {
   #now = Date.now();
+  readonly #sessions = new Map<string, Record<string, string>>();
   readonly #agent = new Agent({ keepAlive: true });
   readonly #realClock = Object.getOwnPropertyDescriptor(LogClock.prototype, 'now')!;
 
@@ -22,26 +23,35 @@ export class ControlledNode {
   }
 
   static async start(): Promise<ControlledNode> {
-    return new ControlledNode(await aWorld());
+    return new ControlledNode(await aWorld({ ACCESS_TOKEN_TTL: '1d' }));
   }
 
   get now(): number {
     return this.#now;
   }
 
+  get appliedIndex(): number {
+    return this.world.app.get(ConsensusService).appliedIndex;
+  }
+
   /** Moves log time forward, and waits until the scheduler has nothing left to do. */
   async advanceTo(now: number): Promise<void> {
-    const [scheduler, consensus] = [this.world.app.get(ChangeRequestScheduler), this.world.app.get(ConsensusService)];
+    const scheduler = this.world.app.get(ChangeRequestScheduler);
     // A pass that is already running has read the old time.
     await scheduler.runPass();
     this.#now = now;
-    for (let index = -1; index !== consensus.appliedIndex; await scheduler.runPass()) index = consensus.appliedIndex;
+    for (let index = -1; index !== this.appliedIndex; await scheduler.runPass()) index = this.appliedIndex;
   }
 
-  /** Returns the headers of a new session. */
-  async logIn(email = adminEmail, password = adminPassword): Promise<Record<string, string>> {
-    const { body } = await this.send<{ accessToken: string }>({}, 'POST', '/v1/auth/login', { email, password });
-    return { authorization: `Bearer ${body.accessToken}` };
+  /** Returns the headers of a user's session, and creates the user on first use. Sequences share their users. */
+  async sessionOf(email: string): Promise<Record<string, string>> {
+    if (!this.#sessions.has(email)) {
+      const credentials = { email, password: adminPassword };
+      if (email !== adminEmail) await this.send(await this.sessionOf(adminEmail), 'POST', '/v1/users', credentials);
+      const { body } = await this.send<{ accessToken: string }>({}, 'POST', '/v1/auth/login', credentials);
+      this.#sessions.set(email, { authorization: `Bearer ${body.accessToken}` });
+    }
+    return this.#sessions.get(email)!;
   }
 
   /** Uses plain HTTP, because supertest and the OpenAPI check would take most of a run's time. */

@@ -1,168 +1,28 @@
 // Every way to write. To add one, give the model its rule and add an entry to `operations`.
 import { expectEqual } from './checks';
-import { tagsOf, toDocument, withCells } from './content';
-import type { Cells, Content } from './content';
+import { changedPaths, toDocument, withCells } from './content';
+import {
+  aConfig,
+  aContent,
+  anIntent,
+  aWholeItem,
+  choose,
+  chooseRecent,
+  clockTime,
+  describeItems,
+  hosts,
+  slotAfter,
+  someItems,
+  someOptions,
+} from './generators';
+import type { Operation } from './generators';
 import { hasEffect, minuteMs, refuse, secretNames, undoWindowMs } from './model';
-import type { Config, Intent, Person, Project, Write } from './model';
-import { hasAmbiguousList, planPromotion, planUndo, planUndoOfWrite } from './plans';
-import { ChangeRequest, patchItem, runDueWork } from './request-model';
-import type { Item, RequestOptions } from './request-model';
+import type { Config, Intent, Project, Write } from './model';
+import { hasAmbiguousList, planInclusion, planPromotion, planUndo, planUndoOfWrite } from './plans';
+import { runDueWork } from './request-model';
+import { openRequest, requestOperations } from './request-operations';
 import { boundedSchema, people } from './scenario';
 import type { Scenario } from './scenario';
-
-export interface Operation {
-  /** How often it is chosen, relative to the others. */
-  readonly weight: number;
-  /** Adds no step if there is nothing to act on. */
-  run(scenario: Scenario): Promise<unknown>;
-}
-
-/** All times are multiples of this, so that due work often coincides. */
-export const slotMs = 5 * minuteMs;
-const hosts = ['old.example', 'new.example'];
-
-const choose = <T>({ random }: Scenario, list: readonly T[]): T => random.pick(list)!;
-/** Prefers the last entries, which are more likely to be still relevant. */
-const chooseRecent = <T>({ random }: Scenario, list: readonly T[]): T | undefined =>
-  random.pick(list.slice(-random.pick([1, 1, 3, 10])!));
-const slotAfter = (time: number, slots: number): number => (Math.floor(time / slotMs) + slots) * slotMs;
-
-/** Prefers the config that was written last, because bugs hide where changes meet. */
-function aConfig(scenario: Scenario): Config {
-  const last = scenario.model.changes.at(-1)?.writes[0]?.config;
-  return last && !last.project.isDeleted && scenario.random.happens(scenario.focus)
-    ? last
-    : choose(scenario, scenario.model.configs);
-}
-
-function anIntent(scenario: Scenario) {
-  const isEmergency = scenario.random.happens(0.25);
-  return {
-    intent: { by: choose(scenario, [...people, 'ann', 'bob'] as const), isEmergency },
-    fields: isEmergency ? { emergency: 'Outage' } : {},
-  };
-}
-
-function someCells(scenario: Scenario, content: Content): Cells {
-  const { random, steps } = scenario;
-  const aCell = (): Cells =>
-    choose(scenario, [
-      { '/limit': random.below(4) },
-      { '/limit': random.below(4) },
-      { '/limit': content['/limit'] },
-      { '/host': choose(scenario, hosts) },
-      { '/password': choose(scenario, secretNames) },
-      { '/retry/count': random.below(2) },
-      { '/retry/delay': '/retry/delay' in content && random.happens(0.5) ? undefined : random.below(2) },
-    ]);
-  const tag = random.happens(0.5) ? random.pick(tagsOf(content)) : undefined;
-  const tagCell = tag ? { [tag]: undefined } : { [`/tags/t${steps.length}`]: true };
-  return { ...(random.happens(0.2) ? tagCell : aCell()), ...(random.happens(0.3) && aCell()) };
-}
-
-function aContent(scenario: Scenario): Content {
-  const schema = choose(scenario, ['open', 'bounded']);
-  return {
-    schema,
-    '/limit': scenario.random.below(2),
-    '/host': hosts[0],
-    '/password': 'one',
-    '/retry/count': 0,
-    '/tags/a': true,
-    '/tags/b': true,
-  };
-}
-
-/** A creation, deletion, schema switch or whole new document. */
-function aWholeItem(scenario: Scenario, config: Config): Item {
-  const { content } = config;
-  if (!content) return { config, after: aContent(scenario) };
-  if (scenario.random.happens(0.12)) return { config, after: undefined };
-  const otherSchema = { schema: content['schema'] === 'open' ? 'bounded' : 'open' };
-  return {
-    config,
-    after: withCells(content, scenario.random.happens(0.15) ? otherSchema : someCells(scenario, content)),
-  };
-}
-
-const anItem = (scenario: Scenario, config: Config): Item =>
-  config.content && scenario.random.happens(0.75)
-    ? patchItem(config, someCells(scenario, config.content))
-    : aWholeItem(scenario, config);
-
-function someItems(scenario: Scenario, isOneProject: boolean): Item[] {
-  const first = aConfig(scenario);
-  const others = (isOneProject ? first.project.configs : scenario.model.configs).filter((other) => other !== first);
-  return [first, ...(scenario.random.happens(0.25) ? [choose(scenario, others)] : [])].map((config) =>
-    anItem(scenario, config),
-  );
-}
-
-function describeItems(items: readonly Item[]): string {
-  const show = (cells: Cells): string =>
-    Object.entries(cells)
-      .map(([cell, value]) => `${cell}=${value}`)
-      .join(' ');
-  return items
-    .map(
-      ({ config, patch, after }) => `${config.name} ${patch ? `patch ${show(patch)}` : after ? show(after) : 'delete'}`,
-    )
-    .join(', ');
-}
-
-async function openRequest(
-  scenario: Scenario,
-  by: Person,
-  description: string,
-  items: readonly Item[],
-  input: object,
-  options: RequestOptions,
-) {
-  const { model } = scenario;
-  const { publishAt, until, publishOnApproval } = options;
-  const toText = (time?: number) => (time === undefined ? undefined : new Date(time).toISOString());
-  const times = { publishAt: toText(publishAt), until: toText(until) };
-  const timing = `${publishAt ? ` at ${clockTime(scenario, publishAt)}` : ''}${until ? ` until ${clockTime(scenario, until)}` : ''}`;
-  const ids = await scenario.perform<{ id: string; hash: string }>(
-    `open request ${model.requests.length}${timing}${publishOnApproval ? ' publishOnApproval' : ''}: ${description}`,
-    [by, 'POST', '/v1/requests', { title: 'Change', publishOnApproval, ...times, ...input }],
-    () => new ChangeRequest(model, by, items, options),
-  );
-  if (ids) scenario.requests.set(model.requests.at(-1)!, ids);
-}
-
-const clockTime = ({ startedAt }: Scenario, time: number): string =>
-  `minute ${Math.floor((time - startedAt) / minuteMs)}`;
-
-function someOptions({ random, model, scheduledShare }: Scenario): RequestOptions {
-  const publishAt = random.happens(scheduledShare) ? slotAfter(model.now, random.between(1, 3)) : undefined;
-  const until = random.happens(0.6) ? slotAfter(publishAt ?? model.now, random.between(1, 4)) : undefined;
-  return { publishAt, until, publishOnApproval: random.happens(0.6) };
-}
-
-/** Acts on a recent change request, usually on one for which the action makes sense. */
-function onRequest(
-  weight: number,
-  action: string,
-  isSensible: (request: ChangeRequest) => boolean,
-  apply: (request: ChangeRequest, intent: { by: Person; isEmergency: boolean }) => void,
-): Operation {
-  return {
-    weight,
-    async run(scenario) {
-      const requests = scenario.model.requests.filter(({ project }) => !project.isDeleted);
-      const request = chooseRecent(scenario, scenario.random.happens(0.05) ? requests : requests.filter(isSensible));
-      if (!request) return;
-      const { id, hash } = scenario.requests.get(request)!;
-      const { intent, fields } = anIntent(scenario);
-      const by = action === 'withdraw' ? request.author : intent.by;
-      const input = action === 'expire' ? fields : { hash };
-      await scenario.perform(`${action} ${request.name}`, [by, 'POST', `/v1/requests/${id}/${action}`, input], () =>
-        apply(request, intent),
-      );
-    },
-  };
-}
 
 interface Proposal {
   readonly items: readonly { projectId: string; key: string }[];
@@ -177,6 +37,21 @@ function namesOf(scenario: Scenario, items: Proposal['items'] = []): string[] {
   return configs.map(({ name }) => name).sort();
 }
 
+function expectPlan(scenario: Scenario, description: string, { items }: Proposal, writes: readonly Write[]): void {
+  expectEqual(`The plan to ${description}`, namesOf(scenario, items), writes.map(({ config }) => config.name).sort());
+}
+
+/** Chooses a value that differs between an environment and the base project, which is usually an override. */
+function anOverride(scenario: Scenario, { configs }: Project): { config: Config; path: string } | undefined {
+  return scenario.random.pick(
+    configs.flatMap((config) =>
+      (config.content && config.base!.content ? changedPaths(config.base!.content, config.content) : [])
+        .filter((path) => path !== 'schema')
+        .map((path) => ({ config, path })),
+    ),
+  );
+}
+
 /** Sends the items that the node proposed as a changeset. */
 async function applyProposal(
   scenario: Scenario,
@@ -185,8 +60,7 @@ async function applyProposal(
   writes: readonly Write[],
   undoes?: Intent['undoes'],
 ): Promise<void> {
-  const expected = writes.map(({ config }) => config.name).sort();
-  expectEqual(`The plan to ${description}`, namesOf(scenario, items), expected);
+  expectPlan(scenario, description, { items }, writes);
   if (items.length === 0) return;
   const { intent, fields } = anIntent(scenario);
   const input = { title: 'Change', items, reverts, ...fields };
@@ -244,7 +118,7 @@ export const operations: Readonly<Record<string, Operation>> = {
   changeset: {
     weight: 12,
     run(scenario) {
-      const items = someItems(scenario, false);
+      const items = someItems(scenario);
       const { intent, fields } = anIntent(scenario);
       const input = { title: 'Change', items: items.map((item) => scenario.toItem(item)), ...fields };
       return scenario.perform(`changeset ${describeItems(items)}`, [intent.by, 'POST', '/v1/changesets', input], () =>
@@ -253,45 +127,15 @@ export const operations: Readonly<Record<string, Operation>> = {
     },
   },
 
-  request: {
-    weight: 18,
-    run(scenario) {
-      const items = someItems(scenario, true);
-      const input = { items: items.map((item) => scenario.toItem(item)) };
-      return openRequest(scenario, choose(scenario, people), describeItems(items), items, input, someOptions(scenario));
-    },
-  },
-
-  approve: onRequest(
-    25,
-    'approve',
-    ({ state }) => state === 'open',
-    (request, { by }) => request.approve(by),
-  ),
-  publish: onRequest(
-    20,
-    'publish',
-    ({ state, options }) => state === 'approved' && !options.publishAt,
-    (request, { by }) => request.publish(by),
-  ),
-  withdraw: onRequest(
-    1,
-    'withdraw',
-    ({ stage }) => stage === 'pending',
-    (request) => request.withdraw(),
-  ),
-  expire: onRequest(
-    4,
-    'expire',
-    ({ isLive }) => isLive,
-    (request, intent) => request.expireNow(intent),
-  ),
+  ...requestOperations,
 
   wait: {
     weight: 8,
     async run(scenario) {
       const { model, node, steps } = scenario;
-      model.now = slotAfter(model.now, choose(scenario, [1, 1, 1, 1, 2, 2, 3, 5, 13]));
+      const isUndoable = model.changes.at(-1)?.writes.some((write) => write.isUndoable);
+      // The undo window is 12 slots long.
+      model.now = slotAfter(model.now, choose(scenario, isUndoable ? [1, 2, 12, 13] : [1, 1, 1, 1, 2, 2, 3, 5, 13]));
       steps.push(`wait until ${clockTime(scenario, model.now)}`);
       await node.advanceTo(model.now);
       runDueWork(model);
@@ -314,14 +158,19 @@ export const operations: Readonly<Record<string, Operation>> = {
       const description = `undo change ${model.changes.indexOf(change)}`;
       const expected = leftAlone.map(({ name }) => name).sort();
       expectEqual(`What stays after ${description}`, namesOf(scenario, proposal.leftAlone), expected);
-      const undoes = { change, isComplete: leftAlone.length === 0 };
-      if (writes.length === 1 && proposal.items.length === 1 && random.happens(0.25)) {
-        const input = { items: proposal.items, reverts: proposal.reverts };
-        await openRequest(scenario, choose(scenario, people), description, writes, input, {
+      expectPlan(scenario, description, proposal, writes);
+      const omitted = writes.length > 1 && random.happens(0.4) ? choose(scenario, writes).config : undefined;
+      const chosen = writes.filter(({ config }) => config !== omitted);
+      const items = proposal.items.filter((item) => namesOf(scenario, [item])[0] !== omitted?.name);
+      const input = { items, reverts: proposal.reverts };
+      const step = `${description}${omitted ? ` except in ${omitted.name}` : ''}`;
+      if (items.length > 0 && random.happens(0.25))
+        await openRequest(scenario, choose(scenario, people), step, () => chosen, input, {
           publishOnApproval: true,
-          undoes,
+          reverts: change,
         });
-      } else await applyProposal(scenario, description, proposal, writes, undoes);
+      else
+        await applyProposal(scenario, step, input, chosen, { change, isComplete: leftAlone.length === 0 && !omitted });
     },
   },
 
@@ -405,20 +254,31 @@ export const operations: Readonly<Record<string, Operation>> = {
       const { model, random } = scenario;
       const [target, sibling] = random.shuffle(model.projects.filter(({ base }) => base));
       if (!target) return;
-      const from = random.happens(0.25) ? sibling : undefined;
+      const included = sibling && random.happens(0.4) ? anOverride(scenario, sibling) : undefined;
+      const from = included || random.happens(0.2) ? sibling : undefined;
       const { writes, skipped } = planPromotion(target, from);
+      const plan = (): Write[] => {
+        if (!included) return writes;
+        const config = target.configs.find(({ key }) => key === included.config.key)!;
+        return [
+          ...planInclusion(included.config, included.path, config),
+          ...writes.filter((write) => write.config !== config),
+        ];
+      };
       const { intent, fields } = anIntent(scenario);
-      const description = `promote ${target.name}${from ? ` from ${from.name}` : ''}`;
-      const source = { from: from && scenario.idOf(from) };
+      const include = included && [{ key: included.config.key, pointer: included.path }];
+      const description = `promote ${target.name}${from ? ` from ${from.name}` : ''}${include ? ` with ${JSON.stringify(include)}` : ''}`;
+      const source = { from: from && scenario.idOf(from), include };
       if (random.happens(0.25)) {
         const promotion = { projectId: scenario.idOf(target), ...source };
-        await openRequest(scenario, intent.by, description, writes, { promotion }, someOptions(scenario));
+        const options = { ...someOptions(scenario), ...(included && { until: undefined }) };
+        await openRequest(scenario, intent.by, description, plan, { promotion }, options);
         return;
       }
       const result = await scenario.perform<{ skipped: { key: string }[] }>(
         description,
         [intent.by, 'POST', `${scenario.pathOf(target)}/promotions`, { ...source, ...fields }],
-        () => model.commit(writes, intent),
+        () => model.commit(plan(), intent),
       );
       if (result) expectEqual('The list of skipped configs', result.skipped.map(({ key }) => key).sort(), skipped);
     },
@@ -508,6 +368,7 @@ export const operations: Readonly<Record<string, Operation>> = {
         () => {
           if (project.isProtected) refuse('protected');
           project.isDeleted = !project.isDeleted;
+          if (project.isDeleted) for (const request of scenario.model.requests) request.noteDeletion(project);
         },
       );
     },

@@ -1,7 +1,7 @@
 // The writes that the reference model expects from an undo and from a promotion.
 import { changedCells, changedPaths, filterCells, hasSameValues, isSame, pick, tagsOf, withPaths } from './content';
 import type { MaybeContent } from './content';
-import { hasEffect, withOriginals } from './model';
+import { hasEffect, refuse, withOriginals } from './model';
 import type { Change, Config, Model, Project, Write, Written } from './model';
 
 export interface UndoPlan {
@@ -39,7 +39,7 @@ export function planUndoOfWrite(
   { request }: Change,
   written: Written,
 ): { write: Write; isComplete: boolean } {
-  const { config, before, after, taken, baseBefore } = written;
+  const { config, before, after, taken, baseBefore, baseVersion: baseAfter } = written;
   const current = config.content;
   const running = taken.filter((owned) => owned.request.isRunning(now));
   const original = withOriginals(
@@ -56,7 +56,6 @@ export function planUndoOfWrite(
       (cell === '' ? isSame(original, current) : holds(original, cell, current)) ||
       (cell === 'schema' && !current),
   );
-  const baseAfter = written.baseVersion ?? baseBefore;
   const target = config.restore(pick(original, reversible), baseAfter === baseBefore ? baseBefore : config.baseVersion);
   const restores = running
     .map((owned) => ({ ...owned, originals: filterCells(owned.originals, (cell) => holds(before, cell, target)) }))
@@ -89,6 +88,61 @@ export function planPromotion(target: Project, from: Project | undefined): { wri
     }
   }
   return { writes, skipped };
+}
+
+/** Moves an override of `source` into the base project, and promotes the result to `target`. */
+export function planInclusion(source: Config, path: string, target: Config): Write[] {
+  const base = source.base!;
+  if (source.owned.length > 0 || base.owned.length > 0) refuse('holds a temporary value');
+  if (source.baseVersion < base.writes.at(-1)!.version) refuse('the source is behind');
+  const promoted = withPaths(base.content!, source.content!, [path]);
+  if (isSame(promoted, base.content)) refuse('not an override');
+  const old = base.versions[target.baseVersion]!.content;
+  const after = target.content ? merge(old, promoted, target.content) : promoted;
+  return [
+    { config: base, after: promoted },
+    { config: source, after: source.content, baseVersion: Infinity },
+    ...(target.content && isSame(old, promoted) ? [] : [{ config: target, after, baseVersion: Infinity }]),
+  ];
+}
+
+/** Carries a whole document over to the current content. Returns undefined if that has all of its changes. */
+export function rebase(write: Write, old: MaybeContent): Write | undefined {
+  const {
+    after,
+    config: { content },
+  } = write;
+  if (!after && !content) return undefined;
+  if (!after || !content) refuse('deleted on one side');
+  const differing = changedPaths(after, content);
+  const [ours, theirs] = [after, content].map((side) => (old ? changedPaths(old, side) : differing));
+  const paths = differing.filter((path) => ours!.includes(path));
+  if (paths.some((path) => theirs!.includes(path) && (old ?? path !== 'schema'))) refuse('changed on both sides');
+  return paths.length > 0 ? { ...write, after: withPaths(content, after, paths) } : undefined;
+}
+
+type UndoState = 'undone' | 'partly' | 'standing';
+
+/** Follows the undos that name the change. One that was undone itself no longer counts. */
+function namedUndoState(model: Model, change: Change): UndoState | undefined {
+  const undos = model.activity.filter(({ undoes }) => undoes?.change === change);
+  if (undos.length === 0) return undefined;
+  const standing = undos.filter((undo) => namedUndoState(model, undo) !== 'undone');
+  if (standing.length === 0) return 'standing';
+  return standing.some((undo) => undo.undoes!.isComplete && namedUndoState(model, undo) !== 'partly')
+    ? 'undone'
+    : 'partly';
+}
+
+/** Without an undo, a change also counts as undone where the next version of a config equals the previous one. */
+export function undoStateOf(model: Model, change: Change): UndoState {
+  const named = namedUndoState(model, change);
+  const restored = change.writes.filter(({ config, version, before, after }) => {
+    const next = config.versions[version + 1];
+    return next && isSame(next.content, before) && !isSame(after, before);
+  });
+  if (restored.length === change.writes.length && named !== 'standing') return 'undone';
+  return named ?? (restored.length > 0 ? 'partly' : 'standing');
 }
 
 function merge(old: MaybeContent, promoted: MaybeContent, current: MaybeContent): MaybeContent {

@@ -1,8 +1,9 @@
 // Change requests and the scheduler in the reference model.
-import { isTag, tagsOf, withCells } from './content';
+import { isSame, isTag, tagsOf, withCells } from './content';
 import type { Cells, MaybeContent } from './content';
-import { minuteMs, needsAdmin, Refusal, refuse, roles } from './model';
-import type { Change, Config, Intent, Model, Person, Project, Write } from './model';
+import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
+import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
+import { planUndo, rebase } from './plans';
 
 const maxDelayMs = 15 * minuteMs;
 
@@ -22,45 +23,78 @@ export interface RequestOptions {
   readonly publishAt?: number;
   readonly until?: number;
   readonly publishOnApproval?: boolean;
-  readonly undoes?: Intent['undoes'];
+  readonly reverts?: Change;
+}
+
+/** An item, and its config at the time when the item was written. */
+interface Opened {
+  readonly item: Item;
+  readonly content: MaybeContent;
+  readonly version: number;
+  readonly writeCount: number;
+  readonly needsAdmin: boolean;
 }
 
 export class ChangeRequest {
-  readonly approvers = new Set<Person>();
-  readonly until: number | undefined;
-  readonly project: Project;
-  stage: 'pending' | 'failed' | 'withdrawn' | 'published' | 'expired' = 'pending';
+  readonly approvers = new Set<Reviewer>();
+  stage: 'pending' | 'failed' | 'rejected' | 'withdrawn' | 'published' | 'expired' = 'pending';
+  options: RequestOptions = {};
   change: Change | undefined;
-  readonly #opened: readonly { item: Item; content: MaybeContent; version: number; writeCount: number }[];
-  readonly #needsAdmin: boolean;
+  #opened: readonly Opened[] = [];
   #isStoppedByEmergency = false;
+  #hasLostProject = false;
 
   constructor(
     private readonly model: Model,
     readonly author: Person,
-    readonly items: readonly Item[],
-    readonly options: RequestOptions,
+    items: readonly Item[],
+    options: RequestOptions,
   ) {
-    model.validate(items, author);
-    this.until = options.until;
-    this.project = items[0]?.config.project ?? refuse('no items');
-    this.#needsAdmin = items.some(needsAdmin);
-    this.#opened = items.map((item) => {
-      const { content, version, writes } = item.config;
-      return { item, content, version, writeCount: writes.length };
-    });
+    this.#store(items, options);
     model.requests.push(this);
     if (this.isApproved && options.publishAt === undefined) this.publish();
+  }
+
+  #store(items: readonly Item[], options: RequestOptions): void {
+    this.model.validate(items, this.author);
+    if (items.length === 0) refuse('no items');
+    if (this.model.now >= (options.until ?? Infinity)) refuse('the expiry has passed');
+    this.#opened = items.map((item) => {
+      const { content, version, writes } = item.config;
+      return { item, content, version, writeCount: writes.length, needsAdmin: needsAdmin(item) };
+    });
+    this.options = options;
+    this.stage = 'pending';
+    this.approvers.clear();
+    this.#isStoppedByEmergency = this.#hasLostProject = false;
   }
 
   get name(): string {
     return `request ${this.model.requests.indexOf(this)}`;
   }
+  get items(): Item[] {
+    return this.#opened.map(({ item }) => item);
+  }
+  get until(): number | undefined {
+    return this.options.until;
+  }
+  /** Leaves out deleted projects. */
+  get projects(): Project[] {
+    return this.model.projects.filter((project) => this.items.some(({ config }) => config.project === project));
+  }
+  get unapprovedProjects(): Project[] {
+    return this.projects.filter(
+      (project) => project.isProtected && ![...this.approvers].some((person) => this.#mayChange(person, project)),
+    );
+  }
   get isApproved(): boolean {
-    return !this.project.isProtected || this.approvers.size > 0;
+    return this.unapprovedProjects.length === 0;
+  }
+  get isEditable(): boolean {
+    return this.stage === 'pending' || this.stage === 'failed' || this.stage === 'rejected';
   }
   get isLive(): boolean {
-    return this.model.configs.some(({ owned }) => owned.some(({ request }) => request === this));
+    return this.model.configs.some((config) => this.#owns(config));
   }
 
   /** The state that the API reports. */
@@ -72,18 +106,47 @@ export class ChangeRequest {
 
   /** Whether a later write has voided the approval. */
   get isBehind(): boolean {
-    return this.#opened.some(({ item: { config, patch }, content, version, writeCount }) => {
+    return this.#opened.some((opened) => {
+      const {
+        item: { config, patch },
+        content,
+        version,
+        writeCount,
+      } = opened;
       if (!patch) return config.writes.length > writeCount;
-      const current = config.content;
-      if (!current || current['schema'] !== content?.['schema'] || this.#isStoppedByEmergency) return true;
-      if (config.versions.slice(version).some((later) => !later.content)) return true;
-      return Object.entries(patch).some(([cell, value]) => {
-        if (isTag(cell)) return !value && tagsOf(current).indexOf(cell) !== tagsOf(content).indexOf(cell);
-        if (value === undefined && !(cell in current)) return true;
-        // A secret reference is an object, so it is guarded even in a scheduled change.
-        return (this.options.publishAt === undefined || cell === '/password') && current[cell] !== content?.[cell];
-      });
+      return (
+        this.#isStoppedByEmergency ||
+        this.#isLate ||
+        this.#breaksGuards(opened) ||
+        config.content?.['schema'] !== content?.['schema'] ||
+        config.versions.slice(version).some((later) => !later.content)
+      );
     });
+  }
+
+  get #isLate(): boolean {
+    return this.model.now > (this.options.publishAt ?? Infinity) + maxDelayMs;
+  }
+
+  #breaksGuards({ item: { config, patch = {} }, content }: Opened): boolean {
+    const current = config.content;
+    if (!current) return true;
+    return Object.entries(patch).some(([cell, value]) => {
+      if (isTag(cell)) return !value && tagsOf(current).indexOf(cell) !== tagsOf(content).indexOf(cell);
+      if (value === undefined && !(cell in current)) return true;
+      // A secret reference is an object, so it is guarded even in a scheduled change.
+      return (this.options.publishAt === undefined || cell === '/password') && current[cell] !== content?.[cell];
+    });
+  }
+
+  #owns({ owned }: Config): boolean {
+    return owned.some(({ request }) => request === this);
+  }
+
+  #mayChange(person: Reviewer, project: Project): boolean {
+    const role = roleOf(person, project);
+    const isForAdmins = this.#opened.some((opened) => opened.item.config.project === project && opened.needsAdmin);
+    return role === 'admin' || (role === 'editor' && !isForAdmins);
   }
 
   isRunning(now: number): boolean {
@@ -97,36 +160,105 @@ export class ChangeRequest {
     );
   }
 
-  #requireRole(person: Person): void {
-    if (this.#needsAdmin && roles[person] !== 'admin') refuse('needs the admin role');
+  /** Without another project, it is hidden and restored together with the deleted one. */
+  noteDeletion(project: Project): void {
+    if (this.projects.length === 0 || !this.items.some(({ config }) => config.project === project)) return;
+    if (this.stage !== 'pending' && this.stage !== 'failed') return;
+    this.stage = 'failed';
+    this.#hasLostProject = true;
   }
 
-  approve(by: Person): void {
-    if (this.stage !== 'pending' && this.stage !== 'failed') refuse('not pending');
-    if (by === this.author) refuse('authors cannot approve');
-    this.#requireRole(by);
+  /** Once it is undone, undoing an earlier takeover no longer revives it. */
+  endIfUndone(): void {
+    const configs = this.model.allProjects.flatMap((project) => project.configs);
+    if (this.until !== undefined && !configs.some((config) => this.#owns(config))) this.stage = 'expired';
+  }
+
+  #requireReviewer(person: Reviewer): void {
+    if (!this.isEditable) refuse('closed');
+    const allowed = this.projects.filter((project) => this.#mayChange(person, project));
+    if (allowed.length < this.projects.length && !allowed.some(({ isProtected }) => isProtected))
+      refuse('lacks a role');
+  }
+
+  approve(by: Reviewer): void {
+    this.#requireReviewer(by);
+    if (this.stage === 'rejected' || by === this.author) refuse('cannot approve');
+    const isRepeated = this.stage === 'failed' && this.approvers.has(by);
     this.approvers.add(by);
-    if (this.options.publishOnApproval && this.options.publishAt === undefined) this.publishOrFail();
+    const { publishOnApproval, publishAt } = this.options;
+    if (publishOnApproval && publishAt === undefined && this.isApproved && !isRepeated) this.publishOrFail();
+  }
+
+  reject(by: Reviewer): void {
+    this.#requireReviewer(by);
+    this.stage = 'rejected';
+    this.approvers.clear();
   }
 
   withdraw(): void {
-    if (this.stage !== 'pending' && this.stage !== 'failed') refuse('not pending');
+    if (!this.isEditable) refuse('closed');
     this.stage = 'withdrawn';
+  }
+
+  /** An edited promotion is still a promotion. */
+  edit(items: readonly Item[], options: RequestOptions): void {
+    if (!this.isEditable) refuse('closed');
+    const baseVersionOf = ({ config, patch }: Item): number | undefined =>
+      patch ? undefined : this.items.find((item) => item.config === config)?.baseVersion;
+    this.#store(
+      items.map((item) => ({ ...item, baseVersion: baseVersionOf(item) })),
+      options,
+    );
+  }
+
+  /** Rebases the items onto the current contents. It then needs a new approval, and loses a time that has passed. */
+  update(): void {
+    if (!this.isEditable) refuse('closed');
+    if (!this.isBehind) return;
+    const { publishAt = Infinity, until, reverts } = this.options;
+    const items = reverts
+      ? this.#planUndo(reverts).writes
+      : this.#opened.flatMap((opened) => this.#rebase(opened) ?? []);
+    this.#store(items, publishAt <= this.model.now ? { until } : this.options);
+  }
+
+  #rebase(opened: Opened): Item | undefined {
+    const { item, content, writeCount } = opened;
+    const { config, patch } = item;
+    if (patch) return this.#breaksGuards(opened) ? refuse('a guard is broken') : patchItem(config, patch);
+    if (config.writes.length === writeCount) return item;
+    if (this.items.some((other) => other.baseVersion === Infinity && other.config.base === config))
+      refuse('the base of an included override has changed');
+    return rebase(item, content);
+  }
+
+  #planUndo(change: Change): { writes: Write[]; undoes: Intent['undoes'] } {
+    const plan = planUndo(this.model, change);
+    const writes = plan.writes.filter(({ config }) => this.items.some((item) => item.config === config));
+    const isComplete = plan.leftAlone.length === 0 && writes.length === plan.writes.length;
+    return { writes, undoes: { change, isComplete } };
   }
 
   publish(by?: Person): void {
     const { now } = this.model;
-    const { publishAt = now } = this.options;
-    if (by) this.#requireRole(by);
+    const { publishAt = now, reverts } = this.options;
+    if (by && !this.projects.every((project) => this.#mayChange(by, project))) refuse('needs the admin role');
     if ((this.stage !== 'pending' && this.stage !== 'failed') || !this.isApproved) refuse('not approved');
-    // A person can still publish a late change, unless it is a patch, whose approval covers any value at that time.
-    const isLate = now > publishAt + maxDelayMs && (!by || this.items.some(({ patch }) => patch));
-    if (now < publishAt || isLate || now >= (this.until ?? Infinity)) refuse('not its time');
+    if (this.#hasLostProject || this.items.some(({ config }) => config.project.isDeleted)) refuse('lost a project');
+    // A person can still publish a late change, unless it is a patch, which is behind by then.
+    if (now < publishAt || (this.#isLate && !by) || now >= (this.until ?? Infinity)) refuse('not its time');
     if (this.isBehind) refuse('behind');
-    const writes = this.items.map((item) => (item.patch ? patchItem(item.config, item.patch) : item));
-    if (writes.some(({ restores = [] }) => restores.some(({ request }) => !request.isRunning(now))))
-      refuse('the expiry has passed');
-    this.change = this.model.commit(writes, { by: this.author, request: this, undoes: this.options.undoes });
+    const { writes, undoes } = reverts
+      ? this.#planUndo(reverts)
+      : {
+          writes: this.items.map((item) => (item.patch ? patchItem(item.config, item.patch) : item)),
+          undoes: undefined,
+        };
+    const isPlanned = ({ config, after }: Item): boolean =>
+      writes.some((write) => write.config === config && isSame(write.after, after));
+    if (reverts && !this.items.every(isPlanned)) refuse('the undo has changed');
+    this.change = this.model.commit(writes, { by: this.author, request: this, undoes });
     this.stage = 'published';
   }
 
@@ -140,7 +272,7 @@ export class ChangeRequest {
   }
 
   #planExpiry(): Write[] {
-    return this.project.configs.flatMap((config) =>
+    return this.model.configs.flatMap((config) =>
       config.owned
         .filter(({ request }) => request === this)
         .map(({ originals, baseVersion }) => {
@@ -152,9 +284,20 @@ export class ChangeRequest {
     );
   }
 
+  /** An expiry undoes the whole change unless a takeover still stands. */
+  #asUndo(hasFailed: boolean): Intent['undoes'] {
+    const { changes } = this.model;
+    const hasTakeover = changes.some(
+      (change) =>
+        change.writes.some(({ taken }) => taken.some(({ request }) => request === this)) &&
+        !changes.some(({ undoes }) => undoes?.change === change && undoes.isComplete),
+    );
+    return this.change && { change: this.change, isComplete: !hasFailed && !hasTakeover };
+  }
+
   expireNow(intent: Intent): void {
     if (!this.isLive) refuse('owns no values');
-    this.model.commit(this.#planExpiry(), intent);
+    this.model.commit(this.#planExpiry(), { ...intent, undoes: this.#asUndo(false) });
   }
 
   /** Restores the values that are valid. The change keeps the others, and the scheduler tries again. */
@@ -171,12 +314,12 @@ export class ChangeRequest {
       }
       return { config, after, reverses: write.reverses };
     });
-    this.model.commit(writes, {});
+    this.model.commit(writes, { undoes: this.#asUndo(writes.some(({ ends }) => !ends)) });
   }
 
   /** When the scheduler next has work for it. */
   get dueAt(): number | undefined {
-    if (this.project.isDeleted) return undefined;
+    if (this.projects.length === 0) return undefined;
     if (this.stage === 'pending') return this.options.publishAt;
     return this.stage === 'published' || (this.state === 'failed' && this.stage === 'expired') ? this.until : undefined;
   }

@@ -1,14 +1,15 @@
 import type { Random } from '../sim/random';
-import { compareWithModel, ProtectionInvariant } from './checks';
+import { Comparison } from './checks';
+import { slotAfter, stepMs } from './generators';
+import type { Operation } from './generators';
+import { PermanenceInvariant, ProtectionInvariant } from './invariants';
 import type { ControlledNode } from './node';
-import { operations, prepare, slotMs } from './operations';
-import type { Operation } from './operations';
+import { NodeView } from './node-view';
+import { operations, prepare } from './operations';
 import { runDueWork } from './request-model';
 import { Scenario } from './scenario';
 
-const stepsPerSequence = 50;
-/** Longer than the scheduler's pause before it retries a failed expiry, so that every step includes a retry. */
-const stepMs = 11_000;
+export const stepsPerSequence = 100;
 
 /** Each sequence favors other operations, which reaches rare combinations sooner than one fixed mix. */
 const chooseMix = (random: Random): Operation[] =>
@@ -17,35 +18,41 @@ const chooseMix = (random: Random): Operation[] =>
   );
 
 /** Runs the sequence of one seed. Returns a report with all its steps if the node and the model disagree. */
-async function runSequence(node: ControlledNode, seed: number): Promise<string | undefined> {
-  await node.advanceTo((Math.floor(node.now / slotMs) + 1) * slotMs);
+export async function runSequence(node: ControlledNode, seed: number): Promise<string | undefined> {
+  await node.advanceTo(slotAfter(node.now, 1));
   const scenario = new Scenario(node, seed);
   const { model, random, steps } = scenario;
   const mix = chooseMix(random);
-  const tick = async (): Promise<void> => {
-    model.now += stepMs;
-    await node.advanceTo(model.now);
-    runDueWork(model);
-  };
+  const view = new NodeView(scenario);
+  const [comparison, protection] = [new Comparison(scenario, view), new ProtectionInvariant(scenario, view)];
   await scenario.setUp();
   try {
     await prepare(scenario);
-    await compareWithModel(scenario);
-    const invariant = new ProtectionInvariant(model);
-    await tick();
+    const permanence = new PermanenceInvariant(model);
+    const endStep = async (options = {}): Promise<void> => {
+      model.now += stepMs;
+      await node.advanceTo(model.now);
+      runDueWork(model);
+      await view.refresh(options);
+      protection.check();
+      await comparison.check(options);
+      permanence.check();
+    };
+    await endStep();
     for (const end = steps.length + stepsPerSequence; steps.length < end;) {
       const stepCount = steps.length;
       await random.pick(mix)!.run(scenario);
-      if (steps.length === stepCount) continue;
-      await tick();
-      await compareWithModel(scenario);
-      invariant.check();
+      if (steps.length > stepCount) await endStep();
     }
+    // This shows that the values which the model considers permanent are the ones that remain.
+    steps.push('wait until all temporary changes have expired');
+    model.now = Math.max(model.now, ...model.requests.map(({ until = 0 }) => until));
+    await endStep({ isFinal: true });
     return undefined;
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     return [
-      `Seed ${seed} failed. To repeat it, set MODEL_SEED=${seed} MODEL_STEPS=${stepsPerSequence}.`,
+      `Seed ${seed} failed. To repeat it: node test/model/run-seeds.cjs ${seed} ${stepsPerSequence}`,
       ...steps,
       reason,
     ].join('\n');

@@ -1,16 +1,31 @@
 import { Random } from '../sim/random';
-import { unique } from '../support/world';
+import { adminEmail, unique } from '../support/world';
 import { toDocument, toPatch } from './content';
-import { Model, Refusal, roles } from './model';
-import type { Change, Config, Person, Project } from './model';
+import { Model, Refusal, reviewerRoles, roleOf, roles } from './model';
+import type { Change, Config, Person, Project, Reviewer } from './model';
 import type { ControlledNode, Response } from './node';
 import type { ChangeRequest, Item } from './request-model';
 
-export type Caller = Person | 'root';
+export type Caller = Reviewer | 'root';
+
+export interface RequestIds {
+  readonly id: string;
+  readonly hash: string;
+}
+
+/** A write that the node accepted. */
+export interface Accepted {
+  readonly by: Caller;
+  readonly path: string;
+  readonly isEmergency: boolean;
+  readonly body: unknown;
+}
+
+export const reviewers = Object.keys(reviewerRoles) as Reviewer[];
 export const people = Object.keys(roles) as Person[];
 /** Any other error means that the test sent a malformed request, or that the node failed. */
 const refusalStatuses = [403, 404, 409, 422];
-const password = 'correct horse battery';
+const emailOf = (caller: Caller): string => (caller === 'root' ? adminEmail : `${caller}@example.com`);
 
 export const boundedSchema = (maximum: number): object => ({ properties: { limit: { maximum } } });
 
@@ -25,10 +40,9 @@ export class Scenario {
   readonly steps: string[] = [];
   readonly projects = new Map<Project, { id: string; apiKey: string }>();
   readonly schemas = new Map<unknown, { id: string; name: string }>();
-  readonly requests = new Map<ChangeRequest, { id: string; hash: string }>();
+  readonly requests = new Map<ChangeRequest, RequestIds>();
   readonly changes = new Map<Change, { index: number; changesetId: string | null }>();
-  readonly #sessions = new Map<Caller, Record<string, string>>();
-  checkedEntryCount = 0;
+  readonly accepted: Accepted[] = [];
 
   constructor(
     readonly node: ControlledNode,
@@ -43,7 +57,7 @@ export class Scenario {
 
   async setUp(): Promise<void> {
     const { node, model } = this;
-    this.#sessions.set('root', await node.logIn());
+    for (const person of [...people, ...reviewers]) await node.sessionOf(emailOf(person));
     for (const [name, content] of Object.entries({ open: {}, bounded: boundedSchema(model.maxLimit) }))
       this.schemas.set(name, await this.call('root', 'POST', '/v1/schemas', { name: unique(name), content }));
     for (const project of model.allProjects) {
@@ -54,20 +68,22 @@ export class Scenario {
       for (const [secret, value] of project.secrets)
         await this.call('root', 'PUT', `${this.pathOf(project)}/secrets/${secret}`, { value });
       // Environments start with a copy of the project's roles.
-      if (!project.base) for (const person of people) await this.#addMember(person);
+      if (!project.base) await this.#giveRoles(people, project);
     }
+    for (const project of model.allProjects) await this.#giveRoles(reviewers, project);
   }
 
-  async #addMember(person: Person): Promise<void> {
-    const email = `${unique(person)}@example.com`;
-    await this.call('root', 'POST', '/v1/users', { email, password });
-    await this.call('root', 'POST', `${this.pathOf(this.model.base)}/roles`, { email, role: roles[person] });
-    this.#sessions.set(person, await this.node.logIn(email, password));
+  async #giveRoles(members: readonly Reviewer[], project: Project): Promise<void> {
+    for (const person of members) {
+      const role = roleOf(person, project);
+      if (role) await this.call('root', 'POST', `${this.pathOf(project)}/roles`, { email: emailOf(person), role });
+    }
   }
 
   /** Deletes the projects, so that their scheduled and temporary changes do not slow down later sequences. */
   async tearDown(): Promise<void> {
-    for (const project of this.model.projects) await this.send('root', 'DELETE', `${this.pathOf(project)}/protection`);
+    for (const project of this.model.projects)
+      if (project.isProtected) await this.send('root', 'DELETE', `${this.pathOf(project)}/protection`);
     await this.call('root', 'DELETE', `${this.pathOf(this.model.base)}?include=environments`);
   }
 
@@ -92,8 +108,8 @@ export class Scenario {
       : { ...name, operation: 'create', ...values };
   }
 
-  send<Body>(by: Caller, method: string, path: string, input?: object): Promise<Response<Body>> {
-    return this.node.send(this.#sessions.get(by)!, method, path, input);
+  async send<Body>(by: Caller, method: string, path: string, input?: object): Promise<Response<Body>> {
+    return this.node.send(await this.node.sessionOf(emailOf(by)), method, path, input);
   }
 
   /** Sends a request that must succeed. */
@@ -115,6 +131,7 @@ export class Scenario {
     const isEmergency = /emergency/.test(path + JSON.stringify(input)) && !path.endsWith('/protection');
     const { status, body } = await this.send<Body>(by, method, path, input);
     this.steps.push(`${by}: ${description}${isEmergency ? ' (emergency)' : ''} -> ${status}`);
+    if (status < 300) this.accepted.push({ by, path, isEmergency, body });
     let refusal: string | undefined;
     try {
       applyToModel();
@@ -122,7 +139,8 @@ export class Scenario {
       if (!(error instanceof Refusal)) throw error;
       refusal = error.message;
     }
-    if (refusal === undefined ? status >= 300 : !refusalStatuses.includes(status))
+    const isRefused = refusalStatuses.includes(status) || (status === 400 && refusal === 'the expiry has passed');
+    if (refusal === undefined ? status >= 300 : !isRefused)
       throw new Error(
         `The model ${refusal ? `refuses (${refusal})` : 'accepts'}, but the node returned ${status} ${JSON.stringify(body)}`,
       );

@@ -1,0 +1,160 @@
+// The promises of protection, checked independently of the model's predictions.
+import { ok } from 'node:assert';
+import { isDeepStrictEqual } from 'node:util';
+import { changedCells } from './content';
+import type { MaybeContent } from './content';
+import { stepMs } from './generators';
+import { roleOf, roles, undoWindowMs } from './model';
+import type { Config, Model, Reviewer } from './model';
+import type { NodeView, Read } from './node-view';
+import type { Accepted, Scenario } from './scenario';
+
+interface RequestResponse {
+  readonly id: string;
+  readonly hash: string;
+  readonly items: readonly { readonly projectId: string; readonly key: string }[];
+}
+
+interface ObservedRequest extends RequestResponse {
+  readonly author: string;
+  readonly approvers: Set<Reviewer>;
+  isPublished?: boolean;
+  wasLive?: boolean;
+}
+
+/**
+ * In a protected project, services read a new version only after an approval, an undo in the window, an emergency, an
+ * expiry or a secret rotation. This uses only the HTTP traffic, the clock, and the roles and protections that the test set.
+ */
+export class ProtectionInvariant {
+  readonly #requests = new Map<string, ObservedRequest>();
+  readonly #reads = new Map<Config, Read | undefined>();
+  /** When each config last had an approved or emergency write, unless that has been undone. */
+  readonly #undoableSince = new Map<Config, number>();
+  #acceptedCount = 0;
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly view: NodeView,
+  ) {}
+
+  check(): void {
+    const { scenario, view } = this;
+    const { now } = scenario.node;
+    const accepted = scenario.accepted.slice(this.#acceptedCount);
+    this.#acceptedCount = scenario.accepted.length;
+    for (const write of accepted) if (write.path.startsWith('/v1/requests')) this.#observe(write);
+    const { published, expired } = this.#findDue(now);
+    for (const config of scenario.model.configs) {
+      const { project, key } = config;
+      const [before, after] = [this.#reads.get(config), view.reads.get(project)?.find((read) => read.key === key)];
+      const isFirst = !this.#reads.has(config);
+      this.#reads.set(config, after);
+      if (isFirst || !project.isProtected || isDeepStrictEqual(before, after)) continue;
+      const covers = ({ items }: ObservedRequest): boolean =>
+        items.some((item) => item.projectId === scenario.idOf(project) && item.key === key);
+      const isApproved = published
+        .filter(covers)
+        .some(({ approvers, author }) => [...approvers].some((person) => person !== author && roleOf(person, project)));
+      const isEmergency = accepted.some(
+        ({ by, isEmergency: hasReason }) => hasReason && by !== 'root' && roleOf(by, project) === 'admin',
+      );
+      const isRotation =
+        accepted.some(({ path }) => path.startsWith(`${scenario.pathOf(project)}/secrets/`)) &&
+        isDeepStrictEqual({ ...before?.content, password: '' }, { ...after?.content, password: '' });
+      if (isApproved || isEmergency) this.#undoableSince.set(config, now);
+      else if (!isRotation && !expired.some(covers)) {
+        // The write happened one step before `now`.
+        const isInWindow = now <= (this.#undoableSince.get(config) ?? -Infinity) + undoWindowMs + stepMs;
+        ok(isInWindow && accepted.length > 0, `${config.name} is protected, but changed without approval`);
+        this.#undoableSince.delete(config);
+      }
+    }
+  }
+
+  /** An approval covers one hash, and ends with a rejection. */
+  #observe({ by, path, body }: Accepted): void {
+    const { id, hash, items } = body as RequestResponse;
+    const known = this.#requests.get(id);
+    if (known?.hash !== hash || path.endsWith('/reject'))
+      this.#requests.set(id, { id, hash, items, author: known?.author ?? by, approvers: new Set() });
+    if (path.endsWith('/approve')) this.#requests.get(id)!.approvers.add(by as Reviewer);
+  }
+
+  /** Returns the change requests that the node has published in this step, and those that it may have expired. */
+  #findDue(now: number): Record<'published' | 'expired', ObservedRequest[]> {
+    const due = { published: [] as ObservedRequest[], expired: [] as ObservedRequest[] };
+    for (const request of this.#requests.values()) {
+      const view = this.view.requests.get(request.id);
+      if (!view) continue;
+      const isNew = !request.isPublished && (view.isLive || view.state === 'published' || view.state === 'ended');
+      if (isNew) due.published.push(request);
+      if (request.wasLive && Date.parse(view.until!) <= now) due.expired.push(request);
+      request.isPublished ||= isNew;
+      request.wasLive = view.isLive;
+    }
+    return due;
+  }
+}
+
+interface Snapshot {
+  readonly content: MaybeContent;
+  readonly permanent: MaybeContent;
+}
+
+/**
+ * Checks that one person can neither choose a protected value nor make a temporary one permanent. It looks at the states
+ * that node and model agree on, without the model's write policy, so a mistake that both share still fails.
+ */
+export class PermanenceInvariant {
+  readonly #history = new Map<Config, Snapshot[]>();
+  #changeCount: number;
+
+  constructor(private readonly model: Model) {
+    this.#changeCount = model.changes.length;
+    for (const config of model.configs)
+      this.#history.set(config, [{ content: config.content, permanent: config.content }]);
+  }
+
+  check(): void {
+    const { model } = this;
+    const changes = model.changes.slice(this.#changeCount);
+    this.#changeCount = model.changes.length;
+    for (const config of model.configs) {
+      const history = this.#history.get(config)!;
+      const [previous, last] = [history.at(-2), history.at(-1)!];
+      const current = { content: config.content, permanent: config.permanent };
+      const touching = changes.filter(({ writes }) => writes.some((write) => write.config === config));
+      if (touching.length === 0) continue;
+      this.#history.set(config, [last, current]);
+      if (
+        !config.project.isProtected ||
+        touching.some(({ by, isEmergency }) => isEmergency && by && roles[by] === 'admin')
+      )
+        continue;
+      const isApproved = touching.some(
+        ({ request }) => request && [...request.approvers].some((person) => person !== request.author),
+      );
+      const isExpiry = touching.every(({ by }) => by === undefined);
+      const differs = (one: Snapshot, other: Snapshot): boolean =>
+        changedCells(one.permanent, other.permanent).length > 0;
+      // An old value may follow a promotion when it returns, so only the base project has one right answer.
+      const madePermanent = changedCells(last.content, last.permanent).filter(
+        (cell) =>
+          cell !== '' &&
+          current.permanent &&
+          last.content?.[cell] === current.permanent[cell] &&
+          previous?.permanent?.[cell] !== current.permanent[cell],
+      );
+      ok(
+        isApproved || isExpiry || madePermanent.length === 0,
+        `${config.name}: one person made ${madePermanent.join()} permanent`,
+      );
+      if (!config.base)
+        ok(
+          isApproved || !differs(current, last) || (previous && !differs(current, previous)),
+          `${config.name} got values that nobody approved`,
+        );
+    }
+  }
+}
