@@ -107,8 +107,10 @@ interface ActivityView {
 /** Whether each value that the change wrote has been replaced since, unless it is the original of a temporary value. */
 const hasBeenGone = ({ writes }: Change): boolean =>
   writes.every(
-    ({ config, version, before, after, taken }) =>
+    ({ config, version, baseVersion, before, after, taken }) =>
       config.project.isDeleted ||
+      // A later promotion may have brought the same values.
+      config.versions.slice(version).some((later) => later.baseVersion > baseVersion) ||
       changedCells(before, after).every(
         (cell) =>
           valueAt(withOriginals(before, taken), cell) === valueAt(after, cell) ||
