@@ -157,6 +157,13 @@ describe('a temporary change', () => {
     await open({}).expect(201);
   });
 
+  it('cannot be updated once it is published', async () => {
+    const id = await menu.open(discount(10), { until: inMinutes(1) });
+    const { hash } = await menu.request(id);
+    const { body } = await world.asAdmin('post', `/v1/requests/${id}/update`).send({ hash }).expect(409);
+    expect(body.code).toBe('request-closed');
+  });
+
   it('is extended by another one, which still returns to the original value', async () => {
     const first = await menu.open(discount(50), { until: inMinutes(1) });
     const other = await menu.open([replace('/title', 'Sale')], { until: inMinutes(2) });
@@ -307,6 +314,42 @@ describe('an undo', () => {
       reverts,
     });
     expect(await overridesOf(production)).toMatchObject([{ pointer: '/title' }]);
+  });
+});
+
+describe('a change of two environments, one of which is deleted and restored', () => {
+  let staging: ValueChanges;
+  let production: ValueChanges;
+  let items: readonly object[];
+
+  beforeEach(async () => {
+    [staging, production] = [await anEnvironment('staging'), await anEnvironment('production')];
+    items = [staging, production].map((config) => config.item(...discount(50)));
+  });
+
+  async function withoutProduction(action: () => Promise<unknown>): Promise<void> {
+    await world.asAdmin('delete', `/v1/projects/${production.project.id}`).expect(204);
+    await action();
+    await world.asAdmin('post', `/v1/projects/${production.project.id}/restore`).send({}).expect(200);
+  }
+
+  it.each(['undo', 'expire'])('is only partly undone by an %s in the meantime', async (action) => {
+    const id = await staging.open([], { items, until: inMinutes(5) });
+    const index = await staging.lastIndex();
+    await withoutProduction(() => (action === 'undo' ? staging.undo(index) : staging.expire(id)));
+    expect(await production.content()).toMatchObject({ discount: 50 });
+    expect((await production.activity())[0]).toMatchObject({ index, isUndone: false, isPartlyUndone: true });
+  });
+
+  it('does not regain the project that an edit has removed', async () => {
+    const id = await staging.open([], { items, publishAt: inMinutes(5) });
+    await withoutProduction(() =>
+      world
+        .asAdmin('put', `/v1/requests/${id}`)
+        .send({ title: 'Edit', items: [items[0]] })
+        .expect(200),
+    );
+    expect(await staging.request(id)).toMatchObject({ projectIds: [staging.project.id] });
   });
 });
 

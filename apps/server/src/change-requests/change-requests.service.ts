@@ -44,6 +44,7 @@ import { changeRequests } from './core/change-request.table';
 import { parseMetadata, parsePromotion } from './parse-change-request';
 import type { ChangeRequestMetadata } from './parse-change-request';
 import { precheckAccess } from './precheck-access';
+import { requireUnchangedHash } from './write-change-request.rules';
 import type { ChangeRequestResult, ChangeRequestInput } from './write-change-request.rules';
 
 const maxEdits = 100;
@@ -145,7 +146,7 @@ export class ChangeRequestsService {
     if (!this.#isRepeated(context)) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, id);
       requireMayEdit(this.consensus.state, context, changeRequest);
-      if (changeRequest.hash !== dto.hash) reject('request-changed');
+      requireUnchangedHash(changeRequest, dto.hash);
       const content = await this.contents.read(changeRequest, context.deadline);
       const reasons = await this.contents.findOutdated(changeRequest, content.items, context.deadline);
       // Nothing to rebase, so keep the approvals.

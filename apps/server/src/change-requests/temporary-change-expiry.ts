@@ -104,8 +104,9 @@ export class TemporaryChangeExpiry {
     if (changeRequest.state !== 'published')
       reject('request-not-ready', 'This temporary change is not published yet. Withdraw it instead.');
     // This rejects callers who cannot see all of its projects.
-    await this.plans.load(id, context);
-    const { undo, steps } = await this.#plan(changeRequest, context.deadline);
+    const { hasDeletedProject } = await this.plans.load(id, context);
+    const { undo: planned, steps } = await this.#plan(changeRequest, context.deadline);
+    const undo = { ...planned, isComplete: planned.isComplete && !hasDeletedProject };
     if (steps.length === 0)
       reject('request-closed', 'Later changes have replaced all of its values, so nothing is left to expire.');
     const title = shorten(`Expired: ${changeRequest.title}`, maxTitleLength);

@@ -14,6 +14,7 @@ import { includesRole } from '../roles/role.rules';
 import { changeRequestItems } from './change-request-items.table';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
+  approvalsByProject,
   authorsOf,
   maxChangeRequests,
   requiredRolesOf,
@@ -97,8 +98,12 @@ export function writeChangeRequest(
   const changeRequest = state
     .of(changeRequests)
     .put({ ...identity, ...people, publishAt, until, timeZone, reverts, publishOnApproval, confirm, ...stamp });
-  for (const row of state.of(changeRequestProjects).list('byRequest', [id]))
-    state.of(changeRequestProjects).delete(row.projectId, id);
+  // Otherwise restoring a deleted project would add it to the change request again.
+  const projectRows =
+    state.clusterVersion >= approvalsByProject.since
+      ? state.withDeleted(changeRequestProjects)
+      : state.of(changeRequestProjects);
+  for (const row of [...projectRows.list('byRequest', [id])]) state.of(changeRequestProjects).delete(row.projectId, id);
   for (const entry of others) state.of(changeRequestProjects).put({ ...entry, requestId: id, modIndex: index });
   setTimer(state, id, publishAt, context);
   for (const [position, item] of items.entries())

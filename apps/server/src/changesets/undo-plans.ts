@@ -30,6 +30,8 @@ import { projectsVisibleTo } from './visible-projects';
 /** A past change with its revisions. */
 export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
   readonly items: readonly ItemWithRevisions[];
+  /** Whether it also affects a deleted project. It stays in effect there, and the project may be restored. */
+  readonly hasDeletedProject?: boolean;
 }
 
 export interface UndoPlan {
@@ -81,7 +83,7 @@ export class UndoPlans {
   }
 
   /** Plans the undo of a change. Values that were written later stay as they are. */
-  async plan({ items: changed, ...change }: PastChange, context: TimedContext): Promise<UndoPlan> {
+  async plan({ items: changed, hasDeletedProject, ...change }: PastChange, context: TimedContext): Promise<UndoPlan> {
     const takeovers = await this.#loadTakeovers(change.index, context);
     const items: ChangeInput[] = [];
     const leftAlone: (ConfigName & LeftAlone)[] = [];
@@ -93,7 +95,7 @@ export class UndoPlans {
       for (const part of planned.leftAlone) leftAlone.push({ projectId: item.projectId, key: item.key, ...part });
       await slicer.next();
     }
-    return { undo: { ...change, isComplete: leftAlone.length === 0 }, items, leftAlone };
+    return { undo: { ...change, isComplete: leftAlone.length === 0 && !hasDeletedProject }, items, leftAlone };
   }
 
   /** Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. */
@@ -263,7 +265,7 @@ export class UndoPlans {
       (await this.changesets.findUnfiltered(id, context.deadline)).items.filter(exists).length > existing.length
     )
       reject('forbidden', 'This change also affects projects that you do not have access to.');
-    return { index, changesetId: id, items: existing };
+    return { index, changesetId: id, items: existing, hasDeletedProject: isPartial || existing.length < items.length };
   }
 
   async #loadItem(
