@@ -296,8 +296,7 @@ export class Model {
     const contents = this.allProjects
       .flatMap(({ configs }) => configs)
       .flatMap(({ content, permanent }) => [content, permanent]);
-    if (maxLimit !== this.maxLimit && contents.some((content) => !this.fitsSchema(content, maxLimit)))
-      refuse('the schema is in use');
+    if (contents.some((content) => !this.fitsSchema(content, maxLimit))) refuse('the schema is in use');
     this.maxLimit = maxLimit;
   }
 }

@@ -149,7 +149,7 @@ export const operations: Readonly<Record<string, Operation>> = {
       const change = chooseRecent(scenario, model.changes);
       if (!change || change.writes.every(({ config }) => config.project.isDeleted)) return;
       if (change.writes.some(hasAmbiguousList)) return;
-      const { writes, leftAlone } = planUndo(model, change);
+      const { writes, leftAlone, isComplete } = planUndo(model, change);
       const proposal = await scenario.call<Proposal>(
         'ann',
         'POST',
@@ -169,8 +169,7 @@ export const operations: Readonly<Record<string, Operation>> = {
           publishOnApproval: true,
           reverts: change,
         });
-      else
-        await applyProposal(scenario, step, input, chosen, { change, isComplete: leftAlone.length === 0 && !omitted });
+      else await applyProposal(scenario, step, input, chosen, { change, isComplete: isComplete && !omitted });
     },
   },
 
@@ -342,7 +341,10 @@ export const operations: Readonly<Record<string, Operation>> = {
   schema: {
     weight: 2,
     async run(scenario) {
-      const maxLimit = scenario.random.between(1, 3);
+      const maxLimit = choose(
+        scenario,
+        [1, 2, 3].filter((limit) => limit !== scenario.model.maxLimit),
+      );
       const path = `/v1/schemas/${scenario.schemas.get('bounded')!.id}`;
       const { version } = await scenario.call<{ version: number }>('root', 'GET', path);
       return scenario.perform(

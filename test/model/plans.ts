@@ -8,11 +8,12 @@ export interface UndoPlan {
   readonly writes: readonly Write[];
   /** The configs in which a part of the change stays. */
   readonly leftAlone: readonly Config[];
+  readonly isComplete: boolean;
 }
 
 /**
- * The design defines the undo of list entries only where it is unambiguous. It is not if the write moved entries, or if
- * it replaced entries in a list that has changed again.
+ * The design defines the undo of list entries only where it is unambiguous. It is not if the write moved entries, if it
+ * replaced entries in a list that has changed again, or if an entry that it added may have been edited into another one.
  */
 export function hasAmbiguousList({ config, before, after }: Written): boolean {
   const [old, written] = [tagsOf(before), tagsOf(after)];
@@ -21,8 +22,15 @@ export function hasAmbiguousList({ config, before, after }: Written): boolean {
     written.filter((tag) => old.includes(tag)),
   ];
   const hasReplaced = keptOfOld.length < Math.min(old.length, written.length);
-  return keptOfOld.join() !== keptOfWritten.join() || (hasReplaced && tagsOf(config.content).join() !== written.join());
+  const current = tagsOf(config.content);
+  const wasEdited =
+    written.some((tag) => !old.includes(tag) && !current.includes(tag)) &&
+    current.some((tag) => !written.includes(tag));
+  return wasEdited || keptOfOld.join() !== keptOfWritten.join() || (hasReplaced && current.join() !== written.join());
 }
+
+export const hasDeletedProject = ({ writeCounts }: Change): boolean =>
+  [...(writeCounts?.keys() ?? [])].some(({ project }) => project.isDeleted);
 
 export function planUndo(model: Model, change: Change): UndoPlan {
   const plans = change.writes
@@ -31,6 +39,7 @@ export function planUndo(model: Model, change: Change): UndoPlan {
   return {
     writes: plans.map(({ write }) => write).filter(hasEffect),
     leftAlone: plans.filter(({ isComplete }) => !isComplete).map(({ write }) => write.config),
+    isComplete: plans.every(({ isComplete }) => isComplete) && !hasDeletedProject(change),
   };
 }
 
@@ -56,7 +65,12 @@ export function planUndoOfWrite(
       (cell === '' ? isSame(original, current) : holds(original, cell, current)) ||
       (cell === 'schema' && !current),
   );
-  const target = config.restore(pick(original, reversible), baseAfter === baseBefore ? baseBefore : config.baseVersion);
+  const restored = config.restore(
+    pick(original, reversible),
+    baseAfter === baseBefore ? baseBefore : config.baseVersion,
+  );
+  // Undoing the last write also restores the order of the list.
+  const target = isSame(current, after) && changedCells(restored, before).length === 0 ? before : restored;
   const restores = running
     .map((owned) => ({ ...owned, originals: filterCells(owned.originals, (cell) => holds(before, cell, target)) }))
     .filter(({ originals, request: owner }) =>
@@ -64,7 +78,7 @@ export function planUndoOfWrite(
         (cell) => !config.owned.some((owned) => owned.request === owner && cell in owned.originals),
       ),
     );
-  const staysWhole = !isComplete && (changed.includes('') || !current);
+  const staysWhole = !isComplete && (changed.includes('') || !current) && !hasSameValues(original, current);
   const baseVersion = config.baseVersion === baseAfter && !staysWhole ? baseBefore : config.baseVersion;
   const ends = isComplete ? request : undefined;
   return { write: { config, after: target, baseVersion, reverses: written, ends, restores }, isComplete };

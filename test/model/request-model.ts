@@ -3,7 +3,7 @@ import { isSame, isTag, tagsOf, withCells } from './content';
 import type { Cells, MaybeContent } from './content';
 import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
 import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
-import { planUndo, rebase } from './plans';
+import { hasDeletedProject, planUndo, rebase } from './plans';
 
 const maxDelayMs = 15 * minuteMs;
 
@@ -106,22 +106,24 @@ export class ChangeRequest {
 
   /** Whether a later write has voided the approval. */
   get isBehind(): boolean {
-    return this.#opened.some((opened) => {
-      const {
-        item: { config, patch },
-        content,
-        version,
-        writeCount,
-      } = opened;
-      if (!patch) return config.writes.length > writeCount;
-      return (
-        this.#isStoppedByEmergency ||
-        this.#isLate ||
-        this.#breaksGuards(opened) ||
-        config.content?.['schema'] !== content?.['schema'] ||
-        config.versions.slice(version).some((later) => !later.content)
-      );
-    });
+    return this.#opened.some((opened) => this.#isOutdated(opened));
+  }
+
+  #isOutdated(opened: Opened): boolean {
+    const {
+      item: { config, patch },
+      content,
+      version,
+      writeCount,
+    } = opened;
+    if (!patch) return config.writes.length > writeCount;
+    return (
+      this.#isStoppedByEmergency ||
+      this.#isLate ||
+      this.#breaksGuards(opened) ||
+      config.content?.['schema'] !== content?.['schema'] ||
+      config.versions.slice(version).some((later) => !later.content)
+    );
   }
 
   get #isLate(): boolean {
@@ -236,7 +238,7 @@ export class ChangeRequest {
   #planUndo(change: Change): { writes: Write[]; undoes: Intent['undoes'] } {
     const plan = planUndo(this.model, change);
     const writes = plan.writes.filter(({ config }) => this.items.some((item) => item.config === config));
-    const isComplete = plan.leftAlone.length === 0 && writes.length === plan.writes.length;
+    const isComplete = plan.isComplete && writes.length === plan.writes.length;
     return { writes, undoes: { change, isComplete } };
   }
 
@@ -248,7 +250,9 @@ export class ChangeRequest {
     if (this.#hasLostProject || this.items.some(({ config }) => config.project.isDeleted)) refuse('lost a project');
     // A person can still publish a late change, unless it is a patch, which is behind by then.
     if (now < publishAt || (this.#isLate && !by) || now >= (this.until ?? Infinity)) refuse('not its time');
-    if (this.isBehind) refuse('behind');
+    // The first creation of a key only requires that the config does not exist, as in earlier releases.
+    const pinned = this.#opened.filter(({ item, version }) => version > 0 || item.config.content);
+    if (pinned.some((opened) => this.#isOutdated(opened))) refuse('behind');
     const { writes, undoes } = reverts
       ? this.#planUndo(reverts)
       : {
@@ -285,19 +289,19 @@ export class ChangeRequest {
   }
 
   /** An expiry undoes the whole change unless a takeover still stands. */
-  #asUndo(hasFailed: boolean): Intent['undoes'] {
+  #asUndo(leavesValues: boolean): Intent['undoes'] {
     const { changes } = this.model;
     const hasTakeover = changes.some(
       (change) =>
         change.writes.some(({ taken }) => taken.some(({ request }) => request === this)) &&
         !changes.some(({ undoes }) => undoes?.change === change && undoes.isComplete),
     );
-    return this.change && { change: this.change, isComplete: !hasFailed && !hasTakeover };
+    return this.change && { change: this.change, isComplete: !leavesValues && !hasTakeover };
   }
 
   expireNow(intent: Intent): void {
     if (!this.isLive) refuse('owns no values');
-    this.model.commit(this.#planExpiry(), { ...intent, undoes: this.#asUndo(false) });
+    this.model.commit(this.#planExpiry(), { ...intent, undoes: this.#asUndo(hasDeletedProject(this.change!)) });
   }
 
   /** Restores the values that are valid. The change keeps the others, and the scheduler tries again. */
