@@ -8,6 +8,7 @@ import type { ChangeInput } from './change-input';
 import { ChangesetWriter } from './changeset-writer';
 import type { ContentWorker } from './content-worker';
 import { ItemValidator } from './item-validator';
+import type { PatchQueue } from './patch-queue';
 import type { PendingChanges } from './pending-changes';
 
 describe('ChangesetWriter', () => {
@@ -38,6 +39,7 @@ describe('ChangesetWriter', () => {
     const writer = new ChangesetWriter(
       consensus,
       itemValidator,
+      {} as PatchQueue,
       {} as PendingChanges,
       {} as ConfigHistory,
       {} as Settings,

@@ -22,7 +22,13 @@ import { storedOperationOf } from './change-input';
 import type { ChangeInput } from './change-input';
 import type { AppliedChangeset, UndoneChange } from './changeset-payload';
 import { itemSizeBytes, enforceChangesetLimits } from './changeset-size';
-import { isNoOpItem, commandByOperation, lastVersionOf, requirePinnedBaseVersion } from './changeset.rules';
+import {
+  isNoOpItem,
+  commandByOperation,
+  lastVersionOf,
+  qualifiedKeyOf,
+  requirePinnedBaseVersion,
+} from './changeset.rules';
 import type { ChangesetItem, PinnedItem } from './changeset.rules';
 import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
 import { targetSchema } from './dry-run-item';
@@ -30,6 +36,7 @@ import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item'
 import { errorsAt, tryEach } from './item-errors';
 import { baseVersionField, ItemValidator } from './item-validator';
 import { mapItems, asItemRejection } from './map-items';
+import { PatchQueue } from './patch-queue';
 import { PendingChanges } from './pending-changes';
 
 export interface ChangesetInput extends ChangeIntent {
@@ -53,12 +60,10 @@ const maxAttempts = 20;
  */
 @Injectable()
 export class ChangesetWriter {
-  /** For each config, the last patch in progress on this node. */
-  readonly #lastPatches = new Map<string, Promise<unknown>>();
-
   constructor(
     private readonly consensus: ConsensusService,
     private readonly validator: ItemValidator,
+    private readonly patches: PatchQueue,
     private readonly pending: PendingChanges,
     private readonly history: ConfigHistory,
     @Inject(SETTINGS) private readonly settings: Settings,
@@ -83,25 +88,13 @@ export class ChangesetWriter {
       await request?.verify();
       return { ...metadata, items: validated };
     };
-    const patched = items.flatMap(({ projectId, key, operation }) =>
-      operation === 'patch' ? `${projectId} ${key}` : [],
-    );
+    const patched = items.filter(({ operation }) => operation === 'patch').map(qualifiedKeyOf);
     if (patched.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
+    const prepareInTurn = () => this.patches.waitForEarlierClaims(context.commandId, patched).then(prepare);
     // A patch that loses the race against a write through another node is retried until the request times out.
-    return this.#inTurn(patched, () =>
-      validateAndPropose(this.consensus, applyChangeset, prepare, context, { maxAttempts: Infinity }),
+    return this.patches.inTurn(patched, () =>
+      validateAndPropose(this.consensus, applyChangeset, prepareInTurn, context, { maxAttempts: Infinity }),
     );
-  }
-
-  /** Runs the patches of a config one after another. Concurrent ones would all start from the same version. */
-  async #inTurn<Result>(configNames: readonly string[], write: () => Promise<Result>): Promise<Result> {
-    const turn = Promise.allSettled(configNames.flatMap((name) => this.#lastPatches.get(name) ?? [])).then(write);
-    for (const name of configNames) this.#lastPatches.set(name, turn);
-    try {
-      return await turn;
-    } finally {
-      for (const name of configNames) if (this.#lastPatches.get(name) === turn) this.#lastPatches.delete(name);
-    }
   }
 
   /** Returns a function that validates the items against the current state. It is called again if a schema changes. */

@@ -45,6 +45,8 @@ export const commandByOperation = {
   delete: deleteConfig,
 } as const;
 
+export const qualifiedKeyOf = ({ projectId, key }: ConfigName): string => `${projectId} ${key}`;
+
 /** Returns the key's latest version, counting deletions, or 0 if the key never existed. */
 export const lastVersionOf = (state: StateView, { projectId, key }: ConfigName): number =>
   state.of(configs).get(projectId, key)?.version ?? state.of(configTombstones).get(projectId, key)?.lastVersion ?? 0;

@@ -8,6 +8,7 @@ import { ChangesetsService } from './changesets.service';
 import { ContentWorker } from './content-worker';
 import { ItemValidator } from './item-validator';
 import { PartialUndos } from './partial-undos';
+import { PatchQueue } from './patch-queue';
 import { PendingChanges } from './pending-changes';
 import { ProposedChanges } from './proposed-changes';
 import { UndoPlans } from './undo-plans';
@@ -24,6 +25,7 @@ import { UndoPlans } from './undo-plans';
     ContentWorker,
     ItemValidator,
     PartialUndos,
+    PatchQueue,
     PendingChanges,
     UndoPlans,
   ],

@@ -93,6 +93,11 @@ export interface CommandDefinition<Payload extends object = object, Result exten
    * table.
    */
   recordRejection?(state: Pick<WritableState, 'append'>, payload: Payload, context: ApplyContext): void;
+  /**
+   * Names what the command competed for when it was rejected with `schema-changed`, so that other proposers can let its
+   * retry go first.
+   */
+  contendsFor?(payload: Payload): readonly string[];
   /** Reduces a large result to the part that is stored, and returned if the command is retried. */
   trimResult?(result: Result): CommandResult;
 }

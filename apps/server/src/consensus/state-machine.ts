@@ -31,6 +31,8 @@ export interface AppliedEntry {
   readonly duplicate: boolean;
   readonly changes: readonly RowChange[];
   readonly events: readonly Published[];
+  /** Set if the command lost a race and its proposer will retry. See `CommandDefinition.contendsFor`. */
+  readonly contendedFor?: readonly string[];
 }
 
 /** Rejections that leave no audit record or stored outcome, because the proposer will retry or has made a mistake. */
@@ -161,7 +163,9 @@ export class StateMachine {
     if (outcome.status === 'applied' || !unrecordedCodes.has(outcome.code))
       this.#record(definition, envelope, entry, outcome, tokenName, transaction);
     transaction.commit();
-    return { index, commandId: envelope.id, outcome, duplicate: false, changes: transaction.changes, events };
+    const applied = { index, commandId: envelope.id, outcome, duplicate: false, changes: transaction.changes, events };
+    if (outcome.status === 'applied' || outcome.code !== 'schema-changed' || !definition.contendsFor) return applied;
+    return { ...applied, contendedFor: definition.contendsFor(envelope.payload) };
   }
 
   #run(

@@ -18,6 +18,7 @@ import {
   requirePinnedBaseVersion,
   lastVersionOf,
   projectsOf,
+  qualifiedKeyOf,
   appendSummaryHash,
 } from '../changeset.rules';
 import type { ChangesetItem } from '../changeset.rules';
@@ -101,6 +102,7 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
     if (payload.undo) closeIfUndone(state, payload.undo, context);
     return applied;
   },
+  contendsFor: ({ items }) => items.filter((item) => item.operation === 'update' && item.isPatch).map(qualifiedKeyOf),
 });
 
 export interface ExpireChanges extends ApplyChangeset {
