@@ -32,20 +32,14 @@ async function startsBySnapshot(cluster: ClusterOfProcesses, node: ClusterNode):
 }
 
 /**
- * Writes until the node needs a snapshot. This may take several attempts, because the leader retains more of its log
- * while it believes that a node is receiving a snapshot.
+ * Restarts the running nodes, which discards their snapshots. A leader keeps its last snapshot for two minutes, and with
+ * it up to 512 MiB of the log after it, so a node that falls behind in that time would catch up from the log.
  */
-async function fallBehindCompaction(
-  cluster: ClusterOfProcesses,
-  node: ClusterNode,
-  write: () => Promise<void>,
-): Promise<void> {
-  for (let attempt = 0; attempt < 4; attempt++) {
-    await write();
-    if (await startsBySnapshot(cluster, node)) return;
-    await node.kill();
+async function discardSnapshots(cluster: ClusterOfProcesses): Promise<void> {
+  for (const node of cluster.running) {
+    await node.stop();
+    await node.start();
   }
-  throw new Error(`${node.id} always caught up from the log, never from a snapshot`);
 }
 
 describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build and release %s', (release) => {
@@ -79,11 +73,13 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
         const three = await joining('node-3', undefined);
         expect(await startsBySnapshot(cluster, three)).toBe(true);
         let version = 1;
-        const write = async (): Promise<void> => {
+        const fallBehindCompaction = async (node: ClusterNode): Promise<void> => {
+          await node.kill();
+          await discardSnapshots(cluster);
           version = await overflowLog(cluster.admin, project, 'large', version);
         };
-        await three.kill();
-        await fallBehindCompaction(cluster, three, write);
+        await fallBehindCompaction(three);
+        expect(await startsBySnapshot(cluster, three)).toBe(true);
 
         // Only nodes with the new build can be the leader. It has columns that the release does not know.
         const next = writeNextRelease(builds);
@@ -93,8 +89,8 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build
           await node.start();
         }
         await cluster.waitForConvergence();
-        await one.kill();
-        await fallBehindCompaction(cluster, one, write);
+        await fallBehindCompaction(one);
+        expect(await startsBySnapshot(cluster, one)).toBe(true);
         await one.kill();
         expect(await startsBySnapshot(cluster, await joining('node-4', old))).toBe(true);
 
