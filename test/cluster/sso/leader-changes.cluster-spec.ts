@@ -26,8 +26,8 @@ it.each(engines)('with %s, a new leader continues the SSO checks where the old o
   const clockFile = join(directory.path, 'clock');
   const setClock = (minutes: number): void => writeFileSync(clockFile, String(minutes * 60_000));
   setClock(0);
-  const variables = { ...sso.variables, OIDC_ADMIN_GROUP: 'operators', CLOCK_AHEAD_FILE: clockFile };
-  const entryOf = (): string => join(__dirname, 'adjustable-clock.cjs');
+  const NODE_OPTIONS = `--require ${JSON.stringify(join(__dirname, '..', '..', 'support', 'adjustable-clock.cjs'))}`;
+  const variables = { ...sso.variables, OIDC_ADMIN_GROUP: 'operators', NODE_OPTIONS, CLOCK_AHEAD_FILE: clockFile };
 
   async function apiTokenOf({ user, accessToken }: ConsoleSession): Promise<string> {
     const response = await fetch(`${sso.url}/v1/users/${user?.id}/tokens`, {
@@ -39,7 +39,7 @@ it.each(engines)('with %s, a new leader continues the SSO checks where the old o
   }
 
   try {
-    await run({ size: 3, variables, entryOf }, async (cluster) => {
+    await run({ size: 3, variables }, async (cluster) => {
       const accessOn = async (url: string, token: string): Promise<Access> => {
         const response = await fetch(`${url}/v1/auth/me`, { headers: { authorization: `Bearer ${token}` } });
         const { isAdmin } = (await response.json()) as { readonly isAdmin?: boolean };

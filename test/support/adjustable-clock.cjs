@@ -1,6 +1,8 @@
-/** Starts the built server with its clock advanced by the number of milliseconds in the file `CLOCK_AHEAD_FILE`. */
+/**
+ * Preloaded into a server of any release (`NODE_OPTIONS=--require`). Advances its clock by the number of milliseconds
+ * in the file `CLOCK_AHEAD_FILE`.
+ */
 const { readFileSync } = require('node:fs');
-const { join } = require('node:path');
 
 const realNow = Date.now;
 let aheadMs = 0;
@@ -9,4 +11,3 @@ const read = () => (aheadMs = Math.max(aheadMs, Number(readFileSync(process.env.
 read();
 setInterval(read, 100).unref();
 Date.now = () => realNow() + aheadMs;
-require(join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js'));

@@ -1,0 +1,296 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { newestClusterVersion } from '../../apps/server/src/common/release';
+import { CommandLine } from '../support/command-line';
+import { eventually } from '../support/eventually';
+import { fastDirectory } from '../support/postgres-directory';
+import { itUnless } from '../support/skip-reasons';
+import { replace } from '../support/value-changes';
+import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
+import { readActivity, readEvents, readHistories } from './change-requests/config-history';
+import { ProtectedProject } from './change-requests/protected-project';
+import { createProject } from './clients/workload';
+import type { ClusterNode } from './processes/cluster-node';
+import type { ClusterOfProcesses } from './processes/cluster-of-processes';
+import { withCluster } from './processes/cluster-of-processes';
+
+const release = '0.3.0';
+const oldVersion = releasedBuilds[release].clusterVersion;
+const initial = { discount: 10, title: 'Menu' };
+const sale = { discount: 50, title: 'Menu' };
+
+let directory: string;
+let oldBuild: string | undefined;
+beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+/** The time of all nodes, in minutes since the test started. */
+interface Clock {
+  readonly at: (minute: number) => string;
+  /** Nodes ignore a jump of more than an hour at first. */
+  readonly skipTo: (minute: number) => void;
+}
+
+function withOldCluster(work: (cluster: ClusterOfProcesses, clock: Clock) => Promise<void>): Promise<void> {
+  oldBuild ??= buildRelease(release, directory);
+  const clockFile = join(directory, 'clock');
+  writeFileSync(clockFile, '0');
+  const startMs = Date.now();
+  const clock: Clock = {
+    at: (minute) => new Date(startMs + minute * 60_000).toISOString(),
+    skipTo: (minute) => writeFileSync(clockFile, String(startMs + minute * 60_000 - Date.now())),
+  };
+  const preload = join(__dirname, '..', 'support', 'adjustable-clock.cjs');
+  const variables = { NODE_OPTIONS: `--require ${JSON.stringify(preload)}`, CLOCK_AHEAD_FILE: clockFile };
+  return withCluster({ size: 3, entryOf: () => oldBuild, variables }, async (cluster) => {
+    await waitForVersion(cluster, oldVersion);
+    await work(cluster, clock);
+  });
+}
+
+const waitForVersion = ({ admin }: ClusterOfProcesses, version: number): Promise<true> =>
+  eventually(async (seen) => seen((await admin.do('GET', '/v1/cluster'))['clusterVersion']) === version);
+
+async function upgrade(node: ClusterNode): Promise<void> {
+  await node.stop();
+  node.useBuild(undefined);
+  await node.start();
+}
+
+async function makeLeader(cluster: ClusterOfProcesses, node: ClusterNode): Promise<void> {
+  await cluster.waitForConvergence();
+  if ((await cluster.leader()) !== node) await cluster.admin.do('POST', '/v1/cluster/leader/transfer', { to: node.id });
+  await eventually(`${node.id} is the leader`, async () => (await cluster.leaderNow()) === node);
+}
+
+/** The stages of the upgrade. Scheduled work is due in each, and its leader is killed in the middle of that work. */
+const stages = [
+  { minute: 30, upgraded: undefined, leader: 'node-1' },
+  // An old node takes over from a new one.
+  { minute: 60, upgraded: 'node-1', leader: 'node-1' },
+  // A new node takes over from an old one.
+  { minute: 90, upgraded: 'node-2', leader: 'node-3' },
+  { minute: 120, upgraded: 'node-3', leader: 'node-2' },
+  { minute: 150, upgraded: undefined, leader: 'node-3' },
+] as const;
+/** Enough work per stage that the kill interrupts it. */
+const copies = 5;
+
+/** A change request's events when it is over. */
+const published = ['opened', 'approved', 'published'];
+const expired = [...published, 'ended'];
+
+/** Stores the change requests that start in the stage at this minute. Returns them with their expected outcomes. */
+async function storeRequests(project: ProtectedProject, clock: Clock, minute: number) {
+  const histories: Record<string, readonly unknown[]> = {};
+  const timed: { readonly id: string; readonly minute: number; readonly events: readonly string[] }[] = [];
+  for (let copy = 0; copy < copies; copy++) {
+    const [scheduled, window, layered] = ['scheduled', 'window', 'layered'].map(
+      (kind) => `${kind}-${minute}-${copy}`,
+    ) as [string, string, string];
+    for (const key of [scheduled, window, layered]) await project.create(key, initial);
+
+    const publishAt = clock.at(minute);
+    timed.push({ id: await project.openApproved(scheduled, sale, { publishAt }), minute, events: published });
+    histories[scheduled] = [initial, sale];
+
+    // This one is published in one stage and expires in the next.
+    const id = await project.openApproved(window, sale, { publishAt, until: clock.at(minute + 30) });
+    timed.push({ id, minute, events: published }, { id, minute: minute + 30, events: expired });
+    histories[window] = [initial, sale, initial];
+
+    // Both steps become due together. The scheduled change is pinned to a version, so it fails if the expiry overtakes it.
+    const temporary = await project.publishNew(layered, sale, { until: clock.at(minute) });
+    const lunch = { ...sale, title: 'Lunch' };
+    const earlier = await project.openApproved(layered, lunch, { publishAt: clock.at(minute - 1) });
+    timed.push({ id: earlier, minute, events: published }, { id: temporary, minute, events: expired });
+    histories[layered] = [initial, sale, lunch, { ...initial, title: 'Lunch' }];
+  }
+  for (const key of [`open-${minute}`, `approved-${minute}`]) {
+    await project.create(key, initial);
+    histories[key] = [initial, sale];
+  }
+  const open = await project.open(`open-${minute}`, sale);
+  const approved = await project.openApproved(`approved-${minute}`, sale);
+  return { minute, histories, timed, open, approved };
+}
+
+describe(`change requests that release ${release} stored`, () => {
+  itUnless(
+    withoutRelease(release),
+    'keep their approvals, and are published and expire once each during a rolling upgrade with leader kills',
+    () =>
+      withOldCluster(async (cluster, clock) => {
+        const { admin } = cluster;
+        const project = await ProtectedProject.create(cluster);
+        const stored: Awaited<ReturnType<typeof storeRequests>>[] = [];
+        for (const { minute } of stages.slice(0, -1)) stored.push(await storeRequests(project, clock, minute));
+        const timed = stored.flatMap((requests) => requests.timed);
+
+        for (const { minute, upgraded, leader } of stages) {
+          if (upgraded) {
+            const before = await project.listRequests(cluster.node(upgraded));
+            await upgrade(cluster.node(upgraded));
+            expect(await project.listRequests(cluster.node(upgraded))).toEqual(before);
+          }
+          await waitForVersion(cluster, minute < 120 ? oldVersion : newestClusterVersion);
+          const node = cluster.node(leader);
+          await makeLeader(cluster, node);
+
+          const due = timed.filter((step) => step.minute === minute);
+          const versionsBefore = await project.countVersions(node);
+          clock.skipTo(minute);
+          const versionsAtKill = await project.waitForVersionsAbove(node, versionsBefore);
+          await node.kill();
+          console.log(
+            `minute ${minute}: killed ${leader} after ${versionsAtKill - versionsBefore} of ${due.length} steps`,
+          );
+          for (const { id, events } of due)
+            expect(await eventually(async (seen) => lengthAtLeast(seen(await readEvents(admin, id)), events))).toEqual(
+              events,
+            );
+          await node.start();
+
+          // These use the hashes that the release returned, and go through the node that was upgraded last.
+          for (const { open, approved } of stored.filter((requests) => requests.minute === minute)) {
+            const via = cluster.node(upgraded ?? leader);
+            await project.approve(open, via);
+            for (const id of [open, approved]) await project.publish(id, via);
+          }
+          // Nothing else has happened, in particular nothing that is due later.
+          expect(await project.countVersions(node)).toBe(versionsBefore + due.length + (minute < 150 ? 2 : 0));
+        }
+
+        await cluster.waitForConvergence();
+        const histories = Object.fromEntries(stored.flatMap((requests) => Object.entries(requests.histories)));
+        expect(await readHistories(admin, project.id, Object.keys(histories))).toEqual(histories);
+        for (const [id, events] of new Map(timed.map((step) => [step.id, step.events]))) {
+          expect(await readEvents(admin, id)).toEqual(events);
+          expect(await admin.do('GET', `/v1/requests/${id}`)).toMatchObject({
+            state: events.at(-1),
+            hash: project.hashOf(id),
+            problem: null,
+          });
+        }
+      }),
+  );
+
+  itUnless(withoutRelease(release), 'can be taken over, undone and expired early after the upgrade', () =>
+    withOldCluster(async (cluster, clock) => {
+      const { admin } = cluster;
+      const project = await ProtectedProject.create(cluster);
+      const keys = ['taken', 'returned', 'undone', 'early'];
+      const both = { discount: 50, title: 'Sale' };
+      const ids: string[] = [];
+      for (const key of keys) {
+        await project.create(key, initial);
+        ids.push(await project.publishNew(key, both, { until: clock.at(30) }));
+      }
+      const [, returned = '', undone = '', early = ''] = ids;
+      for (const node of cluster.nodes) await upgrade(node);
+      await waitForVersion(cluster, newestClusterVersion);
+
+      const takeOver = (key: string) => project.publishPatch(key, [replace('/discount', 30)]);
+      const undo = async (id: string): Promise<void> => {
+        const change = (await readActivity(admin, project.id)).find(({ changesetId }) => changesetId === id);
+        const { items, reverts } = await admin.do('POST', `/v1/activity/${change?.index}/undo`);
+        await admin.do('POST', '/v1/changesets', { title: 'Undo', items, reverts });
+      };
+      await takeOver('taken');
+      await undo(await takeOver('returned'));
+      expect(await project.read('returned')).toMatchObject({ content: both, untilBy: returned });
+      await undo(undone);
+      await admin.do('POST', `/v1/requests/${early}/expire`);
+      for (const id of [undone, early])
+        expect(await admin.do('GET', `/v1/requests/${id}`)).toMatchObject({ state: 'ended', isLive: false });
+
+      // The old expiries must neither block a new temporary change nor revert a permanent one with the same values.
+      const next = await project.publishPatch('undone', [replace('/discount', 50)], { until: clock.at(60) });
+      await project.publishNew('early', both);
+      await (await cluster.leader()).kill();
+      clock.skipTo(30);
+      for (const id of ids) await eventually(async (seen) => seen(await readEvents(admin, id)).includes('ended'));
+      expect(await project.read('undone')).toMatchObject({ content: sale, untilBy: next });
+      clock.skipTo(60);
+      await eventually(async (seen) => seen(await readEvents(admin, next)).includes('ended'));
+
+      await cluster.heal();
+      await cluster.waitForConvergence();
+      const takenOver = { ...both, discount: 30 };
+      expect(await readHistories(admin, project.id, keys)).toEqual({
+        taken: [initial, both, takenOver, { ...initial, discount: 30 }],
+        returned: [initial, both, takenOver, both, initial],
+        undone: [initial, both, initial, sale, initial],
+        early: [initial, both, initial, both],
+      });
+      for (const id of ids) expect(await readEvents(admin, id)).toEqual(expired);
+      const activity = await readActivity(admin, project.id);
+      const areUndone = ids.map((id) => activity.find(({ changesetId }) => changesetId === id)?.isUndone);
+      expect(areUndone).toEqual([false, true, true, true]);
+    }),
+  );
+});
+
+const lengthAtLeast = <Item>(list: readonly Item[], { length }: readonly Item[]) => list.length >= length && list;
+
+describe('cg, while the cluster version does not support patches,', () => {
+  itUnless(withoutRelease(release), `sends whole configs to nodes of release ${release} and to upgraded ones`, () =>
+    withOldCluster(async (cluster, clock) => {
+      const { admin } = cluster;
+      const { projectId, schemaId } = await createProject(admin, 'shop', []);
+      const { accessToken } = await admin.newTokens();
+      const user = new CommandLine({ CG_TOKEN: accessToken, CG_PROJECT: 'shop' });
+      const lunch = { discount: 10, title: 'Lunch' };
+
+      const useCg = async ({ url }: ClusterNode, key: string, minute: number): Promise<void> => {
+        const cg = async (...args: readonly string[]): Promise<string> => {
+          const { code, err } = await user.with({ CG_URL: url }, '', ...args);
+          expect({ args, code, err }).toMatchObject({ code: 0 });
+          return err;
+        };
+        const lastChange = async (): Promise<string> => String((await readActivity(admin, projectId))[0]?.index);
+        const path = `/v1/projects/${projectId}/configs`;
+        await admin.do('POST', path, { key, schemaId, content: initial });
+        await cg('set', `${key}#/discount`, '50', '--request');
+        const change = await lastChange();
+        await cg('set', `${key}#/title`, 'Lunch');
+        await cg('undo', change);
+        await cg('undo', await lastChange(), '--request');
+        const message = await cg(
+          'set',
+          `${key}#/discount`,
+          '20',
+          '--at',
+          clock.at(minute),
+          '--until',
+          clock.at(minute + 10),
+        );
+        expect(message).toContain('does not accept patches yet');
+        for (const [version, dueMinute] of [
+          [6, minute],
+          [7, minute + 10],
+        ] as const) {
+          clock.skipTo(dueMinute);
+          await eventually(async (seen) => seen(await admin.do('GET', `${path}/${key}`))['version'] === version);
+        }
+        const lunchAt = (discount: number) => ({ ...lunch, discount });
+        expect(await readHistories(admin, projectId, [key])).toEqual({
+          [key]: [initial, sale, lunchAt(50), lunch, lunchAt(50), lunchAt(20), lunchAt(50)],
+        });
+      };
+
+      try {
+        const [one, two] = cluster.nodes as [ClusterNode, ClusterNode];
+        await useCg(one, 'before', 30);
+        await upgrade(one);
+        await makeLeader(cluster, two);
+        await useCg(one, 'through-new', 60);
+        await makeLeader(cluster, one);
+        await useCg(two, 'through-old', 90);
+        await cluster.waitForConvergence();
+      } finally {
+        user.remove();
+      }
+    }),
+  );
+});
