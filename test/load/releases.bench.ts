@@ -3,7 +3,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildRelease } from '../cluster/builds/released-build';
+import type { ReleasedBuild } from '../cluster/builds/released-build';
+import { buildRelease, releasedBuilds } from '../cluster/builds/released-build';
 import { NodeProcess } from '../support/node-process';
 import { connections, HttpLoads } from './http-loads';
 import type { Target } from './http-target';
@@ -12,15 +13,20 @@ import type { LoadStats } from './load-run';
 import { printTable, quantilesOf } from './load-run';
 
 /**
- * Compares the cost of a request in the current build with the first release. The builds alternate in one run, so that
- * background load affects both equally. `npm run bench -- releases [rounds seconds]`
+ * Compares the cost of a request in the current build with a release, by default the first. The builds alternate in one
+ * run, so that background load affects both equally. `npm run bench -- releases [rounds seconds release load]`
  */
-const [rounds = 7, seconds = 3] = process.argv.slice(2).map(Number);
+const [rounds = 7, seconds = 3] = process.argv.slice(2, 4).map(Number);
+const [release = '0.1.0', onlyLoad] = process.argv.slice(4);
+/** The JIT compiler needs a number of requests rather than time, so a busy machine warms up for longer. */
+const warmUpRequests = 20_000;
+const webhookLoad = 'config update, with a webhook';
 
 const loads: Readonly<Record<string, (loads: HttpLoads, target: Target) => Promise<LoadStats>>> = {
   'read of a config': (all, { apiKey }) => all.get(`/v1/read/${apiKey}/config-1`),
   'read of a project': (all, { apiKey }) => all.get(`/v1/read/${apiKey}`),
   'config update': (all) => all.updates(),
+  [webhookLoad]: (all) => all.updates(),
   'admin API, 25% updates': (all) => all.mixed(),
 };
 
@@ -55,43 +61,53 @@ async function startReceiver({
   return { deliveryCount: () => deliveryCount, close: () => void receiver.close().closeAllConnections() };
 }
 
+/** Each connection may start with one version conflict, which the previous run caused. */
+function requireSuccess(stats: LoadStats): LoadStats {
+  if (stats.errors === 0 && stats.refused <= connections) return stats;
+  throw new Error(`${stats.errors} requests failed, and ${stats.refused} were rejected`);
+}
+
 async function main(): Promise<void> {
+  if (!(release in releasedBuilds))
+    throw new Error(`Unknown release ${release}. Use one of ${Object.keys(releasedBuilds).join(', ')}.`);
+  if (onlyLoad !== undefined && !(onlyLoad in loads))
+    throw new Error(`Unknown load ${onlyLoad}. Use one of: ${Object.keys(loads).join('; ')}.`);
   const directory = mkdtempSync(join(tmpdir(), 'config-guardian-bench-'));
   try {
-    const first = await startNode(join(directory, 'first'), buildRelease('0.1.0', directory));
+    const released = await startNode(join(directory, 'released'), buildRelease(release as ReleasedBuild, directory));
     const current = await startNode(join(directory, 'today'));
     const withWebhook = await startNode(join(directory, 'heard'));
     const receiver = await startReceiver(withWebhook.target);
     const rows: string[][] = [];
     for (const [name, run] of Object.entries(loads)) {
-      const sides = [first, current, ...(name === 'config update' ? [withWebhook] : [])];
-      const all = sides.map(({ target }) => ({
-        target,
-        loads: new HttpLoads(target, seconds),
-        stats: [] as LoadStats[],
-      }));
-      for (let round = -1; round < rounds; round++)
-        for (const side of all) {
-          const stats = await run(side.loads, side.target);
-          if (round >= 0) side.stats.push(stats);
-        }
-      const [before, ...candidates] = all.map(({ stats }) => stats);
-      const medianRatio = (side: readonly LoadStats[], value: (stats: LoadStats) => number): string =>
-        quantilesOf(side.map((stats, index) => value(stats) / value((before as LoadStats[])[index] as LoadStats)))(
-          0.5,
-        ).toFixed(2);
-      for (const [index, side] of candidates.entries())
-        rows.push([
-          index === 0 ? name : `${name}, with a webhook`,
-          medianRatio(side, ({ cpu }) => cpu),
-          medianRatio(side, ({ cpu, databaseCpu }) => cpu + databaseCpu),
-          medianRatio(side, ({ perSecond }) => perSecond),
-        ]);
+      if (name !== (onlyLoad ?? name)) continue;
+      const sides = [released, name === webhookLoad ? withWebhook : current].map(({ target }) => {
+        const httpLoads = new HttpLoads(target, seconds);
+        return { run: () => run(httpLoads, target), stats: [] as LoadStats[] };
+      });
+      for (const side of sides)
+        for (let count = 0; count < warmUpRequests;) count += requireSuccess(await side.run()).perSecond * seconds;
+      for (let round = 0; round < rounds; round++)
+        // The order alternates, because each run competes with the background work that the previous one left.
+        for (const side of round % 2 === 0 ? sides : sides.toReversed())
+          side.stats.push(requireSuccess(await side.run()));
+      const [before = [], after = []] = sides.map(({ stats }) => stats);
+      const medianRatio = (value: (stats: LoadStats) => number): string => {
+        const quantile = quantilesOf(after.map((stats, round) => value(stats) / value(before[round] as LoadStats)));
+        return `${quantile(0.5).toFixed(2)} (${quantile(0.25).toFixed(2)} to ${quantile(0.75).toFixed(2)})`;
+      };
+      rows.push([
+        name,
+        medianRatio(({ cpu }) => cpu),
+        medianRatio(({ cpu, databaseCpu }) => cpu + databaseCpu),
+        medianRatio(({ perSecond }) => perSecond),
+      ]);
     }
-    printTable(['current / first release', 'node CPU', 'node + database CPU', 'per second'], rows);
-    process.stdout.write(`the webhook receiver got ${receiver.deliveryCount()} deliveries\n`);
+    printTable([`current / ${release}: median (quartiles)`, 'node CPU', 'node + database CPU', 'per second'], rows);
+    if ((onlyLoad ?? webhookLoad) === webhookLoad)
+      process.stdout.write(`the webhook receiver got ${receiver.deliveryCount()} deliveries\n`);
     receiver.close();
-    for (const { node } of [first, current, withWebhook]) await node.stop();
+    for (const { node } of [released, current, withWebhook]) await node.stop();
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
