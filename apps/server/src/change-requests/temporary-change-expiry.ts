@@ -77,7 +77,8 @@ export class TemporaryChangeExpiry {
     const failure = first ? `Could not restore ${first.key}. ${first.reason}${more}` : null;
     // A retry that changes nothing must not add to the log, or notify again.
     if (failure !== null && failure === changeRequest.problem && items.length === 0) return false;
-    const isComplete = undo.isComplete && failure === null;
+    // A change that only wrote the original values of another one has nothing to restore, and so is not undone.
+    const isComplete = undo.isComplete && failure === null && steps.length + released.length > 0;
     await this.consensus.executeAsSystem(expireChanges, {
       changesetId: randomUUID(),
       title: shorten(`Expired: ${title}`, maxTitleLength),
@@ -103,8 +104,9 @@ export class TemporaryChangeExpiry {
     if (changeRequest.state !== 'published')
       reject('request-not-ready', 'This temporary change is not published yet. Withdraw it instead.');
     // This rejects callers who cannot see all of its projects.
-    await this.plans.load(id, context);
-    const { undo, steps } = await this.#plan(changeRequest, context.deadline);
+    const { hasDeletedProject } = await this.plans.load(id, context);
+    const { undo: planned, steps } = await this.#plan(changeRequest, context.deadline);
+    const undo = { ...planned, isComplete: planned.isComplete && !hasDeletedProject };
     if (steps.length === 0)
       reject('request-closed', 'Later changes have replaced all of its values, so nothing is left to expire.');
     const title = shorten(`Expired: ${changeRequest.title}`, maxTitleLength);

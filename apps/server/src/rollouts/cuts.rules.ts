@@ -33,7 +33,7 @@ export interface AppProgress {
 }
 
 export const maxRank = 2 ** 48 - 1;
-/** Further apps get the candidates in the last stage, and report only rejections. */
+/** Further apps get the candidates in the last stage, and only their rejections count. */
 export const maxApps = 200;
 const maxReportersPerApp = 200;
 /** Bounds the names in the log if there are many apps. */
