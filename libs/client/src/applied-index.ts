@@ -8,6 +8,9 @@ import type { LiveValues } from './live-values';
 export class AppliedIndex {
   #confirmedIndex = 0;
   #confirmedGeneration = 0;
+  #hasConfirmedAny = false;
+  /** Why the service has not applied the latest changes, if it has reported a reason. */
+  problem: string | undefined;
 
   constructor(
     private readonly values: LiveValues,
@@ -22,12 +25,19 @@ export class AppliedIndex {
     return confirmed >= lastChangeIndex ? index : confirmed;
   }
 
+  /** Whether the service has confirmed this index. Always true without `saysApplied`. */
+  hasConfirmed(index: number): boolean {
+    return !this.isManual || (this.#hasConfirmedAny && this.#confirmedIndex >= index);
+  }
+
   /**
    * Records a confirmed index. An index that is ahead of the values is ignored: it dates from before a backup was
    * restored.
    */
   confirm(index: number): void {
     if (index > this.values.index) return;
+    this.problem = undefined;
+    this.#hasConfirmedAny = true;
     this.#confirmedIndex = index;
     this.#confirmedGeneration = this.values.generation;
   }

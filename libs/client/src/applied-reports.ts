@@ -6,15 +6,17 @@ import type { NodeRequests } from './node-requests';
 import { NodeResponseError } from './node-requests';
 import type { Nodes } from './nodes';
 import type { Settings } from './options';
+import { toReportText } from './report-text';
 
 /** A random delay batches changes that are close together, and keeps a project's clients from all reporting at once. */
 const [maxReportDelayMs, retryDelayMs] = [1_000, 10_000];
 const requestTimeoutMs = 5_000;
-const leaveTimeoutMs = 3_000;
+const [leaveTimeoutMs, maxLeaveAttempts] = [3_000, 3];
+const maxProblemLength = 200;
 
 /** Reports this client's identity and applied index to the cluster. */
 export class AppliedReports {
-  readonly #clientId = randomBytes(8).toString('hex');
+  readonly clientId = randomBytes(8).toString('hex');
   readonly #abort = new AbortController();
   #hasUnreportedChange = false;
   #isScheduled = false;
@@ -35,7 +37,7 @@ export class AppliedReports {
     return {
       'X-Config-App': encodeURIComponent(app),
       'X-Config-Instance': encodeURIComponent(instance),
-      'X-Config-Client': this.#clientId,
+      'X-Config-Client': this.clientId,
       // Without this header, a node assumes that everything the client has received is applied.
       ...(this.applied.isManual && { 'X-Config-Applied': String(this.applied.value) }),
     };
@@ -52,16 +54,27 @@ export class AppliedReports {
    * for a while.
    */
   async reportLeaving(): Promise<void> {
+    this.stop();
+    const { signal } = new AbortController();
+    // A rollout counts a lost instance against the candidate, so try other nodes too.
+    const nodes = this.nodes.fromCurrent().slice(0, maxLeaveAttempts);
+    const options = { timeoutMs: leaveTimeoutMs / nodes.length, signal, keepsProcessAlive: true };
+    for (const node of nodes)
+      try {
+        return await this.#post(node, { leaving: true }, options);
+      } catch {
+        // Try the next node.
+      }
+  }
+
+  stop(): void {
     this.#abort.abort();
     this.#cancelTimer();
-    const { signal } = new AbortController();
-    await this.#post({ leaving: true }, { timeoutMs: leaveTimeoutMs, signal, keepsProcessAlive: true }).catch(
-      () => undefined,
-    );
   }
 
   #schedule(ms: number): void {
     this.#isScheduled = true;
+    this.#cancelTimer();
     this.#cancelTimer = this.runtime.clock.after(ms, () => void this.#send());
   }
 
@@ -69,7 +82,7 @@ export class AppliedReports {
     const { signal } = this.#abort;
     if (signal.aborted) return;
     this.#hasUnreportedChange = false;
-    const wasSent = await this.#post({}, { timeoutMs: requestTimeoutMs, signal }).then(
+    const wasSent = await this.#postApplied(signal).then(
       () => true,
       // Older nodes do not have this route, so treat a 404 as sent instead of retrying.
       (error: unknown) => error instanceof NodeResponseError && error.status === 404,
@@ -77,15 +90,31 @@ export class AppliedReports {
     this.#isScheduled = false;
     if (!wasSent) this.#schedule(retryDelayMs);
     else if (this.#hasUnreportedChange) this.#schedule(maxReportDelayMs * this.runtime.random());
+    // Only the node with the stream knows the problem, and the stream may move.
+    else if (this.applied.problem !== undefined)
+      this.#cancelTimer = this.runtime.clock.after(retryDelayMs, () => this.scheduleReport());
+  }
+
+  async #postApplied(signal: AbortSignal): Promise<void> {
+    const [node, options, { problem }] = [this.nodes.current, { timeoutMs: requestTimeoutMs, signal }, this.applied];
+    if (problem === undefined) return this.#post(node, {}, options);
+    try {
+      await this.#post(node, { problem: toReportText(problem, maxProblemLength) }, options);
+    } catch (error) {
+      // Nodes before 0.4.0 reject the field.
+      if (!(error instanceof NodeResponseError && error.status === 400)) throw error;
+      await this.#post(node, {}, options);
+    }
   }
 
   async #post(
+    node: URL,
     extraFields: object,
     options: { timeoutMs: number; signal: AbortSignal; keepsProcessAlive?: boolean },
   ): Promise<void> {
     const { app, instance } = this.settings;
-    const report = { app, instance, client: this.#clientId, index: this.applied.value, ...extraFields };
-    await this.requests.request(this.nodes.current, await this.apiKey.current(), {
+    const report = { app, instance, client: this.clientId, index: this.applied.value, ...extraFields };
+    await this.requests.request(node, await this.apiKey.current(), {
       method: 'POST',
       path: '/v1/watch/applied',
       body: JSON.stringify(report),

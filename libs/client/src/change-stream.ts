@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { ApiKey } from './api-key';
+import type { CandidateFeed } from './candidate-feed';
 import type { Clock } from './clock';
 import type { StreamBlock } from './event-parser';
 import { EventParser } from './event-parser';
@@ -29,12 +30,22 @@ export class ChangeStream {
     keys: readonly string[] | null,
     /** Provides the headers that identify this client. */
     private readonly identity: { readonly headers: Readonly<Record<string, string>> },
+    /** Undefined if this client does not take part in rollouts. */
+    private readonly candidates: CandidateFeed | undefined,
   ) {
     this.#path = keys === null ? '/v1/watch' : `/v1/watch?keys=${keys.join()}`;
   }
 
   /** Resolves with the reason once the stream ends. If it cannot be opened, rejects like `NodeRequests.open`. */
   async watch(node: URL, signal: AbortSignal, onActivity: () => void): Promise<StreamEnd> {
+    try {
+      return await this.#watch(node, signal, onActivity);
+    } finally {
+      this.candidates?.onStreamEnded();
+    }
+  }
+
+  async #watch(node: URL, signal: AbortSignal, onActivity: () => void): Promise<StreamEnd> {
     const { values } = this;
     const apiKey = await this.apiKey.current();
     // The API key may now belong to another project, for which the current index is meaningless. Index 0 requests a
@@ -44,7 +55,11 @@ export class ChangeStream {
     const canResume = isSameProject && values.unavailable.length === 0;
     const response = await this.requests.open(node, apiKey, {
       path: this.#path,
-      headers: { 'Last-Event-ID': canResume ? String(values.index) : '0', ...this.identity.headers },
+      headers: {
+        'Last-Event-ID': canResume ? String(values.index) : '0',
+        ...this.identity.headers,
+        ...(this.candidates && { 'X-Config-Rollouts': '1' }),
+      },
       timeoutMs: idleTimeoutMs,
       signal,
     });
@@ -91,7 +106,9 @@ export class ChangeStream {
     if (id !== undefined && !Number.isSafeInteger(index)) throw new SyntaxError(`not a log index: ${id}`);
     if (data !== undefined) this.#handleEvent(index, event, data, project);
     else if (id !== undefined) this.values.advanceTo(index);
-    if (age !== undefined) this.values.markCurrent(Number(age));
+    if (age === undefined) return;
+    this.values.markCurrent(Number(age));
+    this.candidates?.onHeartbeat(Number(age));
   }
 
   #handleEvent(index: number, event: string | undefined, data: string, project: string): void {
@@ -102,6 +119,8 @@ export class ChangeStream {
         return this.values.applyChange(index, parseChanges(data));
       case 'resync':
         return this.values.replace({ index, configs: parseProject(data), ageMs: 0, project });
+      case 'candidates':
+        return this.candidates?.onCandidates(data);
       default:
         // Ignore an unknown event from a later release, and do not advance to its index, because its effect is unknown.
         return undefined;

@@ -3,12 +3,14 @@ import { AppliedIndex } from './applied-index';
 import { AppliedReports } from './applied-reports';
 import { Backoff } from './backoff';
 import { CacheFile } from './cache-file';
+import { CandidateFeed } from './candidate-feed';
 import { ChangeStream } from './change-stream';
 import type { Clock } from './clock';
 import { systemClock } from './clock';
 import { ConfigError } from './config-error';
 import { Confirmations } from './confirmations';
 import { Connection, describeUnavailable } from './connection';
+import { HealthReports } from './health-reports';
 import { InitialRead } from './initial-read';
 import { LiveConfigs } from './live-configs';
 import type { ConfigSession } from './live-configs';
@@ -18,6 +20,7 @@ import { Nodes } from './nodes';
 import type { AnyConfigs, ConnectOptions, Settings } from './options';
 import { parseOptions } from './options';
 import { ProjectReads } from './project-reads';
+import { Trials } from './trials';
 
 /** Dependencies that tests can replace. */
 export interface Runtime {
@@ -26,6 +29,8 @@ export interface Runtime {
 }
 
 const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
+/** How long `connect` waits for the first stream's candidates. A proxy that buffers streams costs this much time. */
+const maxCandidateWaitMs = 2_000;
 
 /**
  * Connects to Config Guardian and resolves with a project's configs, which are then kept up to date. If no node
@@ -50,6 +55,9 @@ export async function connectWithRuntime<Configs extends object>(
 /** Wires up one client and manages its lifecycle. */
 class Session implements ConfigSession {
   readonly values: LiveValues;
+  readonly trials: Trials;
+  readonly #candidates: CandidateFeed | undefined;
+  readonly #health: HealthReports;
   readonly #initialRead: InitialRead;
   readonly #connection: Connection;
   readonly #confirmations: Confirmations;
@@ -72,7 +80,13 @@ class Session implements ConfigSession {
     const backoff = new Backoff(random);
     const applied = (this.#applied = new AppliedIndex(values, settings.saysApplied));
     const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied);
-    const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports);
+    const trials = (this.trials = new Trials(values, warn));
+    const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
+    const { listeners } = values;
+    this.#health = new HealthReports({ identity, trials, listeners, applied, requests, nodes, apiKey, clock });
+    trials.onChange(() => this.#health.update());
+    this.#candidates = settings.rollouts ? new CandidateFeed(trials, settings, clock) : undefined;
+    const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports, this.#candidates);
     const onPoll = (): void => reports.scheduleReport();
     // The cache file records the API key that it was written with. Rewrite it now, in case the process is killed before
     // the next change.
@@ -103,6 +117,7 @@ class Session implements ConfigSession {
   async start(): Promise<void> {
     const { clock } = this.runtime;
     const { waitMs } = this.settings;
+    const deadline = clock.now() + waitMs;
     const waitController = new AbortController();
     // This timer bounds the wait even if something hangs, and is the only thing that keeps the process alive.
     const cancel = clock.after(waitMs, () => waitController.abort(), 'keep-process-alive');
@@ -118,6 +133,7 @@ class Session implements ConfigSession {
       this.values.initialize(initialValues);
     else this.#fallBack();
     this.#startWatching();
+    if (initialValues?.isConfirmed) await this.#waitForCandidates(deadline - clock.now());
   }
 
   confirm(key: string): Promise<void> {
@@ -125,17 +141,43 @@ class Session implements ConfigSession {
   }
 
   sayApplied(index: number): void {
-    if (!this.#applied.isManual)
-      throw new ConfigError('invalid-option', 'sayApplied requires the saysApplied option of connect.');
+    this.#requireManual('sayApplied');
     this.#applied.confirm(index);
+    this.#reports.scheduleReport();
+    this.#health.update();
+  }
+
+  sayFailed(reason: string): void {
+    this.#requireManual('sayFailed');
+    if (this.#applied.problem === reason) return;
+    this.#applied.problem = reason;
     this.#reports.scheduleReport();
   }
 
   async close(): Promise<void> {
     // Close the stream first: a stream opened after the leave report would be listed as a lost instance.
     this.#shutdown.abort();
-    await this.#reports.reportLeaving();
+    this.#reports.stop();
+    const rejectionsDelivered = this.#health.close();
+    this.#candidates?.close();
+    // If a rejection did not get through, the rollout must see a lost instance instead of a clean shutdown.
+    if (await rejectionsDelivered) await this.#reports.reportLeaving();
     await this.#cache?.flush(this.values);
+  }
+
+  #requireManual(method: string): void {
+    if (!this.#applied.isManual)
+      throw new ConfigError('invalid-option', `${method} requires the saysApplied option of connect.`);
+  }
+
+  /** Lets a service that reads its configs only at startup try the candidates too. */
+  async #waitForCandidates(remainingMs: number): Promise<void> {
+    const candidates = this.#candidates;
+    if (!candidates) return;
+    await new Promise<void>((resolve) => {
+      const cancel = this.runtime.clock.after(Math.min(remainingMs, maxCandidateWaitMs), resolve, 'keep-process-alive');
+      void candidates.firstStatement.then(cancel).then(resolve);
+    });
   }
 
   #startWatching(): void {
@@ -143,7 +185,8 @@ class Session implements ConfigSession {
     if (values.source === 'live') this.#cache?.save(values);
     values.onChange(() => {
       this.#cache?.save(values);
-      if (!this.#applied.isManual) this.#reports.scheduleReport();
+      // A finished rollout calls no listener, so the service will not confirm it.
+      if (!this.#applied.isManual || this.trials.all.length > 0) this.#reports.scheduleReport();
     });
     void this.#connection.run(this.#shutdown.signal);
   }

@@ -5,6 +5,7 @@ import { LiveValues } from './live-values';
 import type { AnyConfigs } from './options';
 import { toJsonText } from './options';
 import type { ReceivedConfig } from './received-config';
+import { Trials } from './trials';
 
 /** A frozen clock, so that test values never become stale, even with fake timers. */
 const frozenClock: Clock = { ...systemClock, now: () => 0 };
@@ -15,8 +16,15 @@ export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveCo
   readonly #versions = new Map<string, number>();
 
   constructor(initial: Partial<Configs>) {
-    const values = new LiveValues(frozenClock, new Map(), (message) => process.emitWarning(message));
-    super(values, { confirm: () => Promise.resolve(), sayApplied: () => undefined, close: () => Promise.resolve() });
+    const warn = (message: string): void => process.emitWarning(message);
+    const values = new LiveValues(frozenClock, new Map(), warn);
+    super(values, {
+      trials: new Trials(values, warn),
+      confirm: () => Promise.resolve(),
+      sayApplied: () => undefined,
+      sayFailed: () => undefined,
+      close: () => Promise.resolve(),
+    });
     this.#liveValues = values;
     values.initialize({ index: 1, configs: this.#toReceived(initial), ageMs: 0, project: '' });
   }

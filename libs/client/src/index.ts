@@ -5,7 +5,7 @@ export type { SettableConfigs } from './from-values';
 export { ConfigError } from './config-error';
 export type { ConfigErrorCode } from './config-error';
 export { LiveConfigs } from './live-configs';
-export type { Frozen, GetOptions, Status } from './live-configs';
+export type { Frozen, GetOptions, ListenOptions, Status } from './live-configs';
 export type { ConfigChange } from './listeners';
 export type { Source } from './live-values';
 export type { AnyConfigs, ConnectOptions } from './options';

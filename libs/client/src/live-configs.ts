@@ -4,6 +4,7 @@ import type { ConfigChange, Listener, GlobalListener } from './listeners';
 import type { LiveValues, Source } from './live-values';
 import type { AnyConfigs } from './options';
 import { rejectOption } from './options';
+import type { Trials, Validator } from './trials';
 
 /** The result of `get` is deeply frozen. */
 export type Frozen<Value> = Value extends (...parameters: never[]) => unknown
@@ -34,13 +35,20 @@ export interface GetOptions {
   readonly maxAgeMs?: number;
 }
 
+export interface ListenOptions {
+  /** If true, the listener does not count as using a rollout's candidates. Set it for a listener that only logs. */
+  readonly passive?: boolean;
+}
+
 type Key<Configs> = keyof Configs & string;
 
 /** The connection behind a `LiveConfigs`. */
 export interface ConfigSession {
+  readonly trials: Trials;
   /** Resolves once the values are as recent as those of a quorum. */
   confirm(key: string): Promise<void>;
   sayApplied(index: number): void;
+  sayFailed(reason: string): void;
   close(): Promise<void>;
 }
 
@@ -66,12 +74,12 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   }
 
   /**
-   * Returns a config's content, or its default. It is the same frozen object until the config changes, so calls are
-   * cheap. Throws `no-config` if there is neither.
+   * Returns a config's content, or its default. Throws `no-config` if there is neither. During a rollout, it may
+   * return the candidate. It is the same frozen object until the config changes, so calls are cheap.
    */
   get<K extends Key<Configs>>(key: K, options?: GetOptions): Frozen<Configs[K]> {
     if (options?.maxAgeMs !== undefined) this.#requireAge(options.maxAgeMs);
-    const config = this.#values.find(key) ?? this.#throwMissing(key);
+    const config = this.#values.read(key) ?? this.#throwMissing(key);
     return config.value as Frozen<Configs[K]>;
   }
 
@@ -87,33 +95,60 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
 
   /** Returns the content as JSON text, with full precision for numbers that JavaScript would round. */
   text(key: Key<Configs>): string {
-    return (this.#values.find(key) ?? this.#throwMissing(key)).text;
+    return (this.#values.read(key) ?? this.#throwMissing(key)).text;
   }
 
-  /** Returns a config's version, or undefined if it does not exist, even if it has a default. */
+  /**
+   * Returns a config's version, or undefined if it does not exist, even if it has a default. A candidate does not
+   * change it.
+   */
   version(key: Key<Configs>): number | undefined {
     return this.#values.find(key)?.version ?? undefined;
+  }
+
+  /** Whether `get` returns the candidate of a rollout instead of the published value. */
+  isCandidate(key: Key<Configs>): boolean {
+    return this.#values.isCandidate(key);
+  }
+
+  /**
+   * Rejects the config's candidate: this instance returns to the published values immediately, and the rollout halts.
+   * Returns false, and does nothing, if the config has no candidate.
+   */
+  reject(key: Key<Configs>, reason: string): boolean {
+    return this.#session.trials.reject(key, String(reason));
+  }
+
+  /**
+   * Checks each candidate of this config before it is used. The candidate is rejected if the validator throws, returns
+   * false or returns a promise that does either. A candidate that arrived with `connect` is checked during this call,
+   * so call it before `get`. Published values are not checked. Returns a function that removes the validator.
+   */
+  validate<K extends Key<Configs>>(key: K, validator: (value: Frozen<Configs[K]>) => unknown): () => void {
+    if (typeof validator !== 'function') rejectOption('validate', validator, 'a function that checks a candidate');
+    return this.#session.trials.addValidator(key, validator as Validator);
   }
 
   /** Calls the listener whenever this config changes. Returns a function that removes the listener. */
   on<K extends Key<Configs>>(key: K, listener: (change: ConfigChange<Frozen<Configs[K]>>) => unknown): () => void;
   /** Calls the listener after every change, with all configs that changed together. */
-  on(listener: (changes: readonly ConfigChange[]) => unknown): () => void;
+  on(listener: (changes: readonly ConfigChange[]) => unknown, options?: ListenOptions): () => void;
   on(keyOrListener: string | GlobalListener, listener?: unknown): () => void {
     const { listeners } = this.#values;
-    if (typeof keyOrListener === 'function') return listeners.addGlobal(keyOrListener);
+    if (typeof keyOrListener === 'function')
+      return listeners.addGlobal(keyOrListener, (listener as ListenOptions | undefined)?.passive === true);
     if (typeof listener !== 'function') rejectOption('on', listener, 'a function to call after each change');
     return listeners.add(keyOrListener, listener as Listener);
   }
 
   /**
    * Returns the current content as confirmed by a quorum. Use it right before an irreversible step. Rejects with
-   * `unconfirmed` if no quorum responds.
+   * `unconfirmed` if no quorum responds. It never returns a candidate, which a halt could withdraw at any time.
    */
   async confirm<K extends Key<Configs>>(key: K): Promise<Frozen<Configs[K]>> {
     if (this.#closing) throw new ConfigError('closed', 'The client is closed, so it can no longer contact the nodes.');
     await this.#session.confirm(key);
-    return this.get(key);
+    return (this.#values.find(key) ?? this.#throwMissing(key)).value as Frozen<Configs[K]>;
   }
 
   /**
@@ -124,7 +159,15 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
     this.#session.sayApplied(index);
   }
 
-  /** Closes the connection and removes all listeners. The last values remain readable. */
+  /**
+   * Reports why the latest changes are not applied. `cg wait` and the instance list show the reason to all project
+   * members until the next `sayApplied`, so it must not contain secrets. Requires the `saysApplied` option.
+   */
+  sayFailed(reason: string): void {
+    this.#session.sayFailed(String(reason));
+  }
+
+  /** Closes the connection and removes all listeners and candidates. The last published values remain readable. */
   close(): Promise<void> {
     this.#values.listeners.clear();
     return (this.#closing ??= this.#session.close());

@@ -23,6 +23,13 @@ export interface PartialValues extends ProjectValues {
   readonly unavailable: readonly string[];
 }
 
+/** A value that a rollout lays over a config. */
+export interface Candidate {
+  readonly value: ConfigValue;
+  readonly onRead: () => void;
+  readonly onListenerFailed: (error: unknown) => void;
+}
+
 /** For this long after startup, new listeners are told about the changes made while the process was not running. */
 const replayWindowMs = 60_000;
 
@@ -44,6 +51,10 @@ export class LiveValues {
   project: string | undefined;
   /** The keys of configs that exist but that no node can serve. They keep their last values. */
   unavailable: readonly string[] = [];
+  /** Undefined while there are none, so that a read then costs no extra lookup. */
+  #candidates: ReadonlyMap<string, Candidate> | undefined;
+  /** A listener can reject a candidate. The other listeners must see the return to the value after the candidate. */
+  readonly #queuedCandidateChanges: StoredChanges[] = [];
   #onChange: () => void = () => undefined;
 
   constructor(
@@ -52,7 +63,16 @@ export class LiveValues {
     warn: (message: string) => void,
   ) {
     this.#store = new ConfigStore(defaults);
-    this.listeners = new Listeners(warn);
+    this.listeners = new Listeners(
+      {
+        current: (key) => this.#current(key),
+        failureHandlerOf: (key, value) => {
+          const candidate = this.#candidates?.get(key);
+          return candidate?.value === value ? candidate?.onListenerFailed : undefined;
+        },
+      },
+      warn,
+    );
   }
 
   get source(): Source {
@@ -80,8 +100,39 @@ export class LiveValues {
     this.#onChange = callback;
   }
 
+  /** Returns the published value or the default, never a candidate. */
   find(key: string): ConfigValue | undefined {
     return this.#store.get(key);
+  }
+
+  /** Returns the value for the service to use. Reading a candidate counts as using it. */
+  read(key: string): ConfigValue | undefined {
+    const candidate = this.#candidates?.get(key);
+    if (candidate === undefined) return this.#store.get(key);
+    candidate.onRead();
+    return candidate.value;
+  }
+
+  /** False once the candidate is published, even if the node has not withdrawn it yet. */
+  isCandidate(key: string): boolean {
+    const candidate = this.#candidates?.get(key);
+    return candidate !== undefined && candidate.value.text !== this.find(key)?.text;
+  }
+
+  /** Replaces all candidates. Listeners are called only for contents that differ, so a finished rollout calls none. */
+  setCandidates(candidates: ReadonlyMap<string, Candidate>): void {
+    const keys = [...new Set([...(this.#candidates?.keys() ?? []), ...candidates.keys()])];
+    const previous = keys.map((key) => this.#current(key));
+    this.#candidates = candidates.size > 0 ? candidates : undefined;
+    const changes = keys
+      .map((key, n) => ({ key, before: previous[n], after: this.#current(key) }))
+      .filter(({ before, after }) => before !== after && before?.text !== after?.text);
+    if (changes.length === 0) return;
+    if (changes.some(({ key }) => this.listeners.isNotifiedOf(key))) this.lastChangeIndex = this.index;
+    const queue = this.#queuedCandidateChanges;
+    if (queue.push({ index: this.index, changes }) > 1) return;
+    for (const queued of queue) this.listeners.notify(queued);
+    queue.length = 0;
   }
 
   /** Loads the cached values, before any listener is registered. */
@@ -132,9 +183,10 @@ export class LiveValues {
 
   /** Applies one log entry. */
   applyChange(index: number, configs: readonly ReceivedConfig[]): void {
-    const changes = this.#store.apply(index, configs);
-    if (!changes) return;
-    this.lastChangeIndex = index;
+    const applied = this.#store.apply(index, configs);
+    if (!applied) return;
+    const changes = this.#withoutHidden(applied);
+    if (changes.changes.length > 0) this.lastChangeIndex = index;
     this.#source = 'live';
     this.#announceChanges(changes);
   }
@@ -152,13 +204,22 @@ export class LiveValues {
 
   #replace({ index, configs, ageMs, project }: ProjectValues): StoredChanges {
     if (index < this.index || (this.project !== undefined && this.project !== project)) this.generation += 1;
-    const changes = this.#store.replace(index, configs);
+    const changes = this.#withoutHidden(this.#store.replace(index, configs));
     if (changes.changes.length > 0) this.lastChangeIndex = index;
     this.project = project;
     this.unavailable = [];
     this.#source = 'live';
     this.#currentAt = this.clock.now() - ageMs;
     return changes;
+  }
+
+  #current(key: string): ConfigValue | undefined {
+    return this.#candidates?.get(key)?.value ?? this.#store.get(key);
+  }
+
+  /** A change beneath a candidate reaches the listeners when the candidate is removed, if the contents differ. */
+  #withoutHidden({ index, changes }: StoredChanges): StoredChanges {
+    return { index, changes: changes.filter(({ key }) => !this.#candidates?.has(key)) };
   }
 
   #announceChanges(changes: StoredChanges): void {

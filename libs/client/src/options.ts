@@ -36,6 +36,8 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
    * listeners have been called.
    */
   readonly saysApplied?: boolean;
+  /** If false, this instance never gets the candidates of a staged rollout. Defaults to true. */
+  readonly rollouts?: boolean;
   /** Receives warnings that need attention. Defaults to `process.emitWarning`. */
   readonly warn?: (message: string) => void;
 }
@@ -54,6 +56,7 @@ export interface Settings {
   /** The proxy of each node that has one. */
   readonly proxies: ReadonlyMap<URL, URL>;
   readonly saysApplied: boolean;
+  readonly rollouts: boolean;
   readonly warn: (message: string) => void;
 }
 
@@ -69,6 +72,7 @@ const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
   tls: true,
   proxy: true,
   saysApplied: true,
+  rollouts: true,
   warn: true,
 };
 const keyPattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
@@ -94,6 +98,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     tls = {},
     proxy,
     saysApplied = false,
+    rollouts = true,
     warn = emitWarning,
   } = options;
   if (typeof apiKey !== 'function') parseApiKey(apiKey);
@@ -101,6 +106,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
   if (typeof waitMs !== 'number' || !(waitMs >= 1 && waitMs <= maxWaitMs))
     rejectOption('waitMs', waitMs, `a number of milliseconds from 1 to ${maxWaitMs}`);
   if (typeof saysApplied !== 'boolean') rejectOption('saysApplied', saysApplied, 'true or false');
+  if (typeof rollouts !== 'boolean') rejectOption('rollouts', rollouts, 'true or false');
   if (typeof warn !== 'function') rejectOption('warn', warn, 'a function that takes a string');
   const urls = parseUrls(options.urls);
   return {
@@ -115,6 +121,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     tls,
     defaults: parseDefaults(defaults ?? {}),
     saysApplied,
+    rollouts,
     warn,
   };
 }

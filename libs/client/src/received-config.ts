@@ -52,4 +52,4 @@ function configAt(text: string, from: number): ReceivedConfig {
 }
 
 /** Copies the string, because a substring would keep the whole response in memory. */
-const copyString = (fieldText: string): string => Buffer.from(fieldText).toString();
+export const copyString = (fieldText: string): string => Buffer.from(fieldText).toString();

@@ -31,6 +31,8 @@ export class ClientFixture {
         apiKey: 'cfg_test',
         app: 'test',
         waitMs: 60_000,
+        // Otherwise `connect` waits for the first stream, which most tests want to watch being opened.
+        rollouts: false,
         warn: (message: string) => void this.warnings.push(message),
         ...options,
       },

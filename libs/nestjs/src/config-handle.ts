@@ -16,6 +16,21 @@ export class ConfigHandle<Value = unknown> {
     return this.configs.get(this.key) as Frozen<Value>;
   }
 
+  /** Whether `value` is the candidate of a rollout. */
+  get isCandidate(): boolean {
+    return this.configs.isCandidate(this.key);
+  }
+
+  /** Checks each candidate before it is used; see `LiveConfigs.validate`. Returns a function that removes the check. */
+  validate(validator: (value: Frozen<Value>) => unknown): () => void {
+    return this.configs.validate(this.key, validator as (value: unknown) => unknown);
+  }
+
+  /** Rejects the candidate, which halts its rollout. Returns false if there is none. */
+  reject(reason: string): boolean {
+    return this.configs.reject(this.key, reason);
+  }
+
   /** Calls the listener after each change. Returns a function that removes the listener. */
   onChange(listener: (change: ConfigChange<Frozen<Value>>) => unknown): () => void {
     return this.configs.on(this.key, listener as (change: ConfigChange) => unknown);

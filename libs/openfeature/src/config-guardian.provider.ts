@@ -80,6 +80,11 @@ export class ConfigGuardianProvider implements Provider {
     if (configs !== this.#source) await configs?.close();
   }
 
+  /** Rejects the candidate of a config, which halts its rollout. Returns false if the config has none. */
+  reject(key: string, reason: string): boolean {
+    return this.#configs?.reject(key, reason) ?? false;
+  }
+
   async resolveBooleanEvaluation(flag: string): Promise<ResolutionDetails<boolean>> {
     return this.#resolve(flag, 'boolean');
   }
@@ -120,8 +125,11 @@ export class ConfigGuardianProvider implements Provider {
   /** Emits OpenFeature events when values change, become stale or are up to date again. */
   #watch(configs: LiveConfigs, signal: AbortSignal): void {
     this.#configs = configs;
-    const stopListening = configs.on((changes) =>
-      this.events.emit(ProviderEvents.ConfigurationChanged, { flagsChanged: changes.flatMap(findChangedFlags) }),
+    const stopListening = configs.on(
+      (changes) =>
+        this.events.emit(ProviderEvents.ConfigurationChanged, { flagsChanged: changes.flatMap(findChangedFlags) }),
+      // Only an evaluation counts as using a candidate.
+      { passive: true },
     );
     let wasStale = false;
     const staleCheck = setInterval(() => {

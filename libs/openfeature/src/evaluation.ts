@@ -27,7 +27,7 @@ export function evaluate<Value>(configs: LiveConfigs, flag: string, type: FlagTy
   return {
     value: value as Value,
     reason: reasonOf(configs, version),
-    ...(version !== undefined && { variant: String(version) }),
+    ...(version !== undefined && { variant: `${version}${configs.isCandidate(path.key) ? '-candidate' : ''}` }),
     flagMetadata: { index: configs.status.index },
   };
 }

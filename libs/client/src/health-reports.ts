@@ -1,0 +1,160 @@
+import type { ApiKey } from './api-key';
+import type { AppliedIndex } from './applied-index';
+import type { Clock } from './clock';
+import type { Listeners } from './listeners';
+import type { NodeRequests } from './node-requests';
+import type { Nodes } from './nodes';
+import { toReportText } from './report-text';
+import { sleep } from './sleep';
+import type { Trial, Trials } from './trials';
+
+export interface HealthReportDependencies {
+  readonly identity: { readonly app: string; readonly instance: string; readonly client: string };
+  readonly trials: Trials;
+  readonly listeners: Listeners;
+  readonly applied: AppliedIndex;
+  readonly requests: NodeRequests;
+  readonly nodes: Nodes;
+  readonly apiKey: ApiKey;
+  readonly clock: Clock;
+}
+
+interface ReportState {
+  healthySince?: number;
+  /** The status and use in the last report that a node accepted. */
+  delivered?: string;
+  isDue: boolean;
+  sending?: Promise<void> | undefined;
+  cancelTimer?: () => void;
+}
+
+const requestTimeoutMs = 2_000;
+const retryDelayMs = 1_000;
+const closeTimeoutMs = 3_000;
+const maxReasonLength = 2_000;
+
+/** Reports how this instance fares with its candidates. Reports come from the event loop, so a hung process is silent. */
+export class HealthReports {
+  readonly #states = new Map<Trial, ReportState>();
+  readonly #abort = new AbortController();
+  readonly #startedAt: number;
+  /** The node that accepted the last report. Trying it first avoids waiting for an unresponsive node every time. */
+  #lastNode: URL | undefined;
+  #isClosing = false;
+
+  constructor(private readonly deps: HealthReportDependencies) {
+    this.#startedAt = deps.clock.now();
+  }
+
+  /** Sends a report for each trial whose status or use has changed. */
+  update(): void {
+    if (this.#isClosing) return;
+    const trials = this.deps.trials.all;
+    for (const [trial, { cancelTimer }] of this.#states)
+      if (!trials.includes(trial)) {
+        cancelTimer?.();
+        this.#states.delete(trial);
+      }
+    for (const trial of trials) {
+      const state = this.#states.get(trial) ?? { isDue: true };
+      this.#states.set(trial, state);
+      if (this.#isHealthy(trial)) state.healthySince ??= this.deps.clock.now();
+      this.#send(trial, state);
+    }
+  }
+
+  /** Stops reporting. Resolves with false if a rejection could not be delivered within three seconds. */
+  async close(): Promise<boolean> {
+    this.#isClosing = true;
+    for (const { cancelTimer } of this.#states.values()) cancelTimer?.();
+    const rejections = [...this.#states].filter(([trial]) => trial.end?.status === 'rejected');
+    if (rejections.length > 0) {
+      const cancel = this.deps.clock.after(closeTimeoutMs, () => this.#abort.abort(), 'keep-process-alive');
+      for (const [, { sending }] of rejections) await sending;
+      cancel();
+    }
+    this.#abort.abort();
+    return rejections.every(([, { delivered }]) => delivered?.startsWith('rejected'));
+  }
+
+  /** With `saysApplied`, a service that was told about the candidates is healthy once it has confirmed them. */
+  #isHealthy({ candidates, index }: Trial): boolean {
+    const { applied, listeners } = this.deps;
+    if (candidates.size === 0 || !applied.hasConfirmed(0)) return false;
+    return applied.hasConfirmed(index) || ![...candidates.keys()].some((key) => listeners.isNotifiedOf(key));
+  }
+
+  #describe(trial: Trial, { healthySince }: ReportState): { readonly status: string; readonly used: boolean } {
+    return {
+      status: trial.end?.status ?? (healthySince === undefined ? 'starting' : 'healthy'),
+      used: trial.isRead || [...trial.candidates.keys()].some((key) => this.deps.listeners.uses(key)),
+    };
+  }
+
+  #summarize(trial: Trial, state: ReportState): string {
+    const { status, used } = this.#describe(trial, state);
+    return trial.end ? status : `${status} ${used}`;
+  }
+
+  #needsReport(trial: Trial, state: ReportState): boolean {
+    if (this.#abort.signal.aborted || this.#states.get(trial) !== state) return false;
+    return state.isDue || state.delivered !== this.#summarize(trial, state);
+  }
+
+  #send(trial: Trial, state: ReportState): void {
+    if (!state.sending && this.#needsReport(trial, state)) state.sending = this.#sendUntilDelivered(trial, state);
+    if (state.cancelTimer || trial.offer.reportMs === null || trial.end) return;
+    state.cancelTimer = this.deps.clock.after(trial.offer.reportMs, () => {
+      delete state.cancelTimer;
+      state.isDue = !trial.end;
+      this.update();
+    });
+  }
+
+  async #sendUntilDelivered(trial: Trial, state: ReportState): Promise<void> {
+    do {
+      if (!(await this.#tryEachNode(trial, state))) await sleep(this.deps.clock, retryDelayMs, this.#abort.signal);
+    } while (this.#needsReport(trial, state));
+    state.sending = undefined;
+  }
+
+  async #tryEachNode(trial: Trial, state: ReportState): Promise<boolean> {
+    const { nodes, requests, apiKey } = this.deps;
+    const { signal } = this.#abort;
+    for (const node of new Set([this.#lastNode ?? nodes.current, ...nodes.fromCurrent()]))
+      try {
+        const key = await apiKey.current();
+        if (signal.aborted) return false;
+        const summary = this.#summarize(trial, state);
+        await requests.request(node, key, {
+          method: 'POST',
+          path: '/v1/watch/health',
+          body: JSON.stringify(this.#toReport(trial, state)),
+          timeoutMs: requestTimeoutMs,
+          signal,
+          keepsProcessAlive: trial.end?.status === 'rejected',
+        });
+        this.#lastNode = node;
+        state.delivered = summary;
+        state.isDue = false;
+        return true;
+      } catch {
+        // Any node accepts the report, so try the next one.
+      }
+    return false;
+  }
+
+  #toReport(trial: Trial, state: ReportState): object {
+    const now = this.deps.clock.now();
+    const { offer, end } = trial;
+    return {
+      ...this.deps.identity,
+      rollout: offer.id,
+      attempt: offer.attempt,
+      ...this.#describe(trial, state),
+      uptimeMs: Math.floor(now - this.#startedAt),
+      healthyMs: end ? 0 : Math.floor(now - (state.healthySince ?? now)),
+      ...(end && { reason: toReportText(end.reason, maxReasonLength) }),
+    };
+  }
+}
