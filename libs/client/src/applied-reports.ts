@@ -16,7 +16,7 @@ const maxProblemLength = 200;
 
 /** Reports this client's identity and applied index to the cluster. */
 export class AppliedReports {
-  readonly clientId = randomBytes(8).toString('hex');
+  readonly clientId: string = randomBytes(8).toString('hex');
   readonly #abort = new AbortController();
   #hasUnreportedChange = false;
   #isScheduled = false;

@@ -54,7 +54,7 @@ export class Trials {
     this.#offered = new Map();
     for (const offer of offers) {
       const known = previous.get(attemptOf(offer)) ?? this.#ended.get(attemptOf(offer));
-      const trial = known ?? { offer, candidates: new Map(), index, isRead: false };
+      const trial: Trial = known ?? { offer, candidates: new Map(), index, isRead: false };
       // Within one attempt, only the rotation of a secret changes a candidate.
       const isSame = known && [...offer.texts].every(([key, text]) => known.offer.texts.get(key) === text);
       trial.offer = isSame ? { ...offer, texts: known.offer.texts } : offer;

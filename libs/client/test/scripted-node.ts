@@ -40,6 +40,10 @@ export class ScriptedNode {
   readonly undecryptable = new Set<string>();
   /** Nodes before 0.4.0 ignore X-Config-Partial. */
   servesPartially = true;
+  /** The `rollouts` of the `candidates` event as JSON text, or null to act as a node that offers none. */
+  rollouts: string | null = null;
+  /** Returns the status code for a report. */
+  reportStatus: (body: string) => number = () => 204;
   readonly requests: RecordedRequest[] = [];
   /** The number of open requests, excluding reports. */
   openRequestCount = 0;
@@ -102,6 +106,11 @@ export class ScriptedNode {
     this.send(`id: ${this.index}\nevent: resync\ndata: ${this.#snapshot()}\n\n`);
   }
 
+  offer(rollouts: readonly object[] | string): void {
+    this.rollouts = typeof rollouts === 'string' ? rollouts : JSON.stringify(rollouts);
+    this.send(this.#candidates());
+  }
+
   sendHeartbeat(): void {
     this.send(this.#heartbeat());
   }
@@ -125,7 +134,7 @@ export class ScriptedNode {
     for await (const chunk of request) chunks.push(chunk as Buffer);
     const { method = '', url = '', headers } = request;
     this.requests.push({ method, path: url, headers, body: Buffer.concat(chunks).toString() });
-    if (method === 'POST') return void response.writeHead(204).end();
+    if (method === 'POST') return void response.writeHead(this.reportStatus(Buffer.concat(chunks).toString())).end();
     this.openRequestCount += 1;
     response.once('close', () => (this.openRequestCount -= 1));
     const isStream = url.startsWith('/v1/watch');
@@ -180,9 +189,14 @@ export class ScriptedNode {
     if (headers['last-event-id'] === '0')
       response.write(`id: ${this.index}\nevent: resync\ndata: ${this.#snapshot()}\n\n`);
     else for (const { index, frame } of this.#log) if (index > Number(headers['last-event-id'])) response.write(frame);
+    if (headers['x-config-rollouts'] === '1' && this.rollouts !== null) response.write(this.#candidates());
     response.write(this.#heartbeat());
     this.#onStream?.();
     this.#onStream = undefined;
+  }
+
+  #candidates(): string {
+    return `event: candidates\ndata: {"index":${this.index},"rollouts":${this.rollouts}}\n\n`;
   }
 
   #heartbeat(): string {

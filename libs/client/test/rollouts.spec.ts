@@ -1,0 +1,282 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { eventually } from '../../../test/support/eventually';
+import type { ConnectOptions, LiveConfigs } from '../src';
+import { fromValues } from '../src';
+import { rankOf } from '../src/rollout-offer';
+import { ClientFixture } from './client-fixture';
+import type { ScriptedNode } from './scripted-node';
+
+let fixture: ClientFixture;
+let node: ScriptedNode;
+beforeEach(async () => {
+  fixture = new ClientFixture();
+  node = await fixture.startNode({ a: 1, b: 1 });
+  node.rollouts = '[]';
+});
+afterEach(() => fixture.close());
+
+const connect = (options: Partial<ConnectOptions> = {}) =>
+  fixture.connect({ rollouts: true, instance: 'one', ...options });
+const rollout = (contents: object, fields: object = {}) => ({
+  id: 'r',
+  attempt: 1,
+  everyone: true,
+  cuts: [],
+  reportMs: 5_000,
+  candidates: Object.entries(contents).map(([key, content]) => ({ key, content: content as unknown })),
+  ...fields,
+});
+const bodies = (path: string, from = node) =>
+  from.requestsTo(`/v1/watch/${path}`).map(({ body }) => JSON.parse(body) as Record<string, unknown>);
+const reported = (fields: Record<string, unknown>, path = 'health', from = node) =>
+  eventually(
+    `a report with ${JSON.stringify(fields)}`,
+    (seen) => seen(bodies(path, from)).find((body) => expect.objectContaining(fields).asymmetricMatch(body)),
+    20_000,
+  );
+
+/** Resolves once the client has handled everything that the node has sent. */
+async function caughtUp(config: LiveConfigs): Promise<void> {
+  node.index += 1;
+  node.sendHeartbeat();
+  await eventually(() => config.status.index === node.index);
+}
+
+function listen(config: LiveConfigs, key = 'a'): unknown[] {
+  const seen: unknown[] = [];
+  config.on(key, ({ after }) => seen.push(after));
+  return seen;
+}
+
+describe('a candidate', () => {
+  it('arrives with connect, with all digits, and reaches neither the version, confirm nor the cache file', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'candidates-'));
+    const cacheFile = join(folder, 'cache.json');
+    node.offer(JSON.stringify([rollout({ a: 'digits' })]).replace('"digits"', '12345678901234567890'));
+    const config = await connect({ cacheFile });
+    expect([config.text('a'), config.version('a'), await config.confirm('a')]).toEqual(['12345678901234567890', 1, 1]);
+    expect([config.isCandidate('a'), config.isCandidate('b')]).toEqual([true, false]);
+    fixture.clock.advance(5_000);
+    const cached = await eventually(() => (existsSync(cacheFile) ? readFileSync(cacheFile, 'utf8') : undefined));
+    expect(cached).not.toContain('12345678901234567890');
+    await config.close();
+    expect(config.get('a')).toBe(1);
+    rmSync(folder, { recursive: true });
+  });
+
+  it.each([
+    ['finishes', 2, [2], 2],
+    ['halts', undefined, [2, 1], 1],
+    ['is overtaken by an emergency', 3, [2, 3], 2],
+  ])('calls listeners once per content when the rollout %s', async (_, written, expected, version) => {
+    const config = await connect();
+    const seen = listen(config);
+    node.offer([rollout({ a: 2 })]);
+    node.offer([rollout({ a: 2 }, { reportMs: 500 })]);
+    node.resync();
+    if (written !== undefined) node.change({ a: written });
+    node.offer([]);
+    await caughtUp(config);
+    expect([seen, config.version('a'), config.isCandidate('a')]).toEqual([expected, version, false]);
+  });
+
+  it('is taken only up to the cut of the app, and reported periodically only up to the report cut', async () => {
+    const config = await connect();
+    const rank = rankOf('r', { app: 'test', instance: 'one' });
+    const valueAt = async (app: string, cut: number): Promise<unknown> => {
+      node.offer([rollout({ a: 2 }, { everyone: false, cuts: [{ app, cut, reportCut: rank - 1 }] })]);
+      await caughtUp(config);
+      return config.get('a');
+    };
+    expect([await valueAt('other', rank), await valueAt('test', rank - 1), await valueAt('test', rank)]).toEqual([
+      1, 1, 2,
+    ]);
+    await reported({ status: 'healthy' });
+    expect(fixture.clock.hasTimer(5_000)).toBe(false);
+  });
+
+  it('is reported as used only after a read or with an active listener', async () => {
+    const config = await connect();
+    config.on(() => undefined, { passive: true });
+    node.offer([rollout({ a: 2 })]);
+    await reported({ app: 'test', instance: 'one', rollout: 'r', attempt: 1, status: 'healthy', used: false });
+    expect([config.has('a'), config.version('a'), config.get('b')]).toEqual([true, 1, 1]);
+    await eventually(() => {
+      fixture.clock.advance(1_000);
+      node.sendHeartbeat();
+      return bodies('health').some(({ healthyMs, used }) => Number(healthyMs) >= 5_000 && used === false);
+    });
+    config.get('a');
+    await reported({ used: true });
+  });
+
+  it('is dropped for this attempt after a minute without a stream, even if reads still work', async () => {
+    node.offer([rollout({ a: 2 })]);
+    const config = await connect();
+    await caughtUp(config);
+    node.mode = 'buffered';
+    fixture.clock.advance(59_000);
+    expect(config.get('a')).toBe(2);
+    node.change({ b: 2 });
+    await config.confirm('b');
+    fixture.clock.advance(1_000);
+    expect(config.get('a')).toBe(1);
+    node.mode = 'healthy';
+    await eventually(() => (fixture.clock.advance(1_000), node.streams.size === 1));
+    await caughtUp(config);
+    expect(config.get('a')).toBe(1);
+    await reported({ status: 'dropped' });
+  });
+
+  it('is removed by a node that states no candidates', async () => {
+    node.offer([rollout({ a: 2 })]);
+    const config = await connect();
+    node.rollouts = null;
+    node.endStreams();
+    await eventually(() => (fixture.clock.advance(100), config.get('a') === 1));
+    expect(fixture.warnings).toEqual([]);
+  });
+});
+
+describe('a rejection', () => {
+  const fail = (): never => {
+    throw new Error('too high');
+  };
+
+  it.each([
+    ['throws', fail],
+    ['rejects', () => Promise.resolve().then(fail)],
+    ['returns false', () => false],
+  ])('by a validator that %s keeps all candidates of the rollout from the service', async (_, validator) => {
+    const config = await connect();
+    const seen = listen(config, 'b');
+    config.validate('a', validator);
+    node.offer([rollout({ a: 2, b: 2 })]);
+    await reported({ status: 'rejected', reason: expect.stringMatching(/^a: Validation failed/) });
+    expect([seen, config.get('a')]).toEqual([[], 1]);
+  });
+
+  it('does not happen if an asynchronous validator passes', async () => {
+    const config = await connect();
+    config.validate('a', () => Promise.resolve());
+    node.offer([rollout({ a: 2 })]);
+    await reported({ status: 'healthy' });
+    expect(config.get('a')).toBe(2);
+  });
+
+  it('by a validator added after connect takes effect before the next get', async () => {
+    node.offer([rollout({ a: 2 })]);
+    const config = await connect();
+    config.validate('a', fail);
+    expect(config.get('a')).toBe(1);
+  });
+
+  it.each([
+    ['throws', fail],
+    ['rejects', () => Promise.resolve().then(fail)],
+  ])('by a listener that %s leaves every listener at the value, until the next attempt', async (_, listener) => {
+    const config = await connect();
+    const remove = config.on('a', listener);
+    const seen = listen(config);
+    node.offer([rollout({ a: 2 })]);
+    await reported({ status: 'rejected', reason: 'a: A listener failed: too high' });
+    remove();
+    node.offer([]);
+    node.offer([rollout({ a: 2 })]);
+    await caughtUp(config);
+    expect(seen).toEqual([2, 1]);
+    node.offer([rollout({ a: 2 }, { attempt: 2 })]);
+    await caughtUp(config);
+    expect(seen).toEqual([2, 1, 2]);
+  });
+
+  it('is immediate, and reaches another node with a bounded reason before the goodbye', async () => {
+    const other = await fixture.startNode();
+    node.reportStatus = () => 503;
+    node.offer([rollout({ a: 2 })]);
+    const config = await connect();
+    expect([config.reject('b', 'no'), config.reject('a', `\0${'😀'.repeat(2_000)}`), config.get('a')]).toEqual([
+      false,
+      true,
+      1,
+    ]);
+    await config.close();
+    expect(bodies('health', other).at(-1)).toMatchObject({
+      status: 'rejected',
+      reason: `a: \ufffd${'😀'.repeat(998)}`,
+    });
+    expect(other.requests.at(-1)?.body).toContain('"leaving":true');
+  });
+
+  it('that no node accepts replaces the goodbye', async () => {
+    node.reportStatus = () => 503;
+    node.offer([rollout({ a: 2 })]);
+    const config = await connect();
+    config.reject('a', 'no');
+    const closed = config.close();
+    await reported({ status: 'rejected' });
+    fixture.clock.advance(3_000);
+    await closed;
+    expect(bodies('applied').filter(({ leaving }) => leaving)).toEqual([]);
+  });
+});
+
+describe('with saysApplied', () => {
+  it('a candidate is healthy once confirmed, and its publication needs no second confirmation', async () => {
+    const config = await connect({ saysApplied: true });
+    const indexes: number[] = [];
+    config.on('a', ({ index }) => indexes.push(index));
+    node.index += 1;
+    node.offer([rollout({ a: 2 })]);
+    await reported({ status: 'starting' });
+    config.sayApplied(10);
+    fixture.clock.advance(5_000);
+    await eventually(() => bodies('applied').length > 0);
+    expect(bodies('health').map(({ status }) => status)).not.toContain('healthy');
+    config.sayApplied(indexes[0]!);
+    await reported({ status: 'healthy' });
+    node.change({ a: 2 });
+    node.offer([]);
+    await eventually(() => (fixture.clock.advance(10), bodies('applied').at(-1)?.['index'] === 12));
+    expect(indexes).toEqual([11]);
+  });
+
+  it('a failure is reported without its reason to a node that rejects the field', async () => {
+    const config = await connect({ saysApplied: true });
+    node.reportStatus = (body) => (body.includes('problem') ? 400 : 204);
+    config.sayFailed('the pool does not start');
+    fixture.clock.advance(1);
+    await eventually(() => bodies('applied').length === 2);
+    expect(bodies('applied').map(({ problem }) => problem)).toEqual(['the pool does not start', undefined]);
+  });
+});
+
+describe('connect', () => {
+  it('waits two seconds at most for a stream that is buffered', async () => {
+    node.mode = 'buffered';
+    const connected = connect();
+    await fixture.clock.waitForTimer(2_000);
+    fixture.clock.advance(2_000);
+    expect((await connected).get('a')).toBe(1);
+  });
+
+  it('does not wait for the candidates of an older node', async () => {
+    node.rollouts = null;
+    expect((await connect()).get('a')).toBe(1);
+  });
+
+  it('does not announce support with rollouts: false', async () => {
+    await connect({ rollouts: false });
+    await eventually(() => node.streams.size === 1);
+    expect(node.requestsTo('/v1/watch')[0]?.headers).not.toHaveProperty('x-config-rollouts');
+  });
+});
+
+it('fromValues has no candidates', () => {
+  const config = fromValues({ a: 1 });
+  config.validate('a', () => false);
+  config.set('a', 2);
+  expect([config.reject('a', 'no'), config.isCandidate('a'), config.get('a')]).toEqual([false, false, 2]);
+});
