@@ -5,7 +5,7 @@ import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../command-line/command';
 import { formatCount } from '../command-line/output';
 import { abortCommand } from '../command-line/command-error';
-import { hangingIndent } from '../command-line/terminal-text';
+import { escapeControls, hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from './config-path';
 import { configUrlPath, requireConfig } from './stored-config';
 
@@ -44,7 +44,7 @@ export const waitCommand = (): Command =>
         const deadline = Date.now() + timeout;
         await progress.during(`Waiting for all instances to apply version ${targetVersion} of ${key}`, async () => {
           for (;;) {
-            const instances = await api.get<Instances>(`/v1/projects/${project.id}/instances`);
+            const instances = await api.get<Instances>(`/v1/projects/${project.id}/instances`, { key });
             const blockers = listBlockers(instances, modIndex);
             if (blockers.length === 0)
               return out.message(
@@ -84,7 +84,8 @@ export function listBlockers(
   ];
 }
 
-function describeBlocker({ lost, refused }: Instances['items'][number]): string {
+function describeBlocker({ lost, refused, problem }: Instances['items'][number]): string {
   if (refused) return 'is stuck on an older version: its API key was rotated, and it needs the new one';
-  return lost ? 'is lost' : 'has an older version';
+  if (lost) return 'is lost';
+  return problem === undefined ? 'has an older version' : `has not applied it: ${escapeControls(problem)}`;
 }

@@ -20,13 +20,13 @@ export class AppliedReportsService {
   ) {}
 
   async accept(
-    { app, instance, client = '', index, leaving = false }: AppliedDto,
+    { app, instance, client = '', index, leaving = false, problem }: AppliedDto,
     request: ContextRequest,
   ): Promise<void> {
     const apiKey = String(request.headers['x-api-key'] ?? '');
     await this.admission.admit(request, apiKey);
     const projectId = this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
-    const report = { projectId, app, instance, client, index, isLeaving: leaving };
+    const report = { projectId, app, instance, client, index, isLeaving: leaving, ...(problem && { problem }) };
     await this.instances.report(report, sdkOf(request.headers));
   }
 }

@@ -3,6 +3,8 @@ import type { InstanceIdentity, SeenInstance } from './instance';
 /** An instance's watch stream. */
 export interface InstanceStream {
   readonly appliedIndex: number;
+  /** The watched keys, or null for the whole project. */
+  readonly keys?: ReadonlySet<string> | null;
   acknowledge(index: number): void;
 }
 
@@ -15,6 +17,9 @@ interface InstanceEntry extends InstanceIdentity {
   lastSeenAt: number;
   /** Whether the instance's latest request was rejected because its API key is invalid. */
   hasInvalidKey: boolean;
+  /** The keys of its latest stream. */
+  keys?: InstanceStream['keys'];
+  problem?: string | undefined;
 }
 
 const maxInstancesPerProject = 10_000;
@@ -57,6 +62,7 @@ export class InstanceRegistry {
     // streams have a separate limit.
     if (!entry) return () => undefined;
     entry.stream = stream;
+    entry.keys = stream.keys;
     entry.hasInvalidKey = false;
     entry.connectedSince = new Date().toISOString();
     return () => {
@@ -75,20 +81,23 @@ export class InstanceRegistry {
   }
 
   /** Records the index that the instance has applied. Returns false if its stream is not on this node. */
-  acknowledge(projectId: string, identity: InstanceIdentity, index: number): boolean {
-    const stream = this.#byProject.get(projectId)?.get(keyOf(identity))?.stream;
-    stream?.acknowledge(index);
-    return stream !== undefined;
+  acknowledge(projectId: string, identity: InstanceIdentity, index: number, problem?: string): boolean {
+    const entry = this.#byProject.get(projectId)?.get(keyOf(identity));
+    if (!entry?.stream) return false;
+    entry.stream.acknowledge(index);
+    entry.problem = problem;
+    return true;
   }
 
   /**
    * Records a report from an instance that has no stream on any node. Returns false if the project has too many
    * instances.
    */
-  report(projectId: string, identity: InstanceIdentity, sdk: string, index: number): boolean {
+  report(projectId: string, identity: InstanceIdentity, sdk: string, index: number, problem?: string): boolean {
     const entry = this.#findOrCreate(projectId, identity, sdk);
     if (!entry) return false;
     entry.reportedIndex = index;
+    entry.problem = problem;
     entry.lastSeenAt = this.now();
     entry.hasInvalidKey = false;
     return true;
@@ -116,17 +125,28 @@ export class InstanceRegistry {
     if (entries?.size === 0) this.#byProject.delete(projectId);
   }
 
-  list(projectId: string): readonly SeenInstance[] {
+  list(projectId: string, key?: string): readonly SeenInstance[] {
     this.#prune(projectId);
     return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
-      const { app, instance, client, sdk, connectedSince, stream, reportedIndex } = entry;
+      const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, problem } = entry;
       const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
       // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
       // lost.
       const offlinePresence = entry.hasInvalidKey ? 'refused' : silentMs < lostAfterMs ? 'polling' : 'lost';
       const presence = stream ? 'streaming' : offlinePresence;
       const appliedIndex = stream?.appliedIndex ?? reportedIndex;
-      return { app, instance, client, sdk, connectedSince, appliedIndex, presence, silentMs };
+      return {
+        app,
+        instance,
+        client,
+        sdk,
+        connectedSince,
+        appliedIndex,
+        presence,
+        silentMs,
+        ...(problem !== undefined && { problem }),
+        ...(key !== undefined && keys?.has(key) === false && { ignoresKey: true as const }),
+      };
     });
   }
 

@@ -24,6 +24,10 @@ export interface SeenInstance extends InstanceIdentity {
   readonly presence: 'streaming' | 'polling' | 'refused' | 'lost';
   /** Milliseconds since the last contact. 0 while streaming. */
   readonly silentMs: number;
+  /** Why the instance has not applied later changes. */
+  readonly problem?: string;
+  /** Set if the list was requested for a config that the instance does not watch. */
+  readonly ignoresKey?: true;
 }
 
 export const maxNameBytes = 64;

@@ -1,4 +1,4 @@
-import { Body, Controller, Get, HttpCode, Param, Post, Req } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Query, Req } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagger';
 import { Reads } from '../common/http/api-docs';
 import { Problems } from '../common/http/problem-docs';
@@ -6,7 +6,7 @@ import type { ContextRequest } from '../common/http/request-context';
 import { AllowApiTokens, Public, Requires } from '../consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { AppliedReportsService } from './applied-reports';
-import { AppliedDto, InstancesDto } from './instances.dto';
+import { AppliedDto, InstancesDto, InstancesQuery } from './instances.dto';
 import { InstancesService } from './instances.service';
 
 @Controller('v1')
@@ -56,8 +56,8 @@ export class InstancesController {
       'Returns the instances that are connected to any node, with the log index that each has reported as ' +
       'applied. Clients that do not identify themselves are not listed. Available to all project members.',
   })
-  @Reads(InstancesDto, { problems: ['project-not-found'] })
-  list(@Param('projectId') projectId: string) {
-    return this.instances.list(projectId);
+  @Reads(InstancesDto, { problems: ['validation-failed', 'project-not-found'] })
+  list(@Param('projectId') projectId: string, @Query() { key }: InstancesQuery) {
+    return this.instances.list(projectId, key);
   }
 }

@@ -2,6 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsBoolean, IsInt, IsOptional, IsString, Length, Max, Min } from 'class-validator';
 import { maxNameBytes } from './instance';
 
+const maxProblemLength = 200;
 const nameLength = { minLength: 1, maxLength: maxNameBytes };
 
 export class AppliedDto {
@@ -43,6 +44,23 @@ export class AppliedDto {
   @IsOptional()
   @IsBoolean()
   readonly leaving?: boolean;
+
+  @ApiPropertyOptional({
+    maxLength: maxProblemLength,
+    example: '--health fails with HTTP 500',
+    description: 'Why the instance has not applied later changes. Shown in the instance list until its next report.',
+  })
+  @IsOptional()
+  @IsString()
+  @Length(0, maxProblemLength)
+  readonly problem?: string;
+}
+
+export class InstancesQuery {
+  @ApiPropertyOptional({ description: 'Omit the instances that are known not to watch this config.' })
+  @IsOptional()
+  @IsString()
+  readonly key?: string;
 }
 
 export class InstanceDto {
@@ -79,6 +97,11 @@ export class InstanceDto {
       'that were connected before.',
   })
   readonly refused?: boolean;
+
+  @ApiPropertyOptional({
+    description: 'Why the instance has not applied later changes, in its own words. Untrusted text.',
+  })
+  readonly problem?: string;
 }
 
 export class InstancesDto {

@@ -20,6 +20,7 @@ export interface AppliedReport extends InstanceIdentity {
   readonly projectId: string;
   readonly index: number;
   readonly isLeaving: boolean;
+  readonly problem?: string;
 }
 
 /** One node's view of a project's instances. Sent between nodes. */
@@ -28,6 +29,11 @@ interface NodeInstances {
   readonly seen: readonly SeenInstance[];
   /** True shortly after the node started, while instances may still be reconnecting. */
   readonly isFilling: boolean;
+}
+
+interface ListRequest {
+  readonly projectId: string;
+  readonly key?: string | undefined;
 }
 
 type LeaveListener = (projectId: string, identity: InstanceIdentity) => void;
@@ -63,7 +69,7 @@ export class InstancesService implements OnModuleInit {
       if (identity && !this.#registry.recordInvalidKey(identity)) void this.requestFromPeers(refusalMethod, identity);
     });
     this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.recordInvalidKey(body as InstanceIdentity) }));
-    this.network.on(listMethod, (body) => this.#listLocal((body as { projectId: string }).projectId));
+    this.network.on(listMethod, (body) => this.#listLocal(body as ListRequest));
     this.network.on(reportMethod, (body) => ({ isKnown: this.#record(body as AppliedReport) }));
   }
 
@@ -76,7 +82,7 @@ export class InstancesService implements OnModuleInit {
     if (isKnown && !report.isLeaving) return;
     const { responses } = await this.requestFromPeers<{ readonly isKnown: boolean }>(reportMethod, report);
     if (report.isLeaving || responses.some(([, response]) => response.isKnown)) return;
-    if (!this.#registry.report(report.projectId, report, sdk, report.index))
+    if (!this.#registry.report(report.projectId, report, sdk, report.index, report.problem))
       reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
   }
 
@@ -89,15 +95,16 @@ export class InstancesService implements OnModuleInit {
     return this.#registry.hasStream(projectId, identity, stream);
   }
 
-  async list(projectId: string): Promise<InstancesDto> {
-    const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, { projectId });
-    const all = [[this.network.identity.nodeId, this.#listLocal(projectId)] as const, ...responses];
+  async list(projectId: string, key?: string): Promise<InstancesDto> {
+    const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, { projectId, key });
+    const all = [[this.network.identity.nodeId, this.#listLocal({ projectId, key })] as const, ...responses];
     const instances = all.flatMap(([node, { seen }]) =>
       seen.map((instance): InstanceAtNode => ({ ...instance, node })),
     );
     const startingNodes = all.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
-    const items = mergeInstances(instances).map(
-      ({ app, instance, sdk, node, connectedSince, appliedIndex, presence }) => ({
+    const items = mergeInstances(instances)
+      .filter(({ ignoresKey }) => !ignoresKey)
+      .map(({ app, instance, sdk, node, connectedSince, appliedIndex, presence, problem }) => ({
         app,
         instance,
         sdk,
@@ -106,18 +113,18 @@ export class InstancesService implements OnModuleInit {
         appliedIndex,
         lost: presence === 'lost',
         ...(presence === 'refused' && { refused: true }),
-      }),
-    );
+        ...(problem !== undefined && { problem }),
+      }));
     return { items, index: this.consensus.appliedIndex, unreachableNodes: unreachable, startingNodes };
   }
 
-  #listLocal(projectId: string): NodeInstances {
-    return { seen: this.#registry.list(projectId), isFilling: this.#registry.isWarmingUp };
+  #listLocal({ projectId, key }: ListRequest): NodeInstances {
+    return { seen: this.#registry.list(projectId, key), isFilling: this.#registry.isWarmingUp };
   }
 
   /** Returns true if the instance's stream is on this node. */
-  #record({ projectId, index, isLeaving, ...identity }: AppliedReport): boolean {
-    const isKnown = this.#registry.acknowledge(projectId, identity, index);
+  #record({ projectId, index, isLeaving, problem, ...identity }: AppliedReport): boolean {
+    const isKnown = this.#registry.acknowledge(projectId, identity, index, problem);
     if (!isLeaving) return isKnown;
     this.#registry.leave(projectId, identity);
     for (const listener of this.#leaveListeners) listener(projectId, identity);
