@@ -1,10 +1,16 @@
+export interface AgentConfig {
+  /** JSON with numbers at full precision. */
+  readonly text: string;
+  /** Null for a default. A candidate has the version of the value beneath it. */
+  readonly version: number | null;
+  /** Set if `text` is the candidate of a rollout. */
+  readonly isCandidate?: true;
+}
+
 /** The current configs of all projects that the agent watches. */
 export interface AgentValues {
-  /**
-   * Returns undefined if the config does not exist. `text` is JSON with numbers at full precision; `version` is null
-   * for a default.
-   */
-  get(key: string): { readonly text: string; readonly version: number | null } | undefined;
+  /** Returns undefined if the config does not exist. */
+  get(key: string): AgentConfig | undefined;
   keys(): readonly string[];
   /**
    * The least healthy `LiveConfigs.status` among the projects. Until every project has loaded, the source is

@@ -5,11 +5,13 @@ import { initWarning } from '../processes/init-process';
 import { describeUnsafeVariables } from '../processes/unsafe-variables';
 import { AgentLog } from './agent-log';
 import { Backoff, formatSeconds } from './backoff';
-import { type WriteResult, FileSync } from './file-sync';
+import { type Validation, type WriteResult, FileSync } from './file-sync';
+import type { HealthCheck } from './health-check.later';
 import type { openPort } from './http/open-port.later';
 import type { CommandAction } from './reload/command-action.later';
 import { type ReloadAction, ReloadScheduler } from './reload/reload-scheduler';
 import { SignalAction } from './reload/signal-action';
+import type { createValidation } from './reload/validation.later';
 import type { Service, ServiceVariables } from './service.later';
 import type { AgentSettings } from './settings/agent-settings';
 import { Wakeup } from './wakeup';
@@ -27,18 +29,21 @@ class Mutex {
 }
 
 const [minBackoffMs, maxBackoffMs] = [1_000, 60_000];
-/** How often the agent checks for deleted files and for a restored connection. */
+/** How often the agent checks for deleted files, finished rollouts and a restored connection. */
 const checkIntervalMs = 2_000;
+const validationFailure = '--validate failed, so its files stay as they were';
 
 /**
  * Runs the agent and resolves with its exit code. Optional features are loaded on demand, because the agent runs for
  * months.
  */
 export async function runAgent(settings: AgentSettings): Promise<number> {
-  const { service, commands, port } = settings;
+  const { service, commands, validateCommands, health, port } = settings;
   return new Agent(settings, {
     ...(service && (await import('./service.later.js'))),
     ...(commands.length > 0 && (await import('./reload/command-action.later.js'))),
+    ...(validateCommands.length > 0 && (await import('./reload/validation.later.js'))),
+    ...(health && (await import('./health-check.later.js'))),
     ...(port && (await import('./http/open-port.later.js'))),
   }).run();
 }
@@ -46,7 +51,18 @@ export async function runAgent(settings: AgentSettings): Promise<number> {
 interface OptionalModules {
   readonly Service?: typeof Service;
   readonly CommandAction?: typeof CommandAction;
+  readonly createValidation?: typeof createValidation;
+  readonly HealthCheck?: typeof HealthCheck;
   readonly openPort?: typeof openPort;
+}
+
+/** Values that are written to the files but not yet reported to the server as applied. */
+interface UnreportedWrite {
+  readonly positions: LogPositions;
+  /** The sequence number of the reload that it waits for. */
+  readonly reload: number;
+  /** When that reload was done. With `--health`, the write then waits for a good probe. */
+  reloadedAt?: number;
 }
 
 /** Keeps files and the service in sync with the configs, and triggers reloads, until it is stopped. */
@@ -58,20 +74,22 @@ class Agent {
   readonly #files: FileSync;
   readonly #reloads: ReloadScheduler;
   readonly #service: Service | undefined;
-  /** Keeps file writes from running while a finished reload checks whether more reloads are pending. */
-  readonly #mutex = new Mutex();
+  readonly #validate: Validation | undefined;
+  readonly #health: HealthCheck | undefined;
   /**
-   * Log positions whose values are written to the files but not yet reported to the server as applied. Each waits for
-   * the reload with the given sequence number.
+   * Keeps file writes from running while a finished reload checks whether more reloads are pending. With `--validate`,
+   * it also keeps reloads from seeing files that have not passed yet.
    */
-  #unreportedWrites: readonly { readonly positions: LogPositions; readonly reload: number }[] = [];
+  readonly #mutex = new Mutex();
+  #unreportedWrites: readonly UnreportedWrite[] = [];
+  #hasFailedValidation = false;
   #hasUpdates = false;
 
   constructor(
     private readonly settings: AgentSettings,
     private readonly modules: OptionalModules,
   ) {
-    const { service, restart, stopTimeoutMs, spreadMs } = settings;
+    const { service, restart, stopTimeoutMs, spreadMs, health } = settings;
     const log = (this.#log = new AgentLog(settings.log));
     this.#projects = new WatchedProjects(settings, log, () => {
       this.#hasUpdates = true;
@@ -79,7 +97,16 @@ class Agent {
     });
     const variables = (): ServiceVariables =>
       restart ? this.#buildServiceVariables() : { variables: {}, fieldsWithNul: [] };
-    this.#service = service && modules.Service && new modules.Service(service, variables, stopTimeoutMs, log);
+    const onCrash = (reason: string): void => void this.#projects.rejectCandidates(reason);
+    this.#service = service && modules.Service && new modules.Service(service, variables, stopTimeoutMs, log, onCrash);
+    this.#validate = modules.createValidation?.(settings, this.#shutdown.signal);
+    this.#health =
+      health &&
+      modules.HealthCheck &&
+      new modules.HealthCheck(health, {
+        onProbe: (error) => this.#onProbe(error),
+        onUnhealthy: (reason) => this.#onUnhealthy(reason),
+      });
     const actions = this.#createActions();
     this.#files = new FileSync(settings, actions.length > 0, log);
     const onDone = (sequence: number): Promise<void> =>
@@ -115,13 +142,25 @@ class Agent {
   async #watch(signal: AbortSignal): Promise<void> {
     if (this.#files.hasPendingReload) this.#reloads.schedule();
     const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
+    void this.#health?.run(signal);
     await Promise.all([this.#syncLoop(), this.#reloads.run(signal)]).finally(() => clearInterval(checkTimer));
-    await this.#projects.close();
+    // Closing removes the candidates immediately, so the files can be restored while the last reports are sent.
+    await Promise.all([this.#projects.close(), this.#restoreFiles()]);
+  }
+
+  /** Leaves no candidate behind, because nothing would remove it after a halt. */
+  async #restoreFiles(): Promise<void> {
+    if (!this.#files.hasMarkedFile) return;
+    // The validation of the running agent has been aborted.
+    const validate = this.modules.createValidation?.(this.settings, new AbortController().signal);
+    const { problems } = await this.#files.write(this.#projects, validate);
+    for (const problem of problems) this.#log.warn(problem);
   }
 
   #checkFilesAndNodes(): void {
     this.#projects.logReconnection();
-    if (this.#files.hasDeletedFile) this.#wakeup.notify();
+    // A finished rollout changes no content, but the files that held its candidates must lose their markers.
+    if (this.#projects.forgetEndedCandidates() || this.#files.hasDeletedFile) this.#wakeup.notify();
   }
 
   #handleSignal(signal: Signal): void {
@@ -141,13 +180,25 @@ class Agent {
       await this.#wakeup.wait(retryInMs);
       if (this.#shutdown.signal.aborted) return;
       const { problems, hasMissingConfig, hasKeptNewerFile } = await this.#mutex.runExclusive(() => this.#write());
-      retryInMs = problems.length > 0 || hasKeptNewerFile ? backoff.next() : Infinity;
+      // Each validation puts the files in place for a moment, so it is repeated only while there are none to protect.
+      const lacksValidFiles = this.#hasFailedValidation && !this.#files.allFilesExist;
+      retryInMs = problems.length > 0 || hasKeptNewerFile || lacksValidFiles ? backoff.next() : Infinity;
       // A stop signal may have arrived during the write.
       if (this.#shutdown.signal.aborted) return;
       for (const problem of problems) this.#log.warn(`${problem} Retrying in ${formatSeconds(retryInMs)}.`);
       if (problems.length > 0) continue;
-      if (!hasKeptNewerFile) backoff.reset();
-      if (this.#service && !this.#service.isStarted && !hasMissingConfig) this.#service.start();
+      if (retryInMs === Infinity) backoff.reset();
+      // After a rejection, the next write has the values to start with.
+      if (
+        !this.#service ||
+        this.#service.isStarted ||
+        hasMissingConfig ||
+        (this.#hasFailedValidation && this.#hasUpdates)
+      )
+        continue;
+      this.#service.start();
+      this.#health?.expectStart();
+      this.#reportApplied();
     }
   }
 
@@ -155,12 +206,25 @@ class Agent {
     const { positions } = this.#projects;
     const hasUpdates = this.#hasUpdates;
     this.#hasUpdates = false;
-    const result = await this.#files.write(this.#projects);
+    const result = await this.#files.write(this.#projects, this.#validate);
+    const { problems, validationError } = result;
+    const failure = validationError ?? problems[0];
+    // Stopping the agent terminates a validation, which says nothing about the candidate.
+    if (failure !== undefined && !this.#isStopping) this.#projects.rejectCandidates(failure);
+    this.#hasFailedValidation = validationError !== undefined;
+    if (validationError !== undefined) {
+      this.#log.warn(validationError);
+      this.#projects.reportFailure(validationFailure);
+      if (result.hasChanged) this.#service?.markOutdated();
+      if (result.hasChanged) this.#reloads.schedule();
+      return result;
+    }
+    if (result.hasChanged || hasUpdates) this.#health?.expectChange();
     // The service may have read any field from the agent's port when it started.
     if (result.hasChanged || (hasUpdates && this.settings.port)) this.#service?.markOutdated();
     if (result.hasChanged || (hasUpdates && this.settings.restart && this.#service?.isOutdated()))
       this.#reloads.schedule();
-    if (result.problems.length === 0 && !result.hasKeptNewerFile) {
+    if (problems.length === 0 && !result.hasKeptNewerFile) {
       this.#unreportedWrites = [...this.#unreportedWrites, { positions, reload: this.#reloads.latestSequence }];
       this.#reportApplied();
     }
@@ -172,23 +236,72 @@ class Agent {
     this.#reportApplied();
   }
 
-  /** Reports to the server only versions that the service really has: written, and reloaded if necessary. */
+  get #isStopping(): boolean {
+    return this.#shutdown.signal.aborted || (this.#service?.isEnding ?? false);
+  }
+
+  #onProbe(error: string | undefined): void {
+    if (error === undefined) this.#log.warnIfNew('health', []);
+    this.#reportApplied();
+    const isWaiting = this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
+    if (error !== undefined && isWaiting && !this.#hasFailedValidation)
+      this.#projects.reportFailure(`--health fails with ${error}`);
+  }
+
+  #onUnhealthy(reason: string): void {
+    if (this.#isStopping) return;
+    this.#log.warnIfNew('health', [reason]);
+    // While a reload is pending, the service may not have the candidates yet.
+    if (this.#reloads.isDone()) this.#projects.rejectCandidates(reason);
+  }
+
+  /** Reports to the server only versions that the service really has: written, reloaded and healthy, where that applies. */
   #reportApplied(): void {
-    const applied = this.#unreportedWrites.filter(({ reload }) => this.#reloads.isDone(reload)).at(-1);
+    // The report also vouches for the candidates, which a service that has not started has not tried.
+    if (this.#service && !this.#service.isStarted && this.#projects.usesCandidate) return;
+    const writes = this.#unreportedWrites;
+    for (const write of writes) if (this.#reloads.isDone(write.reload)) write.reloadedAt ??= performance.now();
+    const position = writes.findLastIndex(
+      ({ reloadedAt }) => reloadedAt !== undefined && (this.#health?.wasGoodAfter(reloadedAt) ?? true),
+    );
+    const applied = writes[position];
     if (!applied) return;
-    this.#unreportedWrites = this.#unreportedWrites.filter(({ reload }) => !this.#reloads.isDone(reload));
+    this.#unreportedWrites = writes.slice(position + 1);
     this.#projects.reportApplied(applied.positions);
+    if (this.#hasFailedValidation) this.#projects.reportFailure(validationFailure);
   }
 
   #createActions(): readonly ReloadAction[] {
     const { signals, commands, reloadTimeoutMs, restart } = this.settings;
     const [service, { CommandAction: Command }] = [this.#service, this.modules];
     const isNeeded = (changedAt: number): boolean => !service?.hasStartedSince(changedAt);
-    return [
-      ...signals.map((target) => new SignalAction(target)),
+    const restarts = [
       ...(Command ? commands.map((command) => new Command(command, reloadTimeoutMs, { isNeeded })) : []),
       ...(restart && service ? [service] : []),
     ];
+    const actions: readonly ReloadAction[] = [
+      ...signals.map((target) => new SignalAction(target)),
+      ...restarts.map((action) => this.#supervise(action)),
+    ];
+    if (!this.#validate) return actions;
+    return actions.map((action) => ({ run: (...args) => this.#mutex.runExclusive(() => action.run(...args)) }));
+  }
+
+  /** Wraps an action that may restart the service, and whose failure rejects the candidates. */
+  #supervise(action: ReloadAction): ReloadAction {
+    const health = this.#health;
+    return {
+      run: async (...args) => {
+        try {
+          return await (health ? health.duringRestart(() => action.run(...args)) : action.run(...args));
+        } catch (error) {
+          // A sidecar often starts before its service, which cannot be reloaded until it is up.
+          const isServiceUp = this.#service !== undefined || health?.wasEverGood;
+          if (isServiceUp && !this.#isStopping) this.#projects.rejectCandidates((error as Error).message);
+          throw error;
+        }
+      },
+    };
   }
 
   #buildServiceVariables(): ServiceVariables {

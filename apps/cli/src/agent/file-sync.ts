@@ -6,6 +6,7 @@ import type { Output } from './outputs/output';
 import { WrittenFile } from './outputs/written-file';
 import { WrittenFolder } from './outputs/written-folder';
 import type { AgentSettings } from './settings/agent-settings';
+import { ValidatedValues } from './validated-values';
 
 /** The combined result of writing all outputs. */
 export interface WriteResult {
@@ -16,11 +17,19 @@ export interface WriteResult {
   readonly hasMissingConfig: boolean;
   /** Whether a file from an earlier run was kept because it may be newer than the values available now. */
   readonly hasKeptNewerFile: boolean;
+  /** Set if validation failed, in which case all files are as they were, except for candidates that have ended. */
+  readonly validationError?: string;
 }
+
+/** Checks the files in their places. Rejects with a user-facing message. */
+export type Validation = () => Promise<void>;
 
 /** Manages all files that the agent writes. */
 export class FileSync {
   readonly #outputs: readonly Output[];
+  /** Whether an earlier agent left marked files, which it may not have validated. */
+  #hasUncheckedFiles: boolean;
+  readonly #validated = new ValidatedValues();
 
   constructor(
     private readonly settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'mode' | 'safeEnv'>,
@@ -32,11 +41,17 @@ export class FileSync {
       ...files.map((file) => new WrittenFile(file, mode, needsReload, log)),
       ...(folder ? [new WrittenFolder(folder, app, mode, needsReload, log)] : []),
     ];
+    this.#hasUncheckedFiles = this.hasMarkedFile;
   }
 
   /** Whether files from an earlier run can be used while no node is reachable. */
   get allFilesExist(): boolean {
     return this.#outputs.every(({ exists }) => exists);
+  }
+
+  /** Whether a file may hold a candidate, or content that has not passed validation. */
+  get hasMarkedFile(): boolean {
+    return this.#outputs.some(({ candidateMarker }) => candidateMarker.isSet);
   }
 
   /** Whether a file that the agent wrote has since been deleted. */
@@ -58,22 +73,68 @@ export class FileSync {
     for (const output of this.#outputs) await output.waitForCleanup?.();
   }
 
-  async write(values: AgentValues): Promise<WriteResult> {
+  /** Writes all files. If they change and then fail validation, restores all of them. */
+  async write(values: AgentValues, validate?: Validation): Promise<WriteResult> {
     this.#warnAboutUnsafeVariables(values);
+    if (!validate) return this.#write(values);
+    const result = await this.#writeAndRecord(values, validate);
+    const fallback = result.validationError && this.#validated.withoutEndedCandidates(values);
+    if (!fallback) return result;
+    const { hasChanged, problems } = await this.#writeAndRecord(fallback);
+    return { ...result, hasChanged, problems: [...result.problems, ...problems] };
+  }
+
+  async #writeAndRecord(values: AgentValues, validate?: Validation): Promise<WriteResult> {
+    const { recorded, accept } = this.#validated.record(values);
+    const result = await this.#write(recorded, validate);
+    if (result.validationError === undefined) accept();
+    return result;
+  }
+
+  async #write(values: AgentValues, validate?: Validation): Promise<WriteResult> {
+    const markers = validate ? this.#outputs.flatMap((output) => [output.reloadMarker, output.candidateMarker]) : [];
+    const unsetMarkers = markers.filter(({ isSet }) => !isSet);
     const problems: string[] = [];
     const outcomes = new Set<string>();
+    const written: Output[] = [];
     for (const output of this.#outputs)
       try {
-        outcomes.add(await output.write(values));
+        outcomes.add(await output.write(values, validate !== undefined));
+        written.push(output);
       } catch (error) {
         problems.push((error as Error).message);
       }
-    return {
+    const result = {
       hasChanged: outcomes.has('changed'),
       problems,
       hasMissingConfig: outcomes.has('missing'),
       hasKeptNewerFile: outcomes.has('kept'),
     };
+    try {
+      if (result.hasChanged || this.#hasUncheckedFiles) await validate?.();
+    } catch (error) {
+      const undoProblems = await this.#undo();
+      if (undoProblems.length === 0) for (const marker of unsetMarkers) marker.clear();
+      // Files that could not be restored would otherwise look unchanged to the next write, and pass unchecked.
+      else this.#hasUncheckedFiles = true;
+      return {
+        ...result,
+        hasChanged: false,
+        problems: [...problems, ...undoProblems],
+        hasMissingConfig: result.hasMissingConfig || !this.allFilesExist,
+        validationError: `Validation failed, so the files stay as they were. ${(error as Error).message}`,
+      };
+    }
+    this.#hasUncheckedFiles = false;
+    for (const { holdsCandidate, candidateMarker } of written) if (!holdsCandidate) candidateMarker.clear();
+    return result;
+  }
+
+  /** Resolves with one error message for each output that could not be restored. */
+  async #undo(): Promise<readonly string[]> {
+    const problems: string[] = [];
+    for (const output of this.#outputs) await output.undo().catch((error: Error) => problems.push(error.message));
+    return problems;
   }
 
   /**

@@ -57,6 +57,8 @@ export class Service implements ReloadAction {
      */
     private readonly stopTimeoutMs: number | undefined,
     private readonly log: AgentLog,
+    /** Called when the command fails without having been asked to stop. */
+    private readonly onCrash: (reason: string) => void = () => undefined,
   ) {
     this.#name = command[0] ?? '';
     this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
@@ -64,6 +66,11 @@ export class Service implements ReloadAction {
 
   get isStarted(): boolean {
     return this.#instance !== undefined;
+  }
+
+  /** Whether the service has exited permanently, or was asked to. */
+  get isEnding(): boolean {
+    return this.#isEnding;
   }
 
   hasStartedSince(time: number): boolean {
@@ -150,6 +157,7 @@ export class Service implements ReloadAction {
     this.#isEnding = true;
     const code = await instance.exitCode;
     this.log.info(`${this.#name} exited with code ${code}.`, { exitCode: code });
+    if (code !== 0 && !this.#stopSignal) this.onCrash(`${this.#name} exited with code ${code}.`);
     // A command that exits successfully and leaves a daemon behind did so on purpose.
     const sparesDaemons = code === 0 && !this.#stopSignal;
     const survivors = await this.#stop(instance, sparesDaemons);

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { abortCommand } from '../command-line/command-error';
 import { systemErrorReason } from '../files/system-error';
 import type { AgentLog } from './agent-log';
-import type { AgentValues } from './agent-values';
+import type { AgentConfig, AgentValues } from './agent-values';
 import { Backoff, sleep, formatSeconds } from './backoff';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 
@@ -25,6 +25,8 @@ export type LogPositions = readonly number[];
 export class WatchedProjects implements AgentValues {
   #projects: readonly LiveConfigs[] = [];
   readonly #warnedKeys = new Set<string>();
+  /** The projects whose candidates the agent has passed on to the service, by key. Only these can be at fault. */
+  readonly #usedCandidates = new Map<string, LiveConfigs>();
   #wasDisconnected = false;
 
   constructor(
@@ -32,15 +34,35 @@ export class WatchedProjects implements AgentValues {
       AgentSettings,
       'projects' | 'app' | 'instance' | 'cacheDir' | 'tls' | 'once' | 'waitMs'
     > &
-      Partial<Pick<AgentSettings, 'service' | 'folder'>>,
+      Partial<Pick<AgentSettings, 'service' | 'folder' | 'health'>>,
     private readonly log: AgentLog,
     private readonly onChange: () => void,
   ) {}
 
-  get(key: string): { readonly text: string; readonly version: number | null } | undefined {
+  get(key: string): AgentConfig | undefined {
     // A config that cannot be served still hides the one with the same key in a later project.
     const live = this.#projects.find((project) => project.has(key) || project.status.unavailable?.includes(key));
-    return live?.has(key) ? { text: live.text(key), version: live.version(key) ?? null } : undefined;
+    if (!live?.has(key)) return undefined;
+    const config = { text: live.text(key), version: live.version(key) ?? null };
+    if (!live.isCandidate(key)) return config;
+    this.#usedCandidates.set(key, live);
+    return { ...config, isCandidate: true };
+  }
+
+  get usesCandidate(): boolean {
+    return [...this.#usedCandidates].some(([key, live]) => live.isCandidate(key));
+  }
+
+  /** Forgets used candidates whose rollouts have ended, and returns whether there were any. */
+  forgetEndedCandidates(): boolean {
+    const ended = [...this.#usedCandidates].filter(([key, live]) => !live.isCandidate(key));
+    for (const [key] of ended) this.#usedCandidates.delete(key);
+    return ended.length > 0;
+  }
+
+  /** Rejects the candidates that the service was given, which halts their rollouts. Returns whether there were any. */
+  rejectCandidates(reason: string): boolean {
+    return [...this.#usedCandidates].filter(([key, live]) => live.reject(key, reason)).length > 0;
   }
 
   keys(): readonly string[] {
@@ -79,6 +101,11 @@ export class WatchedProjects implements AgentValues {
     for (const [n, live] of this.#projects.entries()) live.sayApplied(positions[n] ?? 0);
   }
 
+  /** Reports why the latest changes are not applied. Viewers can read the reason, so it must not quote any output. */
+  reportFailure(reason: string): void {
+    for (const live of this.#projects) live.sayFailed(reason);
+  }
+
   /**
    * Resolves with true once all projects have loaded, or with false if `signal` is aborted first. Rejects if the
    * settings are invalid.
@@ -95,10 +122,14 @@ export class WatchedProjects implements AgentValues {
     this.#warnAboutUnknownKeys();
     this.#warnAboutDuplicateKeys();
     for (const project of connectedProjects)
-      project.on(() => {
-        this.#warnAboutDuplicateKeys();
-        this.onChange();
-      });
+      project.on(
+        () => {
+          this.#warnAboutDuplicateKeys();
+          this.forgetEndedCandidates();
+          this.onChange();
+        },
+        { passive: true },
+      );
     const { source } = this.status;
     this.#wasDisconnected = source !== 'live';
     const { length } = this.keys();
@@ -149,7 +180,7 @@ export class WatchedProjects implements AgentValues {
   }
 
   #optionsFor({ urls, apiKeyFile, keys }: ProjectSettings): ConnectOptions {
-    const { app, instance, cacheDir, tls, once, waitMs: timeoutMs } = this.settings;
+    const { app, instance, cacheDir, tls, once, service, health, waitMs: timeoutMs } = this.settings;
     // Stay below a short --once timeout, to leave time to report why no node responded.
     const waitMs = once ? Math.min(cacheFallbackMs, Math.ceil(timeoutMs * 0.9) || 1) : cacheFallbackMs;
     return {
@@ -158,6 +189,8 @@ export class WatchedProjects implements AgentValues {
       tls,
       waitMs,
       saysApplied: true,
+      // Without a child or a health check, the agent would vouch for a service that may be dead.
+      rollouts: !once && (service !== undefined || health !== undefined),
       apiKey: () => readFile(apiKeyFile, 'utf8'),
       warn: (message) => this.log.warn(message),
       ...(instance !== undefined && { instance }),

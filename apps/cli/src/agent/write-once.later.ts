@@ -6,6 +6,7 @@ import { WatchedProjects } from './watched-projects';
 import { formatSeconds } from './backoff';
 import { CommandAction } from './reload/command-action.later';
 import { NoSuchProcessError, SignalAction } from './reload/signal-action';
+import { createValidation } from './reload/validation.later';
 import type { AgentSettings } from './settings/agent-settings';
 
 /** Implements `--once`, for an init container, a cron job or systemd's ExecStartPre. Resolves with the exit code. */
@@ -16,6 +17,10 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   const files = new FileSync(settings, needsReload, log);
   if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
     const timeoutMessage = `No node returned the configs within ${formatSeconds(settings.waitMs)}`;
+    if (files.hasMarkedFile) {
+      log.warn(`${timeoutMessage}, and the existing files may hold a candidate or a change that was not validated.`);
+      return exitCodes.failed;
+    }
     log.warn(
       files.allFilesExist
         ? `${timeoutMessage}. Keeping the existing files.`
@@ -30,14 +35,20 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
     await projects.close();
     return exitCodes.failed;
   }
-  const { problems, hasMissingConfig } = await files.write(projects);
+  const { problems, hasMissingConfig, validationError } = await files.write(
+    projects,
+    createValidation(settings, new AbortController().signal),
+  );
   for (const problem of problems) log.warn(problem);
+  if (validationError !== undefined) log.warn(validationError);
   await projects.close();
   // The reload marker is set by a change in this run, or by an earlier run whose reload failed.
-  const outcome = needsReload && files.hasPendingReload ? await reload(settings, log) : undefined;
+  const outcome =
+    needsReload && files.hasPendingReload && validationError === undefined ? await reload(settings, log) : undefined;
   if (outcome === 'done') files.clearPendingReload();
   await files.waitForCleanup();
-  return problems.length > 0 || hasMissingConfig || outcome === 'failed' ? exitCodes.failed : 0;
+  const hasFailedWrite = problems.length > 0 || hasMissingConfig || validationError !== undefined;
+  return hasFailedWrite || outcome === 'failed' ? exitCodes.failed : 0;
 }
 
 /** Runs each action once. A signal whose process is not running stays `pending`: the service may not have started yet. */

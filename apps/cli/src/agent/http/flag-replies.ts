@@ -48,7 +48,7 @@ const plusToSpace = (tokens: readonly string[]): readonly string[] => tokens.map
 export function flagsReply(values: AgentValues): Reply {
   const configs = allConfigs(values);
   return {
-    etag: etagOf(configs.flatMap(({ key, text, version }) => [key, text, String(version)])),
+    etag: etagOf(configs.flatMap((config) => [config.key, config.text, variantOf(config)])),
     body: serializeFlags(configs),
   };
 }
@@ -73,14 +73,17 @@ function* flagsIn(config: ServedConfig, flag: string, value: JsonValue): Generat
  * Serializes one flag. Providers cannot represent null, so a null value is reported as disabled, which makes them
  * return the default from the service's code.
  */
-function serializeFlag(key: string, value: JsonValue, { version }: ServedConfig, metadata: object): string {
+function serializeFlag(key: string, value: JsonValue, config: ServedConfig, metadata: object): string {
   return jsonText({
     key,
     ...(value === null ? { reason: 'DISABLED' } : { value, reason: 'STATIC' }),
-    variant: version === null ? 'default' : String(version),
+    variant: variantOf(config),
     metadata,
   });
 }
+
+const variantOf = ({ version, isCandidate }: ServedConfig): string =>
+  `${version ?? 'default'}${isCandidate ? '-candidate' : ''}`;
 
 /** Maps problem codes to the closest codes in https://openfeature.dev/specification/types#error-code. */
 const errorCodes: Partial<Readonly<Record<ProblemCode, string>>> = {

@@ -1,12 +1,8 @@
-import type { AgentValues } from '../agent-values';
+import type { AgentConfig, AgentValues } from '../agent-values';
 import { RequestError } from './request-error';
 
-export interface ServedConfig {
+export interface ServedConfig extends AgentConfig {
   readonly key: string;
-  /** JSON with numbers at full precision. */
-  readonly text: string;
-  /** Null for a default. */
-  readonly version: number | null;
 }
 
 /** Whether the configs have been loaded, from a node or from the cache. */
@@ -30,7 +26,7 @@ export function requireConfig(values: AgentValues, key: string): ServedConfig {
 
 function findConfig(values: AgentValues, key: string): ServedConfig | undefined {
   const config = values.get(key);
-  return config && { key, text: config.text, version: config.version };
+  return config && { key, ...config };
 }
 
 /** Until the configs are loaded, respond with 503 rather than claiming that a config does not exist. */

@@ -5,18 +5,21 @@ import { makeFolder } from '../../files/make-folder';
 import { syncFolder, toWriteError } from './durable-file';
 
 /**
- * A marker file that is created before a change is written and removed once the reload succeeds. If the agent is killed
- * in between, the marker tells the next run that a reload is pending.
+ * - `not-reloaded`: created before a change is written and removed once the reload succeeds.
+ * - `candidate`: the output may hold a rollout's candidate, or content that has not passed `--validate`.
  */
-export class ReloadMarker {
+export type MarkerKind = 'not-reloaded' | 'candidate';
+
+/** An empty file next to an output. If the agent is killed, it tells the next run what was left unfinished. */
+export class Marker {
   private constructor(private readonly path: string) {}
 
-  static forFile(path: string): ReloadMarker {
-    return new ReloadMarker(join(dirname(path), `.${basename(path).slice(0, 200)}.not-reloaded`));
+  static forFile(path: string, kind: MarkerKind): Marker {
+    return new Marker(join(dirname(path), `.${basename(path).slice(0, 200)}.${kind}`));
   }
 
-  static forFolder(path: string): ReloadMarker {
-    return new ReloadMarker(join(path, '..not-reloaded'));
+  static forFolder(path: string, kind: MarkerKind): Marker {
+    return new Marker(join(path, `..${kind}`));
   }
 
   get isSet(): boolean {
@@ -36,7 +39,7 @@ export class ReloadMarker {
     }
   }
 
-  /** Not synced to disk: losing the removal only causes one extra reload. */
+  /** Not synced to disk: losing the removal only causes one extra write or reload. */
   clear(): void {
     rmSync(this.path, { force: true });
   }

@@ -7,7 +7,7 @@ import { systemErrorReason } from '../../files/system-error';
 import { withoutUnsafeVariables } from '../../processes/unsafe-variables';
 import type { FileSettings } from '../settings/agent-settings';
 import { outputFormats } from './output-formats';
-import type { ReloadMarker } from './reload-marker';
+import type { Marker } from './marker';
 
 /**
  * The outcome of a write. `missing` means that the config does not exist and no earlier run left a file. `kept` means
@@ -17,12 +17,20 @@ export type WriteOutcome = 'changed' | 'same' | 'missing' | 'kept';
 
 /** A single file, or a directory whose files change atomically. */
 export interface Output {
-  readonly reloadMarker: ReloadMarker;
+  readonly reloadMarker: Marker;
+  readonly candidateMarker: Marker;
   readonly exists: boolean;
   /** Whether a file has been deleted since the last write. Polled every few seconds. */
   readonly isDeleted: boolean;
-  /** Writes any changes. On failure, keeps the previous content and rejects with a user-facing message. */
-  write(values: AgentValues): Promise<WriteOutcome>;
+  /** Whether the last write used a candidate. */
+  readonly holdsCandidate: boolean;
+  /**
+   * Writes any changes. On failure, keeps the previous content and rejects with a user-facing message. Sets the
+   * candidate marker before it writes a candidate, or anything that `isOnTrial`.
+   */
+  write(values: AgentValues, isOnTrial?: boolean): Promise<WriteOutcome>;
+  /** Restores the content from before the last write, which must have been on trial. */
+  undo(): Promise<void>;
   /** Resolves once outdated files have been removed. They stay for a moment, for processes that are still reading them. */
   waitForCleanup?(): Promise<void>;
 }
@@ -72,7 +80,8 @@ export async function correctMode(log: AgentLog, path: string, mode: number): Pr
 
 /** Formats a key and its version for messages: `checkout 12`. */
 export function formatVersion(key: string, values: AgentValues): string {
-  const version = values.get(key)?.version;
+  const { version, isCandidate } = values.get(key) ?? {};
+  if (isCandidate) return `${key} (candidate)`;
   return version == null ? key : `${key} ${version}`;
 }
 

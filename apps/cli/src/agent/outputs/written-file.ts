@@ -1,18 +1,23 @@
 import { existsSync } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { readFile, rm, stat } from 'node:fs/promises';
+import { resolveLinkTarget } from '../../files/link-target';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import type { FileSettings } from '../settings/agent-settings';
 import { removeAbandonedTempFiles, replaceDurably } from './durable-file';
 import type { Output, WriteOutcome } from './output';
 import { correctMode, logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
-import { ReloadMarker } from './reload-marker';
+import { Marker } from './marker';
 
 /**
  * A file that holds one config. The file is kept when the config is deleted, because the service still needs values.
  */
 export class WrittenFile implements Output {
-  readonly reloadMarker: ReloadMarker;
+  readonly reloadMarker: Marker;
+  readonly candidateMarker: Marker;
+  holdsCandidate = false;
+  /** The content that the last write replaced, if that write was on trial. */
+  #replaced: { readonly text: string | undefined } | undefined;
   #hasRemovedTempFiles = false;
   #hasWarnedAboutMissingConfig = false;
   /** Whether this agent has synced the file at least once. */
@@ -27,7 +32,8 @@ export class WrittenFile implements Output {
     private readonly needsReload: boolean,
     private readonly log: AgentLog,
   ) {
-    this.reloadMarker = ReloadMarker.forFile(file.path);
+    this.reloadMarker = Marker.forFile(file.path, 'not-reloaded');
+    this.candidateMarker = Marker.forFile(file.path, 'candidate');
   }
 
   get exists(): boolean {
@@ -38,17 +44,27 @@ export class WrittenFile implements Output {
     return this.#shouldExist && !this.exists;
   }
 
-  async write(values: AgentValues): Promise<WriteOutcome> {
+  async write(values: AgentValues, isOnTrial = false): Promise<WriteOutcome> {
+    this.#replaced = undefined;
     this.#shouldExist = false;
-    const outcome = await this.#write(values);
+    const outcome = await this.#write(values, isOnTrial);
     // Do not check the disk here: a file that was deleted right after the write would look as if it had never existed.
     this.#shouldExist = outcome !== 'missing';
     return outcome;
   }
 
-  async #write(values: AgentValues): Promise<WriteOutcome> {
+  async undo(): Promise<void> {
+    if (!this.#replaced) return;
+    const { text } = this.#replaced;
+    this.#shouldExist = text !== undefined;
+    if (text === undefined) await rm(resolveLinkTarget(this.file.path), { force: true });
+    else await replaceDurably(this.file.path, text, this.mode);
+  }
+
+  async #write(values: AgentValues, isOnTrial: boolean): Promise<WriteOutcome> {
     const { key, path } = this.file;
     const version = formatVersion(key, values);
+    this.holdsCandidate = values.get(key)?.isCandidate ?? false;
     const text = await renderFile(this.file, values);
     const existingText = await unlessMissing(path, readFile(path, 'utf8'));
     if (text === undefined) return this.#handleMissingConfig(existingText !== undefined, values);
@@ -57,10 +73,12 @@ export class WrittenFile implements Output {
       existingText !== undefined &&
       existingText !== text &&
       !this.#hasSynced &&
+      !this.candidateMarker.isSet &&
       mayBeNewer((await stat(path)).mtimeMs, values)
     )
       return 'kept';
     this.#hasSynced = true;
+    if (this.holdsCandidate || (isOnTrial && existingText !== text)) await this.candidateMarker.set();
     if (existingText === text) {
       await correctMode(this.log, path, this.mode);
       return 'same';
@@ -70,6 +88,7 @@ export class WrittenFile implements Output {
     if (this.needsReload) await this.reloadMarker.set();
     const previousStats = await unlessMissing(path, stat(path));
     await replaceDurably(path, text, this.mode);
+    if (isOnTrial) this.#replaced = { text: existingText };
     if (previousStats) logModeChange(this.log, path, previousStats.mode, this.mode);
     this.log.info(`Wrote ${path}: ${version}.`, { path, key, version: values.get(key)?.version });
     return 'changed';

@@ -22,7 +22,7 @@ import type { FileSettings, FolderSettings } from '../settings/agent-settings';
 import { ownerFor, randomName, syncFolder, toWriteError, writeDurably } from './durable-file';
 import type { Output, WriteOutcome } from './output';
 import { logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
-import { ReloadMarker } from './reload-marker';
+import { Marker } from './marker';
 
 /** The symlink to the current generation. A generation is a subdirectory with one complete set of the files. */
 const dataLink = '..data';
@@ -44,7 +44,11 @@ type FileContents = ReadonlyMap<string, string>;
  * removal.
  */
 export class WrittenFolder implements Output {
-  readonly reloadMarker: ReloadMarker;
+  readonly reloadMarker: Marker;
+  readonly candidateMarker: Marker;
+  holdsCandidate = false;
+  /** The contents that the last write replaced, if that write was on trial. */
+  #replaced: { readonly texts: FileContents | undefined; readonly generation: string } | undefined;
   readonly #path: string;
   /** The prefix of this app's generations. A generation with another prefix may be in use by another service. */
   readonly #prefix: string;
@@ -64,7 +68,8 @@ export class WrittenFolder implements Output {
   ) {
     this.#path = folder.path;
     this.#prefix = `..${encodeURIComponent(app)}.`;
-    this.reloadMarker = ReloadMarker.forFolder(folder.path);
+    this.reloadMarker = Marker.forFolder(folder.path, 'not-reloaded');
+    this.candidateMarker = Marker.forFolder(folder.path, 'candidate');
   }
 
   get exists(): boolean {
@@ -79,11 +84,13 @@ export class WrittenFolder implements Output {
     return this.#pendingRemoval;
   }
 
-  async write(values: AgentValues): Promise<WriteOutcome> {
+  async write(values: AgentValues, isOnTrial = false): Promise<WriteOutcome> {
+    this.#replaced = undefined;
     this.#expectedFiles = [];
     const files =
       this.folder.files ?? values.keys().map((key): FileSettings => ({ key, path: `${key}.json`, format: 'json' }));
     const versions = new Map(files.map(({ key, path }) => [path, formatVersion(key, values)]));
+    this.holdsCandidate = files.some(({ key }) => values.get(key)?.isCandidate);
     // All values are read in the same tick, so they form a consistent snapshot.
     const rendered = await Promise.all(files.map(async (file) => [file.path, await renderFile(file, values)] as const));
     makeFolder(this.#path);
@@ -94,16 +101,17 @@ export class WrittenFolder implements Output {
     const names = new Set([...texts.keys(), ...(existing?.keys() ?? [])]);
     const changedNames = [...names].filter((name) => texts.get(name) !== existing?.get(name));
     const isSame = existing !== undefined && changedNames.length === 0;
-    if (!isSame && currentGeneration !== undefined && this.#ownGenerations.size === 0) {
+    if (!isSame && currentGeneration !== undefined && this.#ownGenerations.size === 0 && !this.candidateMarker.isSet) {
       const { mtimeMs } = await lstat(join(this.#path, dataLink));
       if (mayBeNewer(mtimeMs, values)) return 'kept';
     }
+    if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
     const previousMode = await this.#findDifferentMode(existing);
     if (!isSame || previousMode !== undefined) {
       if (this.needsReload && !isSame) await this.reloadMarker.set();
       const newGeneration = await this.#switchTo(texts, new Set(changedNames), currentGeneration);
-      if (currentGeneration !== undefined)
-        this.#pendingRemoval = wait(previousGenerationGraceMs).then(() => this.#remove(currentGeneration));
+      if (isOnTrial) this.#replaced = { texts: existing, generation: newGeneration };
+      if (currentGeneration !== undefined) this.#removeSoon(currentGeneration);
       if (previousMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, previousMode, this.mode);
       const summary = changedNames
         .slice(0, maxLoggedChanges)
@@ -115,6 +123,22 @@ export class WrittenFolder implements Output {
     } else await this.#updateLinks(links, texts);
     this.#expectedFiles = [...texts.keys()];
     return isSame ? (isComplete ? 'same' : 'missing') : 'changed';
+  }
+
+  async undo(): Promise<void> {
+    if (!this.#replaced) return;
+    const { texts, generation } = this.#replaced;
+    const restored = texts ?? new Map<string, string>();
+    const links = await this.#findOwnLinks(restored);
+    if (texts) await this.#switchTo(texts, new Set(texts.keys()), undefined);
+    else await rm(join(this.#path, dataLink), { force: true });
+    await this.#updateLinks(links, restored);
+    this.#expectedFiles = [...restored.keys()];
+    this.#removeSoon(generation);
+  }
+
+  #removeSoon(generation: string): void {
+    this.#pendingRemoval = wait(previousGenerationGraceMs).then(() => this.#remove(generation));
   }
 
   /** Returns the mode of the files from an earlier run, if it differs from the configured mode. */

@@ -56,6 +56,12 @@ export const agentOptions = {
     variable: 'CG_AGENT_MODE',
     help: 'Permissions of the written files; defaults to 0600',
   },
+  validate: {
+    flag: '--validate <command>',
+    variable: 'CG_AGENT_VALIDATE',
+    help: 'Check changed files with a shell command, such as nginx -t, and restore them if it fails; repeatable',
+    isList: true,
+  },
   signal: {
     flag: '--signal <signal:process>',
     variable: 'CG_AGENT_SIGNAL',
@@ -71,7 +77,7 @@ export const agentOptions = {
   reloadTimeout: {
     flag: '--reload-timeout <duration>',
     variable: 'CG_AGENT_RELOAD_TIMEOUT',
-    help: 'Timeout for each --reload command; defaults to 60s',
+    help: 'Timeout for each --reload or --validate command; defaults to 60s',
   },
   spread: {
     flag: '--spread <duration>',
@@ -92,6 +98,16 @@ export const agentOptions = {
     flag: '--stop-timeout <duration>',
     variable: 'CG_AGENT_STOP_TIMEOUT',
     help: 'Time between SIGTERM and SIGKILL for COMMAND; defaults to 30s, or no limit when the agent itself is stopped',
+  },
+  health: {
+    flag: '--health <url>',
+    variable: 'CG_AGENT_HEALTH',
+    help: "The service's health check. A change counts as applied once it passes, and a rollout halts if it fails",
+  },
+  healthTimeout: {
+    flag: '--health-timeout <duration>',
+    variable: 'CG_AGENT_HEALTH_TIMEOUT',
+    help: 'How long the service may take to pass --health after a start, restart or --reload; defaults to 60s',
   },
   listen: {
     flag: '--listen <address>',

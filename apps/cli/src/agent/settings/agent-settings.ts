@@ -30,6 +30,12 @@ export interface SignalSettings {
   readonly process: string;
 }
 
+export interface HealthSettings {
+  readonly url: string;
+  /** How long the service may take to become healthy after a start or restart. */
+  readonly timeoutMs: number;
+}
+
 /** The agent's settings, merged from flags, environment variables and the config file. */
 export interface AgentSettings {
   readonly projects: readonly ProjectSettings[];
@@ -42,9 +48,12 @@ export interface AgentSettings {
   readonly mode: number;
   readonly signals: readonly SignalSettings[];
   readonly commands: readonly string[];
+  /** Commands that check the files after a change, before any reload. */
+  readonly validateCommands: readonly string[];
+  readonly health: HealthSettings | undefined;
   /** The maximum random delay between a change and the reload. */
   readonly spreadMs: number;
-  /** A reload command is terminated after this time. */
+  /** A reload or validation command is terminated after this time. */
   readonly reloadTimeoutMs: number;
   /** The agent's HTTP server, or undefined if it is disabled. */
   readonly port: PortSettings | undefined;

@@ -43,6 +43,8 @@ export async function parseSettings(
     mode: parseMode(input.mode) ?? 0o600,
     signals: parseList(input.signal).map((text) => parseSignal(text, input.signal)),
     commands: input.reload ? parseStrings(input.reload, 'a command or a list of commands') : [],
+    validateCommands: input.validate ? parseStrings(input.validate, 'a command or a list of commands') : [],
+    health: parseHealth(input),
     spreadMs: parseDuration(input.spread) ?? 5_000,
     reloadTimeoutMs: parseDuration(input.reloadTimeout) ?? 60_000,
     port: parsePort(input),
@@ -76,6 +78,8 @@ function validateCombination(settings: AgentSettings): void {
   if (restart && !service && !once) abortCommand('failed', '--restart requires a command after --.');
   if (signals.length + commands.length > 0 && !writesFiles)
     abortCommand('failed', '--signal and --reload run when a file changes, so they require --write KEY=PATH.');
+  if (settings.validateCommands.length > 0 && !writesFiles)
+    abortCommand('failed', '--validate checks the files after a change, so it requires --write KEY=PATH.');
   if (!writesFiles && !service && !port)
     abortCommand(
       'failed',
@@ -158,6 +162,15 @@ function parsePort({ listen: input, allowRemote: allowRemoteInput }: RawOptions)
   const allowRemote = parseBoolean(allowRemoteInput);
   if (listen !== undefined) parseListenAddress(listen, allowRemote, input?.source);
   return listen === undefined ? undefined : { listen, allowRemote };
+}
+
+function parseHealth({ health, healthTimeout }: RawOptions): AgentSettings['health'] {
+  const [url, timeoutMs = 60_000] = [parseString(health), parseDuration(healthTimeout)];
+  if (!health || url === undefined)
+    return healthTimeout && abortCommand('failed', `${healthTimeout.source} requires --health URL.`);
+  if (!URL.canParse(url) || !/^https?:$/.test(new URL(url).protocol))
+    rejectOption(health, 'a URL such as http://127.0.0.1:3000/health');
+  return { url, timeoutMs };
 }
 
 /** Returns the address that `--check` connects to. */

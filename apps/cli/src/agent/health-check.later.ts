@@ -1,0 +1,99 @@
+import { get as httpGet } from 'node:http';
+import { get as httpsGet } from 'node:https';
+import { formatSeconds, sleep } from './backoff';
+import type { HealthSettings } from './settings/agent-settings';
+
+const intervalMs = 2_000;
+const probeTimeoutMs = 2_000;
+/** A service needs a moment to act on a signal or a changed file. An earlier probe would still see the old state. */
+const settleMs = 500;
+const maxFailures = 3;
+
+export interface HealthListener {
+  /** Called after each probe. `error` is undefined if the service is healthy. */
+  onProbe(error: string | undefined): void;
+  /** Called after each failed probe once the service counts as unhealthy. */
+  onUnhealthy(reason: string): void;
+}
+
+/**
+ * Probes the URL of `--health`. The service is unhealthy if three probes in a row fail after a good one, or if none is
+ * good within the timeout of a start or restart.
+ */
+export class HealthCheck {
+  #goodProbeStartedAt = -Infinity;
+  /** When the service last started, or Infinity during a restart. */
+  #startedAt = performance.now();
+  #failures = 0;
+
+  constructor(
+    private readonly settings: HealthSettings,
+    private readonly listener: HealthListener,
+  ) {}
+
+  get wasEverGood(): boolean {
+    return this.#goodProbeStartedAt > -Infinity;
+  }
+
+  /** Whether a probe has succeeded that shows the effect of a change made at this `performance.now()` time. */
+  wasGoodAfter(time: number): boolean {
+    return this.#goodProbeStartedAt >= time + settleMs;
+  }
+
+  /** Gives the service the whole timeout to become healthy. */
+  expectStart(): void {
+    this.#startedAt = performance.now();
+  }
+
+  /** A failing service gets the whole timeout too, because the change may be the fix. */
+  expectChange(): void {
+    if (this.#failures > 0 && this.#startedAt < Infinity) this.expectStart();
+  }
+
+  /** Runs an action that may restart the service. Failed probes do not count meanwhile. */
+  async duringRestart<T>(action: () => Promise<T>): Promise<T> {
+    this.#startedAt = Infinity;
+    try {
+      return await action();
+    } finally {
+      this.expectStart();
+    }
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    this.expectStart();
+    for (await sleep(2 * settleMs, signal); !signal.aborted; await sleep(intervalMs, signal)) {
+      const startedAt = performance.now();
+      const error = await probe(this.settings.url);
+      if (!signal.aborted) this.record(startedAt, error);
+    }
+  }
+
+  /** Records the result of a probe that began at this `performance.now()` time. */
+  record(startedAt: number, error: string | undefined): void {
+    this.#failures = error === undefined ? 0 : this.#failures + 1;
+    if (error === undefined) this.#goodProbeStartedAt = startedAt;
+    this.listener.onProbe(error);
+    if (error === undefined) return;
+    const { timeoutMs } = this.settings;
+    if (this.wasGoodAfter(this.#startedAt)) {
+      if (this.#failures >= maxFailures)
+        this.listener.onUnhealthy(`The health check failed ${maxFailures} times in a row: ${error}.`);
+    } else if (startedAt - this.#startedAt >= timeoutMs)
+      this.listener.onUnhealthy(`The service was not healthy within ${formatSeconds(timeoutMs)}: ${error}.`);
+  }
+}
+
+/** Resolves with the reason for a failure. As in a Kubernetes probe, 200 to 399 is good. */
+function probe(url: string): Promise<string | undefined> {
+  const get = new URL(url).protocol === 'https:' ? httpsGet : httpGet;
+  const signal = AbortSignal.timeout(probeTimeoutMs);
+  return new Promise((resolve) => {
+    get(url, { agent: false, signal }, (response) => {
+      const { statusCode = 0 } = response.on('error', () => undefined).resume();
+      resolve(statusCode >= 200 && statusCode < 400 ? undefined : `HTTP ${statusCode}`);
+    }).on('error', ({ code }: NodeJS.ErrnoException) =>
+      resolve(signal.aborted ? `no response within ${formatSeconds(probeTimeoutMs)}` : (code ?? 'no response')),
+    );
+  });
+}

@@ -1,0 +1,39 @@
+import { HealthCheck } from './health-check.later';
+
+let reasons: string[];
+let health: HealthCheck;
+let start: number;
+beforeEach(() => {
+  reasons = [];
+  const listener = { onProbe: () => undefined, onUnhealthy: (reason: string) => void reasons.push(reason) };
+  health = new HealthCheck({ url: 'http://127.0.0.1:1', timeoutMs: 600_000 }, listener);
+  start = performance.now();
+});
+const probe = (seconds: number, error?: string): void => health.record(start + seconds * 1_000, error);
+
+it('is unhealthy after three failures in a row, once it was good', () => {
+  for (const error of [undefined, 'HTTP 500', 'HTTP 500', undefined, 'HTTP 500', 'HTTP 500']) probe(100, error);
+  expect(reasons).toEqual([]);
+  probe(100, 'HTTP 503');
+  expect(reasons).toEqual(['The health check failed 3 times in a row: HTTP 503.']);
+});
+
+it('gives a starting service the whole timeout', () => {
+  for (const seconds of [1, 2, 3, 4, 500]) probe(seconds, 'ECONNREFUSED');
+  expect(reasons).toEqual([]);
+  probe(600, 'ECONNREFUSED');
+  expect(reasons).toEqual([expect.stringMatching(/not healthy within .*ECONNREFUSED/)]);
+});
+
+it('ignores failures during a restart', async () => {
+  probe(100);
+  await health.duringRestart(async () => [1, 2, 3, 4].forEach((n) => probe(1_000 + n, 'ECONNREFUSED')));
+  expect(reasons).toEqual([]);
+});
+
+it('does not count a probe that began right after a change', () => {
+  probe(0.1);
+  expect(health.wasGoodAfter(start)).toBe(false);
+  probe(1);
+  expect(health.wasGoodAfter(start)).toBe(true);
+});

@@ -1,0 +1,147 @@
+import { connect } from '@config-guardian/client';
+import type { LiveConfigs } from '@config-guardian/client';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { rankOf as serverRankOf } from '../../../apps/server/src/rollouts/cuts.rules';
+import { rankOf } from '../../../libs/client/src/rollout-offer';
+import { CommandLine } from '../../support/command-line';
+import { eventually } from '../../support/eventually';
+import { describeUnless, withoutProc } from '../../support/skip-reasons';
+import { killProcessesIn, Supervisor } from '../../support/supervision';
+import { discount, initial, RolloutSuite } from './suite';
+
+const suite = new RolloutSuite();
+const oneSecond = { stages: [{ percent: 100, seconds: 1 }] };
+const halted = (text: string) => ({ state: 'halted', reason: expect.stringContaining(text) as string });
+
+describe('the Node SDK', () => {
+  const clients: LiveConfigs[] = [];
+  afterEach(() => Promise.all(clients.splice(0).map((client) => client.close())));
+
+  async function start(instance: string): Promise<LiveConfigs<{ menu: typeof initial }>> {
+    const options = { urls: suite.world.url, apiKey: suite.shop.apiKey, app: 'shop', instance, warn: () => undefined };
+    const client = await connect<{ menu: typeof initial }>(options);
+    clients.push(client as LiveConfigs);
+    return client;
+  }
+
+  it('computes the same ranks as the server', () => {
+    const names = ['a', 'pod-1', 'ü"\\', '😀'].map((instance) => ({ app: 'shöp', instance }));
+    expect(names.map((name) => rankOf('id', name))).toEqual(names.map((name) => serverRankOf('id', name)));
+  });
+
+  it('finishes a good rollout with one listener call on each instance', async () => {
+    const configs = await Promise.all(['a', 'b', 'c'].map(start));
+    const calls: (readonly [discount: number | undefined, version: number])[] = [];
+    for (const config of configs)
+      config.on('menu', ({ after }) => calls.push([after?.discount, config.version('menu') ?? 0]));
+    const id = await suite.roll(20, { stages: [10, 100].map((percent) => ({ percent, seconds: 1 })) });
+    await suite.rollouts.waitFor(id, { state: 'finished' });
+    await eventually(() => configs.every((config) => config.version('menu') === 2 && !config.isCandidate('menu')));
+    expect(calls).toEqual(configs.map(() => [20, 1]));
+  });
+
+  it('halts a rollout whose candidate makes a listener throw, on the only picked instance', async () => {
+    const configs = await Promise.all(['a', 'b', 'c'].map(start));
+    const seen: unknown[] = [];
+    for (const config of configs)
+      config.on('menu', ({ after }) => {
+        seen.push(after?.discount);
+        if (after?.discount === 200) throw new Error('a discount above 100 %');
+      });
+    await suite.rollouts.waitFor(await suite.roll(200), halted('a discount above 100 %'));
+    expect(seen).toEqual([200, 10]);
+  });
+});
+
+describeUnless(withoutProc, 'the agent', () => {
+  let shell: CommandLine;
+  beforeEach(() => {
+    const { world, shop } = suite;
+    shell = new CommandLine({
+      CG_URL: world.url,
+      CG_TOKEN: world.admin.accessToken,
+      CG_PROJECT: shop.name,
+      CG_AGENT_API_KEY_FILE: 'key',
+      CG_AGENT_APP: 'shop',
+      CG_AGENT_SPREAD: '0s',
+      CG_AGENT_WRITE: 'menu=menu.json',
+    });
+    shell.write('key', shop.apiKey);
+  });
+  afterEach(() => {
+    killProcessesIn(shell);
+    shell.remove();
+  });
+
+  const written = (): unknown => (JSON.parse(shell.read('menu.json')) as typeof initial).discount;
+  const isMarked = (): boolean => existsSync(join(shell.folder, '.menu.json.candidate'));
+  const instances = async (query = ''): Promise<readonly { appliedIndex: number; problem?: string }[]> =>
+    (await suite.world.asAdmin('get', `/v1/projects/${suite.shop.id}/instances${query}`).expect(200)).body.items;
+  const waitUntilApplied = async (): Promise<void> => {
+    const modIndex = await suite.menu.lastIndex();
+    await eventually('it is applied', async (seen) =>
+      seen(await instances()).some(({ appliedIndex }) => appliedIndex >= modIndex),
+    );
+  };
+  async function start(...args: readonly string[]): Promise<Supervisor> {
+    const agent = Supervisor.start(shell, ['agent', ...args]);
+    await waitUntilApplied();
+    return agent;
+  }
+  const publish = (value: number) => shell.cg('set', 'menu#/discount', String(value));
+
+  it('reloads once for a good rollout, and never for a candidate or a change that fails --validate', async () => {
+    const checks = ['--validate', '! grep 200 menu.json', '--reload', 'grep discount menu.json >> reloads'];
+    await start('--keys', 'menu', ...checks, '--', 'sleep', '600');
+    await suite.rollouts.waitFor(await suite.roll(20, oneSecond), { state: 'finished' });
+    await waitUntilApplied();
+    await eventually(() => !isMarked());
+    await suite.rollouts.waitFor(await suite.roll(200), halted('Validation failed'));
+    expect(written()).toBe(20);
+
+    await publish(200);
+    await eventually(async () => (await instances())[0]?.problem?.includes('--validate'));
+    expect(await shell.cg('wait', 'menu', '--timeout', '1ms')).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('has not applied it: --validate failed'),
+    });
+    expect([written(), shell.read('reloads').match(/\d+/g)]).toEqual([20, ['20']]);
+    expect([await instances('?key=other'), await instances('?key=menu')]).toEqual([[], [expect.anything()]]);
+  });
+
+  it('reports a crash of its child, restores the files and exits with the code of the child', async () => {
+    const agent = await start('--restart', '--', 'sh', '-c', '[ $discount = 200 ] && exit 7; exec sleep 600');
+    await suite.rollouts.waitFor(await suite.roll(200), halted('sh exited with code 7'));
+    expect([await agent.exited, written(), isMarked()]).toEqual([7, 10, false]);
+  });
+
+  it('halts a rollout and withholds an ordinary change while --health fails', async () => {
+    const service = createServer((_, response) => {
+      response.writeHead(existsSync(join(shell.folder, 'menu.json')) && written() !== 200 ? 200 : 500).end();
+    }).listen(0, '127.0.0.1');
+    await once(service, 'listening');
+    try {
+      await start('--health', `http://127.0.0.1:${(service.address() as AddressInfo).port}/health`);
+      await suite.rollouts.waitFor(await suite.roll(200, oneSecond), halted('failed 3 times in a row: HTTP 500'));
+      await eventually(() => written() === 10 && !isMarked());
+
+      await publish(200);
+      const instance = await eventually(async () =>
+        (await instances()).find(({ problem }) => problem?.includes('HTTP 500')),
+      );
+      expect(instance.appliedIndex).toBeLessThan(await suite.menu.lastIndex());
+    } finally {
+      service.close();
+    }
+  });
+
+  it('takes no part without a child or --health', async () => {
+    await start();
+    const response = await suite.rollouts.start(await suite.menu.open(discount(20), oneSecond));
+    expect(response.body).toMatchObject({ type: expect.stringContaining('no-participants') });
+  });
+});
