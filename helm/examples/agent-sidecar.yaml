@@ -36,6 +36,8 @@ spec:
             - --safe-env
             - --write-dir=/configs
             - --signal=HUP:shop
+            # The service's liveness endpoint. Without it, this pod takes no part in staged rollouts.
+            - --health=http://127.0.0.1:3000/health
           startupProbe:
             exec:
               command: [test, -e, /configs/checkout.json]
