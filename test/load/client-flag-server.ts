@@ -26,7 +26,7 @@ export function flagServer(): RequestListener {
   };
   return ({ url = '' }, response) => {
     const body = bodies[url.replace(/\?.*/, '')];
-    if (url.startsWith('/v1/watch')) return void response.writeHead(200).flushHeaders();
+    if (url.startsWith('/v1/watch')) return void response.writeHead(200).write('age: 0\nid: 10\n\n');
     response.writeHead(body === undefined ? 404 : 200, { 'Content-Type': 'application/json', 'X-Config-Index': 10 });
     response.end(body);
   };

@@ -11,7 +11,7 @@ import { CommandLine } from '../../support/command-line';
 import { eventually } from '../../support/eventually';
 import { describeUnless, withoutProc } from '../../support/skip-reasons';
 import { killProcessesIn, Supervisor } from '../../support/supervision';
-import { discount, initial, RolloutSuite } from './suite';
+import { discount, type initial, RolloutSuite } from './suite';
 
 const suite = new RolloutSuite();
 const oneSecond = { stages: [{ percent: 100, seconds: 1 }] };
