@@ -9,6 +9,7 @@ import { rankOf as serverRankOf } from '../../../apps/server/src/rollouts/cuts.r
 import { rankOf } from '../../../libs/client/src/rollout-offer';
 import { CommandLine } from '../../support/command-line';
 import { eventually } from '../../support/eventually';
+import { freePort } from '../../support/free-port';
 import { describeUnless, withoutProc } from '../../support/skip-reasons';
 import { killProcessesIn, Supervisor } from '../../support/supervision';
 import { discount, type initial, RolloutSuite } from './suite';
@@ -137,6 +138,16 @@ describeUnless(withoutProc, 'the agent', () => {
     } finally {
       service.close();
     }
+  });
+
+  it('rejects the candidate that it starts with if the service never comes up', async () => {
+    await suite.rollouts.connect({ instance: 'other' });
+    const id = await suite.roll(200, { stages: [{ percent: 100, seconds: 3_600 }] });
+    const health = ['--health', `http://127.0.0.1:${await freePort()}/`, '--health-timeout', '1s'];
+    Supervisor.start(shell, ['agent', ...health, '--signal', `HUP:absent-${process.pid}`]);
+    await suite.rollouts.waitFor(id, halted('not healthy within'));
+    await eventually(() => !isMarked());
+    expect(written()).toBe(10);
   });
 
   it('takes no part without a child or --health', async () => {

@@ -251,8 +251,9 @@ class Agent {
   #onUnhealthy(reason: string): void {
     if (this.#isStopping) return;
     this.#log.warnIfNew('health', [reason]);
-    // While a reload is pending, the service may not have the candidates yet.
-    if (this.#reloads.isDone()) this.#projects.rejectCandidates(reason);
+    // Before the reload, the service may not have the candidates. A failed reload counts: a candidate that crashes the
+    // service leaves no process to signal.
+    if (this.#reloads.wasAttempted) this.#projects.rejectCandidates(reason);
   }
 
   /** Reports to the server only versions that the service really has: written, reloaded and healthy, where that applies. */

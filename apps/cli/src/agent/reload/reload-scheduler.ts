@@ -33,6 +33,7 @@ export class ReloadScheduler {
   readonly #completedSequenceByAction = new Map<ReloadAction, number>();
   #latestSequence = 0;
   #completedSequence = 0;
+  #attemptedSequence = 0;
   #changedAt = 0;
   /** The latest change for which the random delay has already been applied. */
   #lastDelayedSequence = 0;
@@ -52,6 +53,11 @@ export class ReloadScheduler {
   /** Whether the reloads for all changes up to this sequence number have succeeded. */
   isDone(sequence = this.#latestSequence): boolean {
     return this.actions.length === 0 || this.#completedSequence >= sequence;
+  }
+
+  /** Whether the actions have run for the latest change, successfully or not. */
+  get wasAttempted(): boolean {
+    return this.isDone() || this.#attemptedSequence >= this.#latestSequence;
   }
 
   /** Schedules a reload. Call this once a change has been written. */
@@ -86,6 +92,7 @@ export class ReloadScheduler {
         } catch (error) {
           errorMessages.push((error as Error).message);
         }
+    this.#attemptedSequence = targetSequence;
     if (errorMessages.length > 0) {
       const delayMs = this.#backoff.next();
       for (const reason of errorMessages) this.options.log.warn(`${reason} Retrying in ${formatSeconds(delayMs)}.`);
