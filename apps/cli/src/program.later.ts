@@ -30,6 +30,8 @@ import {
 } from './change-requests/decide-request.commands';
 import { protectCommand } from './change-requests/protect.command';
 import { requestsCommand } from './change-requests/requests.command';
+import { rolloutCommand } from './rollouts/rollouts.command';
+import { safeguardsCommand } from './rollouts/safeguards.command';
 import { schemaCommand } from './schemas/schemas.command';
 import { secretCommand } from './secrets/secrets.command';
 import { roleCommand } from './users/roles.command';
@@ -55,6 +57,7 @@ const commandsByHeading: Readonly<Record<string, readonly (() => Command)[]>> = 
     secretCommand,
   ],
   'Change requests:': [requestsCommand, approveCommand, rejectCommand, publishCommand, withdrawCommand],
+  'Rollouts:': [rolloutCommand, safeguardsCommand],
   'GitOps:': [pullCommand, diffCommand, applyCommand],
   'Environments:': [environmentsCommand, promoteCommand],
   'Administration:': [

@@ -1,6 +1,7 @@
 import { shorten } from '@config-guardian/values';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
+import { isPolicyError } from '../api/policy-errors';
 import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { opensChangeRequest } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
@@ -10,6 +11,7 @@ import type { Context } from '../command-line/command';
 import { abortCommand, exitCodes } from '../command-line/command-error';
 import { formatCount } from '../command-line/output';
 import { loadProjectLabels } from '../projects/project-labels';
+import { requireOneRollout } from '../rollouts/start-rollout';
 
 /** Changes that the server has computed but not applied. */
 export type Proposal = ApiSchemas['ProposedChangesDto'];
@@ -38,15 +40,15 @@ interface ProposalOptions {
 }
 
 /**
- * Removes the server's "approval required" errors, which are worded for API callers. `cg` prints its own hint, which
+ * Removes the errors of the server's write policy, which are worded for API callers. `cg` prints its own hint, which
  * names the flags.
  */
-const withoutApprovalErrors = (item: ApiSchemas['DryRunItemDto']): ApiSchemas['DryRunItemDto'] => ({
+const withoutPolicyErrors = (item: ApiSchemas['DryRunItemDto']): ApiSchemas['DryRunItemDto'] => ({
   ...item,
-  errors: item.errors.filter((error) => !isApprovalError(error)),
+  errors: item.errors.filter((error) => !isPolicyError(error)),
 });
 
-const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.some((error) => !isApprovalError(error));
+const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.some((error) => !isPolicyError(error));
 
 type ProposalContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 
@@ -62,6 +64,13 @@ export async function applyProposal(
   if (proposal.items.length === 0) {
     out.object(proposal, '');
     return out.message(emptyMessage);
+  }
+  const batchCount = plan.batches?.filter(({ items }) => items.length > 0).length ?? 1;
+  requireOneRollout(options, proposal.hasMore || batchCount > 1);
+  // Otherwise these errors would appear only when the rollout has ended.
+  if (options.stages && validCount < proposal.items.length) {
+    out.message(await describePreview(context, proposal.preview.filter(isInvalid)));
+    abortCommand('differs', 'Nothing was changed: a rollout needs all of its changes to be valid.');
   }
   // Opening a change request prints its changes, so do not print them twice.
   const opensRequest = opensChangeRequest(options) && validCount > 0;
@@ -80,14 +89,14 @@ export async function applyProposal(
       warnAboutAffectedRequests(context, round.preview);
       if (!isConfirmed) {
         const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
-        const hint = `Nothing was changed. Add --yes to change ${count}.${approvalHint(proposal.preview)}`;
+        const hint = `Nothing was changed. Add --yes to change ${count}.${approvalHint(proposal.preview, options)}`;
         if (!previewsByDefault) abortCommand('failed', hint);
         out.message(hint);
         return requireAllValid(proposal.preview);
       }
       const changedBefore = counts.changed;
-      // Start with the batches that need approval, so that a refusal comes before anything is changed.
-      for (const batch of batches.toSorted((a, b) => Number(needsApproval(b)) - Number(needsApproval(a))))
+      // Start with the batches that the write policy restricts, so that a refusal comes before anything is changed.
+      for (const batch of batches.toSorted((a, b) => Number(isRestricted(b)) - Number(isRestricted(a))))
         counts[await submitBatch(context, options, plan, batch)] += validItemsOf(batch).length;
       const continues: boolean = round.hasMore && counts.changed > changedBefore;
       round = continues && proposeRest ? withoutSeen(await proposeRest(), rounds) : undefined;
@@ -115,6 +124,8 @@ export async function applyProposal(
 const resumeHint = 'Run the same command again to continue.';
 
 const needsApproval = ({ preview }: Proposal): boolean => preview.some(({ errors }) => errors.some(isApprovalError));
+
+const isRestricted = ({ preview }: Proposal): boolean => preview.some(({ errors }) => errors.some(isPolicyError));
 
 /** Fetches the batches after `first`. Fails if the server is too old to return them. */
 async function fetchAllBatches(
@@ -146,11 +157,11 @@ async function submitBatch(
   { title, reverts }: ProposalOptions,
   batch: Proposal,
 ): Promise<'changed' | 'requested'> {
-  const { note, emergency } = options;
+  const { note, emergency, confirm } = options;
   const items = validItemsOf(batch);
   if (items.length === 0) return 'changed';
   const draft = { title: shorten(title, 200), note, reverts, items };
-  const apply = (): Promise<object> => context.api.change('POST', '/v1/changesets', { ...draft, emergency });
+  const apply = (): Promise<object> => context.api.change('POST', '/v1/changesets', { ...draft, emergency, confirm });
   return (await applyOrOpenRequest(context, options, () => draft, apply)) ? 'changed' : 'requested';
 }
 
@@ -160,7 +171,7 @@ const validItemsOf = ({ items, preview }: Proposal): Proposal['items'] =>
   items.filter((_item, index) => preview[index] !== undefined && !isInvalid(preview[index]));
 
 const describePreview = async ({ api }: ProposalContext, preview: Proposal['preview']): Promise<readonly string[]> =>
-  describeItems(preview.map(withoutApprovalErrors), await loadProjectLabels(api, preview));
+  describeItems(preview.map(withoutPolicyErrors), await loadProjectLabels(api, preview));
 
 /** Invalid items return in every batch, and no config is written twice. */
 function withoutSeen(batch: Proposal, earlier: readonly Proposal[]): Proposal {

@@ -1,4 +1,5 @@
 import type { ApiSchemas } from './api-schemas';
+import { withFlagNames } from './policy-errors';
 import type { ApiResponse } from './send-request';
 
 /** A validation error, located by a JSON Pointer into the request or by a parameter name. */
@@ -49,11 +50,11 @@ export class ApiError extends Error {
     super(
       problem === undefined
         ? unexpectedResponse
-        : (problem.detail ?? problem.title ?? `The server returned HTTP ${status}.`),
+        : withFlagNames(problem.detail ?? problem.title ?? `The server returned HTTP ${status}.`),
     );
     this.status = status;
     this.code = problem?.code ?? '';
-    this.errors = problem?.errors ?? [];
+    this.errors = problem?.errors?.map((error) => ({ ...error, message: withFlagNames(error.message) })) ?? [];
     this.currentVersion = problem?.currentVersion;
     this.breaks = problem?.breaks ?? [];
   }

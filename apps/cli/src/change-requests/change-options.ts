@@ -1,21 +1,24 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import { noteOption } from '../command-line/command';
+import type { RolloutOptions } from '../rollouts/rollout-options';
+import { confirmOption, withRolloutOptions } from '../rollouts/rollout-options';
 import { localZone } from '../time-zones/local-zone';
 import { parseFutureTime } from './time-arguments';
 
 /** The options that all commands that change configs share: the note, and how the change is approved or scheduled. */
-export interface ChangeOptions {
+export interface ChangeOptions extends RolloutOptions {
   readonly note?: string;
   readonly request?: true;
   readonly publishOnApproval?: true;
   readonly at?: string;
   readonly until?: string;
   readonly emergency?: string;
+  readonly confirm?: true;
 }
 
-/** Adds the options for notes, change requests, scheduling and emergency changes. */
-export function withChangeOptions(command: Command): Command {
+/** Adds the options for notes, change requests, scheduling, emergency changes and rollouts. */
+export function withChangeOptions(command: Command, { canRollOut = true } = {}): Command {
   const heading = 'Approval and scheduling:';
   const requestOptions = [
     new Option('--request', 'Open a change request. If it needs no approval, it is published immediately'),
@@ -28,9 +31,9 @@ export function withChangeOptions(command: Command): Command {
     'Bypass approval and apply the change now. The reason is shown to reviewers',
   ).conflicts(requestOptions.map((option) => option.attributeName()));
   // Add --note first, because help groups are ordered by their first option.
-  command.addOption(noteOption());
+  command.addOption(noteOption()).addOption(confirmOption());
   for (const option of [...requestOptions, emergencyOption]) command.addOption(option.helpGroup(heading));
-  return command;
+  return canRollOut ? withRolloutOptions(command) : command;
 }
 
 /** The scheduling fields of a change request. `until` is the time at which a temporary change expires. */
@@ -43,7 +46,7 @@ export interface Schedule {
 
 /** Whether the options call for a change request instead of a direct change. */
 export const opensChangeRequest = (options: ChangeOptions): boolean =>
-  options.request === true || options.publishOnApproval === true || hasTime(options);
+  options.request === true || options.publishOnApproval === true || options.stages !== undefined || hasTime(options);
 
 /** Whether the change is scheduled or temporary. Such a change matters even if it sets the current value. */
 export const hasTime = ({ at, until }: ChangeOptions): boolean => at !== undefined || until !== undefined;

@@ -1,12 +1,14 @@
 import { jsonText } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
+import { withFlagNames } from '../api/policy-errors';
 import type { Output } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { SchemaChange } from '../configs/describe-changes';
 import { describeChanges, describeSchemas } from '../configs/describe-changes';
 import type { Project } from '../projects/find-project';
 import { qualifiedName } from '../projects/find-project';
+import { describeRolloutStep, describeStaging } from '../rollouts/staged-request';
 import { formatTime } from './time-arguments';
 
 type Person = ApiSchemas['PersonDto'];
@@ -47,7 +49,7 @@ export const describeItems = (
           ...describeHiddenSteps(patch, changes),
           ...errors.map(
             ({ pointer = '', message }) =>
-              `${pointer.replace(/^\/items\/\d+(?:\/content|\/patch\/\d+\/path)?/, '')} ${message}`,
+              `${pointer.replace(/^\/items\/\d+(?:\/content|\/patch\/\d+\/path)?/, '')} ${withFlagNames(message)}`,
           ),
         ],
         4,
@@ -73,13 +75,17 @@ function describeHiddenSteps(
 }
 
 /** The state of a change request. A running temporary change is `published`, or `failed` if it cannot expire. */
-export const describeState = ({ state, isLive }: ChangeRequest): string =>
-  isLive ? (state === 'failed' ? 'failed to expire' : 'running') : state;
+export const describeState = ({ state, isLive, rollout }: ChangeRequest): string => {
+  if (isLive) return state === 'failed' ? 'failed to expire' : 'running';
+  return rollout && state === 'approved' ? `rollout ${rollout.state}` : state;
+};
 
 function describeNextAction(request: ChangeRequest): readonly string[] {
   const { state, problem, isLive, isBehind, publishAt, publishOnApproval } = request;
   const id = shortId(request);
   if (isBehind) return [describeUpdateHint(request)];
+  const rolloutStep = describeRolloutStep(request, id);
+  if (rolloutStep) return rolloutStep;
   if (isLive && state === 'failed') return ['The server retries the expiry until the cause is fixed.'];
   if (isLive) return [`To end it early, run: cg requests expire ${id}`];
   if (state === 'open' && publishOnApproval) return ['The last approval publishes it.'];
@@ -104,7 +110,8 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     ...(note ? [`  ${note}`] : []),
     ...(publishAt === null ? [] : [`  from ${formatTime(publishAt, timeZone)}`]),
     ...(until === null ? [] : [`  until ${formatTime(until, timeZone)}`]),
-    `  ${describeState(request)}${reason ? `: ${reason}` : ''}`,
+    ...describeStaging(request).map((line) => `  ${line}`),
+    `  ${describeState(request)}${reason ? `: ${withFlagNames(reason)}` : ''}`,
     ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
     ...describeNextAction(request).map((line) => `  ${line}`),
     // Expiry events have no actor. Edit events repeat the change request's note, so omit it.

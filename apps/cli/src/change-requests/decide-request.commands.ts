@@ -5,6 +5,8 @@ import type { Context } from '../command-line/command';
 import { defineCommand, noteOption, withContext } from '../command-line/command';
 import type { Examples } from '../command-line/examples';
 import { abortCommand } from '../command-line/command-error';
+import { confirmOption } from '../rollouts/rollout-options';
+import { describeRolloutStep } from '../rollouts/staged-request';
 import { previewItems, warnAboutAffectedRequests } from './affected-requests';
 import { findRequest } from './find-request';
 import type { ChangeRequestDetails } from './change-request';
@@ -16,6 +18,7 @@ interface Options {
   readonly note?: string;
   readonly yes?: true;
   readonly emergency?: string;
+  readonly confirm?: true;
 }
 
 /** The last path segment of the API call. `seen` acknowledges an emergency change. */
@@ -45,7 +48,7 @@ const decide = (
 const describeEditHint = ({ url }: Context['api']): string =>
   `cg cannot edit a change request. Its author can edit it in the console at ${url}, or open a new one with --request.`;
 
-function requireUpToDate(request: ChangeRequestDetails): void {
+export function requireUpToDate(request: ChangeRequestDetails): void {
   if (request.isBehind) abortCommand('differs', `${request.problem ?? ''} ${describeUpdateHint(request)}`);
 }
 
@@ -114,9 +117,11 @@ function describeApproval(request: ChangeRequestDetails): string {
   const { state, problem, publishAt, timeZone, approvals, approvalsNeeded, publishOnApproval } = request;
   if (state === 'published' || state === 'ended') return 'Approved and published.';
   if (approvals.length < approvalsNeeded) return `Approved. ${problem ?? ''}`;
+  const rolloutStep = describeRolloutStep(request, shortId(request))?.join(' ');
+  if (rolloutStep && (request.rollout || !publishOnApproval)) return `Approved. ${rolloutStep}`;
   // If the scheduled time is all that it waits for, `problem` names that time.
   if (state === 'approved' && publishAt !== null && (problem === null || problem.includes(publishAt)))
-    return `Approved. It will be published on ${formatTime(publishAt, timeZone)}.`;
+    return `Approved. ${request.stages ? 'Its rollout starts' : 'It will be published'} on ${formatTime(publishAt, timeZone)}.`;
   if (problem !== null) abortCommand('differs', `Approved, but it cannot be published. ${problem}`);
   if (publishOnApproval)
     abortCommand(
@@ -144,6 +149,13 @@ export const publishCommand = (): Command =>
     withContext(async (context, id: string) => {
       const request = await findRequest(context.api, id);
       requireUpToDate(request);
+      if (request.stages && request.state !== 'published' && request.state !== 'withdrawn')
+        abortCommand('failed', [
+          `Not published: this change request is rolled out in stages. ${request.problem ?? ''}`.trim(),
+          request.rollout && request.rollout.state !== 'halted'
+            ? `To skip the remaining stages, run: cg rollout finish ${shortId(request)}${context.targetFlags}`
+            : `To start its rollout, run: cg rollout start ${shortId(request)}${context.targetFlags}`,
+        ]);
       if (request.actions.includes('publish')) await warnAboutOtherRequests(context, request);
       const published = await decide(context, 'publish', request);
       showItems(context.out, published);
@@ -169,11 +181,16 @@ export const expireCommand = (): Command =>
   ])
     .addOption(noteOption())
     .option('--emergency <reason>', 'Bypass approval. The reason is shown to reviewers')
+    .addOption(confirmOption())
     .action(
-      withContext(async ({ api, out }, id: string, { note, emergency }: Options) => {
+      withContext(async ({ api, out }, id: string, { note, emergency, ...options }: Options) => {
         const request = await findRequest(api, id);
         const expired = await api
-          .change<ChangeRequestDetails>('POST', `/v1/requests/${request.id}/expire`, { note, emergency })
+          .change<ChangeRequestDetails>('POST', `/v1/requests/${request.id}/expire`, {
+            note,
+            emergency,
+            confirm: options.confirm,
+          })
           .catch((error: unknown) => {
             if (!(error instanceof ApiError) || error.code !== 'approval-required' || emergency !== undefined)
               throw error;

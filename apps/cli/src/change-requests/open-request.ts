@@ -3,9 +3,11 @@ import type { ApiSchemas } from '../api/api-schemas';
 import { confirm } from '../auth/prompt';
 import type { InputError } from '../api/api-error';
 import { ApiError } from '../api/api-error';
+import { isPolicyError, withFlagNames } from '../api/policy-errors';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
+import { rollOut, toRolloutFields } from '../rollouts/start-rollout';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import { checkPendingRequests } from './affected-requests';
 import type { ChangeOptions, Schedule } from './change-options';
@@ -59,7 +61,7 @@ export async function applyOrOpenRequest<Result>(
 ): Promise<Result | undefined> {
   const schedule = parseSchedule(options);
   if (schedule) {
-    await openChangeRequest(context, await buildDraft(), schedule);
+    await openChangeRequest(context, await buildDraft(), schedule, options);
     return undefined;
   }
   if (options.emergency === undefined) await confirmPartialUndo(context, buildDraft, 'yes' in options);
@@ -75,7 +77,7 @@ export async function applyOrOpenRequest<Result>(
       throw error;
     if (!(await confirm('This change requires approval. Open a change request?')))
       return abortCommand('failed', approvalRequiredMessage);
-    await openChangeRequest(context, await buildDraft(), {});
+    await openChangeRequest(context, await buildDraft(), {}, options);
     return undefined;
   }
 }
@@ -87,15 +89,21 @@ const approvalRequiredMessage =
 /** A dry run reports missing approval as an error on each item, alongside the real errors. */
 export const isApprovalError = ({ keyword }: InputError): boolean => keyword === 'approval-required';
 
-/** Returns a hint to append to the result of a dry run that needs approval. */
+/** Returns a hint to append to the result of a dry run that needs approval, a rollout or a confirmation. */
 export function approvalHint(
   items: readonly { readonly errors?: readonly InputError[] }[],
   options: ChangeOptions = {},
 ): string {
-  if (!items.some(({ errors = [] }) => errors.some(isApprovalError))) return '';
-  return opensChangeRequest(options)
-    ? ' The change request will need approval.'
-    : ' Approval is required: use --request to open a change request.';
+  const hintFor = (error: InputError): string => {
+    if (error.keyword === 'stages-required' && options.stages) return ` ${error.message.replace(/(?<=\.) .*/, '')}`;
+    if (error.keyword === 'suspicious-change' && options.confirm) return '';
+    if (!isApprovalError(error)) return ` ${withFlagNames(error.message)}`;
+    return opensChangeRequest(options)
+      ? ' The change request will need approval.'
+      : ' Approval is required: use --request to open a change request.';
+  };
+  const policyErrors = items.flatMap(({ errors = [] }) => errors.filter(isPolicyError));
+  return [...new Map(policyErrors.map((error) => [error.keyword, error])).values()].map(hintFor).join('');
 }
 
 interface ConfigChange extends RequestSummary {
@@ -137,11 +145,14 @@ async function openChangeRequest(
   { api, out, targetFlags }: ChangeRequestContext,
   { patches = [], describeOutcome, ...draft }: RequestDraft,
   schedule: Schedule,
+  options: ChangeOptions,
 ): Promise<void> {
   const { timeZone, publishAt, until } = schedule;
   if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
   if (until !== undefined) out.message(`Expires on ${formatTime(until, timeZone)}.`);
-  const body = { ...draft, title: shorten(draft.title, maxTitleLength), ...schedule };
+  const staging = await toRolloutFields(api, (draft.promotion ?? draft.items?.[0])?.projectId, options);
+  const title = shorten(draft.title, maxTitleLength);
+  const body = { ...draft, title, ...schedule, ...staging, confirm: options.confirm };
   const send = (items = draft.items) => api.change<ChangeRequestDetails>('POST', '/v1/requests', { ...body, items });
   const changeRequest = await send(draft.items?.map((item, position) => patches[position] ?? item)).catch(
     async (error: unknown) => {
@@ -154,6 +165,7 @@ async function openChangeRequest(
       return opened;
     },
   );
+  if (options.stages) return rollOut({ api, out, targetFlags }, changeRequest, options);
   showItems(out, changeRequest);
   out.message([...describeOpened(changeRequest, targetFlags), ...(describeOutcome?.(changeRequest) ?? [])]);
 }

@@ -4,6 +4,7 @@ import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
+import { formatStages } from '../rollouts/stages';
 import { expireCommand, updateCommand } from './decide-request.commands';
 import { findRequest, listPending } from './find-request';
 import { reopenCommand } from './reopen-request.command';
@@ -73,6 +74,7 @@ const withListAction = (command: Command): Command =>
           BY: ({ createdByName }) => createdByName,
           AT: ({ publishAt, timeZone }) => publishAt && formatTime(publishAt, timeZone),
           UNTIL: ({ until, timeZone }) => until && formatTime(until, timeZone),
+          ...(items.some(({ stages }) => stages) && { STAGES: ({ stages = [] }) => formatStages(stages) }),
         });
       }),
     );
@@ -90,7 +92,7 @@ const showCommand = (): Command =>
     );
 
 /** Maps project IDs to `shop`, or to `shop/production` for an environment. */
-async function fetchProjectLabels(api: Parameters<typeof findRequest>[0]): Promise<ReadonlyMap<string, string>> {
+export async function fetchProjectLabels(api: Parameters<typeof findRequest>[0]): Promise<ReadonlyMap<string, string>> {
   const projects = await api.list<Project>('/v1/projects', { include: 'environments' });
   const names = new Map(projects.map(({ id, name }) => [id, name]));
   return new Map(

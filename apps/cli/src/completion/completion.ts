@@ -7,6 +7,8 @@ import { withExamples } from '../command-line/examples';
 import { escapeControls } from '../command-line/terminal-text';
 import { listPending } from '../change-requests/find-request';
 import { shortId } from '../change-requests/change-request';
+import type { RolloutSummary } from '../rollouts/rollout';
+import { rolloutId } from '../rollouts/rollout';
 
 /** The fields of any listed resource that can be offered as a completion. */
 interface Candidate {
@@ -34,14 +36,30 @@ const projectResources =
 const requests: CandidateSource = async ({ api }) =>
   (await listPending(api)).map((request) => ({ id: shortId(request), url: `${request.title} (${request.state})` }));
 
+const startableRequests: CandidateSource = async ({ api }) =>
+  (await listPending(api))
+    .filter(({ actions }) => actions.includes('start'))
+    .map((request) => ({ id: shortId(request), url: `${request.title} (${request.state})` }));
+
+const rollouts =
+  (only?: 'active'): CandidateSource =>
+  async ({ api }) =>
+    (await api.get<Page<RolloutSummary>>('/v1/rollouts', { only, limit: 50 })).items.map((rollout) => ({
+      id: rolloutId(rollout),
+      url: `${rollout.title} (${rollout.state})`,
+    }));
+
 /** The source of completions for each command's first argument. */
 const sources: readonly (readonly [CandidateSource, readonly string[]])[] = [
   [projectResources('configs'), ['get', 'set', 'edit', 'history', 'rollback', 'delete', 'watch', 'wait', 'run']],
   [
     (context) => fetchFirstPage(context, '/v1/projects'),
-    ['project rename', 'project new-key', 'project delete', 'protect'],
+    ['project rename', 'project new-key', 'project delete', 'protect', 'safeguards'],
   ],
   [requests, ['approve', 'reject', 'publish', 'withdraw', 'requests show', 'requests update', 'requests expire']],
+  [startableRequests, ['rollout start']],
+  [rollouts(), ['rollout status']],
+  [rollouts('active'), ['rollout pause', 'rollout resume', 'rollout halt', 'rollout finish']],
   [(context) => fetchFirstPage(context, '/v1/schemas'), ['schema get', 'schema change', 'schema delete']],
   [projectResources('secrets'), ['secret set', 'secret delete']],
   [projectResources('webhooks'), ['webhook new-secret', 'webhook delete']],

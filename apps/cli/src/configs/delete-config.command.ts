@@ -20,13 +20,14 @@ export const deleteCommand = (): Command =>
       'cg delete legacy-banner',
       'cg delete legacy-banner --yes --note "No longer used"',
     ]),
+    { canRollOut: false },
   )
     .argument('<key>', 'Config key')
     .option('--yes', 'Confirm the deletion')
     .action(
       withContext(async (context, key: string, options: Options) => {
         const { api, out, currentProject, targetFlags } = context;
-        const { note, emergency } = options;
+        const { note, emergency, confirm } = options;
         const project = await currentProject();
         const projectLabel = await qualifiedName(api, project);
         const { version } = await requireConfig(api, project, requireKey(key));
@@ -47,7 +48,7 @@ export const deleteCommand = (): Command =>
           options,
           { title: `Delete ${key}`, note, config, item },
           async () => {
-            await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency });
+            await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency, confirm });
             return true;
           },
         );

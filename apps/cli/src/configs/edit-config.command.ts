@@ -105,7 +105,7 @@ async function saveEdit(
   { original, extension, body, options }: Edit,
 ): Promise<void> {
   const { api, out } = context;
-  const { note, emergency } = options;
+  const { note, emergency, confirm } = options;
   const edited = fileFormats[extension].read(body);
   for (let [current, content] = [original, edited]; ;) {
     if (isSameJsonValue(current.content, content)) return out.message('Nothing was changed.');
@@ -116,7 +116,7 @@ async function saveEdit(
       const patch = patchForEdit(current.content, update);
       const change = { title: `Change ${key}`, note, config, item: () => update, patch };
       const updatedConfig = await applyOneOrOpenRequest(context, options, change, () =>
-        api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
+        api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency, confirm }),
       );
       if (!updatedConfig) return;
       const appliedChanges = changesBetween(current.content, content);

@@ -92,7 +92,7 @@ export const rollbackCommand = (): Command =>
         };
         const title = `Roll back ${key} to version ${targetVersion}`;
         const updatedConfig = await applyOneOrOpenRequest(context, options, { title, note, config, item }, () => {
-          const body = { targetVersion, expectedVersion, note, withSchema, emergency };
+          const body = { targetVersion, expectedVersion, note, withSchema, emergency, confirm: options.confirm };
           return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
         });
         if (!updatedConfig) return;

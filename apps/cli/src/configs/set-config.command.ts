@@ -46,6 +46,8 @@ export const setCommand = (): Command =>
       "cg set 'flags#/newCart' true --until +2h",
       '# Keep it on permanently',
       "cg set 'flags#/newCart' true",
+      '# Try a value on a tenth of the instances first',
+      "cg set 'checkout#/poolSize' 50 --stages 10%/10m,100%/10m",
     ]),
   )
     .argument('<key>', "Config key, such as checkout, or a path inside it, such as 'checkout#/port'")
@@ -70,7 +72,7 @@ export const setCommand = (): Command =>
           input.isUntyped && effectiveSchemaId
             ? await inferTypes(api, effectiveSchemaId, input.value, destination)
             : input.value;
-        const { note, emergency } = options;
+        const { note, emergency, confirm } = options;
         if (!current) {
           const isWholeConfig = configPath.tokens.length === 0;
           const deletionHint = isWholeConfig && schemaId ? undefined : await describeDeletion(api, project, key);
@@ -88,7 +90,7 @@ export const setCommand = (): Command =>
           const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content: value }) as const;
           const change = { title: `Create ${key}`, note, config: { projectId: project.id, key }, item };
           const created = await applyOneOrOpenRequest(context, options, change, () =>
-            api.change<StoredConfig>('POST', path, { key, schemaId, content: value, note, emergency }),
+            api.change<StoredConfig>('POST', path, { key, schemaId, content: value, note, emergency, confirm }),
           );
           if (!created) return;
           out.object(created, `Created ${key} at version ${created.version}.`);
@@ -112,7 +114,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const { api, out } = context;
   const { project, current, target, configPath, value, schemaId } = assignment;
   const { key, tokens } = configPath;
-  const { note, emergency } = options;
+  const { note, emergency, confirm } = options;
   const content = withValue(current.content, configPath, value);
   if (!options.plain) await requireReferencesKept(context, project, current, content);
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
@@ -132,7 +134,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
     if (!patch || !(await takesOverTemporaryValue(context, current, patch))) return reportUnchanged(context, current);
     const title = shorten(`Make ${target} permanent`, 200);
     const isApplied = await applyOneOrOpenRequest(context, options, { ...change, title }, () =>
-      api.change<object>('POST', '/v1/changesets', { title, note, emergency, items: [patch] }),
+      api.change<object>('POST', '/v1/changesets', { title, note, emergency, confirm, items: [patch] }),
     );
     if (!isApplied) return;
     const permanent = await requireConfig(api, project, key);
@@ -142,7 +144,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const describeOutcome = (request: ChangeRequestDetails) =>
     keepsValue ? describeEqualValue(assignment, request) : [];
   const updatedConfig = await applyOneOrOpenRequest(context, options, { ...change, describeOutcome }, () =>
-    api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency }),
+    api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency, confirm }),
   );
   if (!updatedConfig) return;
   const appliedChanges = changesBetween(current.content, content);

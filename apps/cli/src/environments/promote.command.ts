@@ -2,10 +2,11 @@ import { pointerOf } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
+import { isDirectWriteError, withFlagNames } from '../api/policy-errors';
 import { hasActiveRequests, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
-import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
+import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import { formatTime } from '../change-requests/time-arguments';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Context } from '../command-line/command';
@@ -50,6 +51,8 @@ export const promoteCommand = (): Command =>
       'cg promote staging checkout',
       '# Preview promoting the versions in staging to production',
       'cg promote production --from staging --dry-run',
+      "# Roll out in the environment's default stages",
+      'cg promote production --from staging --stages',
       '# Take along a value that was changed only in staging',
       "cg promote production --from staging --include 'flags#/newCheckout'",
     ]),
@@ -66,7 +69,7 @@ export const promoteCommand = (): Command =>
     .action(
       withContext(async (context, name: string, keys: readonly string[], options: Options) => {
         const { api, out } = context;
-        const { from, note, dryRun, emergency } = options;
+        const { from, note, dryRun, emergency, confirm } = options;
         keys.forEach(requireKey);
         const include = options.include
           ?.map(parseConfigPath)
@@ -82,17 +85,18 @@ export const promoteCommand = (): Command =>
         const names = { target: name, base: baseProject.name, source: source?.name };
         const selection = { from: source?.id, ...(keys.length > 0 && { keys }), include };
         const path = `/v1/projects/${environment.id}/promotions`;
-        const promote = (): Promise<Promotion> => api.change('POST', path, { ...selection, note, dryRun, emergency });
+        const promote = (): Promise<Promotion> =>
+          api.change('POST', path, { ...selection, note, dryRun, emergency, confirm });
         const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
         // A change request does not report what it leaves out, so preview it.
         let preview: Promotion | undefined;
         const buildDraft = async () => {
-          preview = await api.change<Promotion>('POST', path, { ...selection, dryRun: true });
+          preview = await api.change<Promotion>('POST', path, { ...selection, dryRun: true, confirm });
           return { title, note, promotion: { projectId: environment.id, ...selection } };
         };
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
         if (await hasActiveRequests(context, { projectId: environment.id })) {
-          const { changesets } = await api.change<Promotion>('POST', path, { ...selection, dryRun: true });
+          const { changesets } = await api.change<Promotion>('POST', path, { ...selection, dryRun: true, confirm });
           warnAboutAffectedRequests(
             context,
             changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items),
@@ -115,7 +119,7 @@ export const promoteCommand = (): Command =>
         reportUnpromoted(context, promotion, names);
         const errors = items.flatMap((item) =>
           (item.errors ?? []).flatMap((error) =>
-            isApprovalError(error) ? [] : `${error.pointer ?? item.key} ${error.message}`,
+            isDirectWriteError(error) ? [] : `${error.pointer ?? item.key} ${withFlagNames(error.message)}`,
           ),
         );
         const hints = missingSecretHints(

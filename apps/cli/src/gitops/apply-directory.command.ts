@@ -60,6 +60,8 @@ export const applyCommand = (): Command =>
       'cg apply configs --note "Raise the checkout timeout"',
       '# In CI: open a change request for the last commit',
       'cg apply configs --base HEAD~1 --prune --request',
+      '# Roll out in stages, and fail if the rollout halts',
+      'cg apply configs --stages',
     ]),
   )
     .argument('<dir>', 'Directory with one file per config, as written by cg pull', parseDirectory)
@@ -184,10 +186,10 @@ async function reportApplied(
 
 function toChangesetBody(
   { comparison: { merge }, items }: ApplyPlan,
-  { note, dryRun }: Options,
+  { note, dryRun, confirm }: Options,
 ): ApiSchemas['CreateChangesetDto'] {
   const title = `${applyTitlePrefix}${items.map(({ key }) => key).join(', ')}`.slice(0, 200);
-  return { title, note: merge ? formatCommitNote(merge.folder.head, note) : note, dryRun, items };
+  return { title, note: merge ? formatCommitNote(merge.folder.head, note) : note, dryRun, confirm, items };
 }
 
 async function warnAboutDeletionsInUse(

@@ -10,6 +10,7 @@ import type { Project } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
 import { shortId, showItems } from '../change-requests/change-request';
+import { hasRequestedStages, rollOut } from '../rollouts/start-rollout';
 import { parseCommitNote, maxNoteLength } from './applied-commits';
 import { isNullCommit } from './commit-merge-base';
 import type { GitFolder } from './git-folder';
@@ -97,16 +98,20 @@ type MergeContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
  * request would discard its approvals.
  */
 export async function isAlreadyRequested(
-  { out }: MergeContext,
+  context: MergeContext,
   merge: MergeRange | undefined,
-  { at, until, publishOnApproval }: ChangeOptions,
+  options: ChangeOptions,
 ): Promise<boolean> {
+  const { out } = context;
+  const { at, until, publishOnApproval, stages } = options;
   const { request, head } = merge?.earlierRequest ?? {};
   if (!request || head !== merge?.folder.head || at !== undefined || until !== undefined) return false;
   if (request.isBehind || !['open', 'approved'].includes(request.state)) return false;
   if (publishOnApproval && !request.publishOnApproval) return false;
-  showItems(out, request);
+  if (stages && !hasRequestedStages(request, options)) return false;
+  if (!stages) showItems(out, request);
   out.message(`Change request ${shortId(request)} already contains these changes.`);
+  if (stages) await rollOut(context, request, options);
   return true;
 }
 

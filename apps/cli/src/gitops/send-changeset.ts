@@ -3,11 +3,11 @@ import type { InputError } from '../api/api-error';
 import type { Api } from '../api/api';
 import type { ApiSchemas } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
+import { isDirectWriteError, withFlagNames } from '../api/policy-errors';
 import { formatCount } from '../command-line/output';
 import { abortCommand } from '../command-line/command-error';
 import { findSchema } from '../configs/find-schema';
 import type { ChangesetItem } from '../change-requests/open-request';
-import { isApprovalError } from '../change-requests/open-request';
 import { fileFormats } from '../files/file-formats';
 import { yamlFile } from '../files/yaml-file';
 import { missingSecretHints } from '../secrets/missing-secrets';
@@ -96,7 +96,7 @@ export async function withFileLocations<Result extends Changeset | undefined>(
     return abortCommand(error.isContentError ? 'differs' : 'failed', describeErrors(error.errors, steps, targetFlags));
   });
   // Only a dry run returns errors in its items.
-  const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isApprovalError(error)) ?? [];
+  const errors = result?.items.flatMap((item) => item.errors ?? []).filter((error) => !isDirectWriteError(error)) ?? [];
   return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
 }
 
@@ -106,9 +106,9 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const step = steps[Number(index)];
     if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
     const { path, extension, file } = step.local;
-    if (field !== 'content') return `${path}: ${message}`;
+    if (field !== 'content') return `${path}: ${withFlagNames(message)}`;
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-    return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${location} ${message}`;
+    return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${location} ${withFlagNames(message)}`;
   });
   return [...lines, ...missingSecretHints(errors, targetFlags), 'Nothing was changed.'];
 }

@@ -1,0 +1,22 @@
+// The errors of the server's write policy. They reject a valid change because of how or when it is made.
+import type { ApiSchemas } from './api-schemas';
+
+type InputError = ApiSchemas['InputErrorDto'];
+
+/** Whether a dry run reports this error only because it describes a direct write. It still returns the diff. */
+export const isDirectWriteError = ({ keyword = '' }: InputError): boolean =>
+  ['approval-required', 'stages-required', 'rollout-running'].includes(keyword);
+
+/** Also covers the size guard, because the server's proposals do not take a confirmation. */
+export const isPolicyError = (error: InputError): boolean =>
+  isDirectWriteError(error) || error.keyword === 'suspicious-change';
+
+/** The server names an API field together with its flag, as in `"confirm": true (cg: --confirm)`. Keeps only the flag. */
+export const withFlagNames = (message: string): string =>
+  message
+    .replace(/"\w+"(?:: true)? \(cg: (--[a-z-]+)\)/g, '$1')
+    .replace(
+      /Open a change request with --stages\.$/,
+      'Use --stages to roll it out in these stages, or --emergency "REASON" to skip them.',
+    )
+    .replace(/"(cg rollout halt \w{8})[\w-]*"\.$/, '`$1`. --emergency "REASON" halts it and applies the change.');

@@ -1,0 +1,107 @@
+import type { Command } from 'commander';
+import type { Api } from '../api/api';
+import { ApiError } from '../api/api-error';
+import { defineCommand, withContext } from '../command-line/command';
+import { abortCommand } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
+import { allEnvironmentsOption, changeEach, environmentsBelow } from '../environments/sibling-environments';
+import type { Project } from '../projects/find-project';
+import { findProject } from '../projects/find-project';
+import { addStagesOption, checkOption } from './rollout-options';
+import type { Check, Stage } from './stages';
+import { formatCheck, formatStages } from './stages';
+import type { Safeguards } from './start-rollout';
+import { fetchSafeguards } from './start-rollout';
+
+interface Changes {
+  /** `true` selects the default stages, and `false` makes stages optional. */
+  readonly stages?: boolean | readonly Stage[];
+  readonly check?: readonly Check[];
+  readonly removeCheck?: readonly string[];
+  readonly sizeGuard?: boolean;
+}
+
+interface Options extends Changes {
+  readonly allEnvironments?: true;
+}
+
+export function safeguardsCommand(): Command {
+  const command = defineCommand('safeguards', "Show or change a project's required stages, checks and size guard", [
+    'cg safeguards shop/production',
+    'cg safeguards shop/production --stages 10%/10m,50%/10m,100%/30m',
+    `cg safeguards shop/production --check 'errors: sum(rate(http_errors_total{pod=~"$holders"}[1m])) <= 0.05'`,
+    'cg safeguards shop --size-guard --all-environments',
+    'cg safeguards shop/production --no-stages --remove-check errors',
+  ]).argument('<project>', 'Project name, or PROJECT/ENVIRONMENT');
+  addStagesOption(command, 'Require a rollout for updates, at least as cautious as these stages or the default ones');
+  return command
+    .option('--no-stages', 'Do not require a rollout')
+    .addOption(checkOption('Add or replace a Prometheus check that every rollout runs'))
+    .option('--remove-check <name>', 'Remove a check. Repeatable', (name: string, earlier: readonly string[] = []) => [
+      ...earlier,
+      name,
+    ])
+    .option('--size-guard', 'Require --confirm if a list or object of ten or more entries halves or doubles')
+    .option('--no-size-guard', 'Turn off the size guard')
+    .addOption(allEnvironmentsOption("Do the same in each of the project's environments"))
+    .addHelpText('after', '\nOmitted settings keep their values. Only system administrators can weaken safeguards.')
+    .action(
+      withContext(async (context, projectName: string, { allEnvironments, ...changes }: Options) => {
+        const { api, out } = context;
+        const project = await findProject(api, projectName);
+        const environments = await environmentsBelow(context, project, { allEnvironments });
+        const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+        const current = await fetchSafeguards(api, project.id);
+        const unknown = changes.removeCheck?.find((name) => !current.checks.some((check) => check.name === name));
+        if (unknown !== undefined && !allEnvironments)
+          abortCommand('failed', `Nothing was changed: ${projectName} has no check "${unknown}".`);
+        const updated = await applyChanges(api, project, current, changes);
+        out.object(updated, describeSafeguards(projectName, updated));
+        if (allEnvironments)
+          return changeEach(environments, async (environment) => {
+            const result = await applyChanges(api, environment, await fetchSafeguards(api, environment.id), changes);
+            out.message(describeSafeguards(labelOf(environment), result));
+          });
+        for (const environment of environments)
+          out.message(await describeUntouched(api, environment, labelOf(environment)));
+        if (environments.length > 0 && hasChanges(changes))
+          out.message('To change the environments too, add --all-environments.');
+      }),
+    );
+}
+
+const hasChanges = (changes: Changes): boolean => Object.keys(changes).length > 0;
+
+/** The API replaces all safeguards at once, so the unchanged ones are sent back. */
+async function applyChanges(api: Api, { id }: Project, current: Safeguards, changes: Changes): Promise<Safeguards> {
+  if (!hasChanges(changes)) return current;
+  const { stages = current.stages, check: added = [], removeCheck = [], sizeGuard = current.sizeGuard } = changes;
+  const dropped = new Set([...removeCheck, ...added.map(({ name }) => name)]);
+  return api.change('PUT', `/v1/projects/${id}/safeguards`, {
+    stages: stages === true ? current.defaultStages : stages || null,
+    checks: [...current.checks.filter(({ name }) => !dropped.has(name)), ...added],
+    sizeGuard,
+  });
+}
+
+const describeSafeguards = (projectLabel: string, { stages, checks, sizeGuard }: Safeguards): readonly string[] => [
+  `Safeguards of ${projectLabel}:`,
+  `  Required stages: ${stages ? formatStages(stages) : 'none'}`,
+  `  Size guard: ${sizeGuard ? 'on' : 'off'}`,
+  `  Checks:${checks.length === 0 ? ' none' : ''}`,
+  ...checks.map((check) => `    ${formatCheck(check)}`),
+];
+
+async function describeUntouched(api: Api, { id }: Project, label: string): Promise<string> {
+  const safeguards = await fetchSafeguards(api, id).catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.code !== 'project-not-found') throw error;
+  });
+  if (!safeguards) return `${label} keeps its own safeguards, which you cannot see.`;
+  const { stages, checks, sizeGuard } = safeguards;
+  const parts = [
+    ...(stages ? [`stages ${formatStages(stages)}`] : []),
+    ...(checks.length > 0 ? [formatCount(checks.length, 'check')] : []),
+    ...(sizeGuard ? ['size guard'] : []),
+  ];
+  return parts.length === 0 ? `${label} has NO safeguards.` : `${label} keeps its own safeguards: ${parts.join(', ')}.`;
+}
