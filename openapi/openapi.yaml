@@ -25429,6 +25429,12 @@ paths:
             type: string
           description: The project ID.
           example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: false
+          in: query
+          description: Omit the instances that are known not to watch this config.
+          schema:
+            type: string
         - name: consistency
           required: false
           in: query
@@ -33625,6 +33631,11 @@ components:
         leaving:
           type: boolean
           description: Set to true when the instance shuts down, so that it is not reported as lost.
+        problem:
+          type: string
+          maxLength: 200
+          example: --health fails with HTTP 500
+          description: Why the instance has not applied later changes. Shown in the instance list until its next report.
       required:
         - app
         - instance
@@ -33659,6 +33670,9 @@ components:
         refused:
           type: boolean
           description: True if the instance's API key was rotated, so it no longer receives updates. Detected only for instances that were connected before.
+        problem:
+          type: string
+          description: Why the instance has not applied later changes, in its own words. Untrusted text.
       required:
         - app
         - instance
