@@ -27,6 +27,8 @@ jobs:
             model-1,
             model-2,
             model-mutants,
+            drills,
+            drills-good,
             coverage,
           ]
         node: ['20.19', '24']

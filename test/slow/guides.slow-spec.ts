@@ -24,6 +24,7 @@ const guides = [
     'docs/guides/environments.md',
     'docs/guides/changesets.md',
     'docs/guides/change-requests.md',
+    'docs/guides/rollouts.md',
     'docs/guides/undo-and-rollback.md',
     'docs/guides/secrets.md',
     'docs/guides/gitops.md',

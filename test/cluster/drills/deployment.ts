@@ -1,0 +1,175 @@
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { RolloutDto } from '../../../apps/server/src/rollouts/rollouts.dto';
+import { eventually } from '../../support/eventually';
+import { freePort } from '../../support/free-port';
+import { createProject } from '../clients/workload';
+import { ClusterOfProcesses } from '../processes/cluster-of-processes';
+import { Reaper } from '../processes/reaper';
+import { apps, SupervisedService } from './supervised-service';
+import type { App } from './supervised-service';
+
+export interface Config {
+  readonly version: number;
+  readonly content: { readonly revision: string; readonly hosts?: readonly string[] };
+}
+
+export interface Change {
+  readonly apps: readonly App[];
+  /** Identifies the change in the services' responses and files. */
+  readonly revision: string;
+  readonly fields?: object;
+}
+
+const hosts = Array.from({ length: 12 }, (_, n) => `db-${n}`);
+const initialFields = { node: { fault: 'none', hosts }, python: { fault: 'none' }, nginx: { maxBodySize: '1m' } };
+
+/** Three nodes, a Prometheus, and the supervised instances of some apps. */
+export class Deployment {
+  readonly #services = new Set<SupervisedService>();
+  readonly #reaper = new Reaper();
+  #projectId = '';
+  #serviceCount = 0;
+
+  private constructor(
+    readonly cluster: ClusterOfProcesses,
+    private readonly dist: string,
+    private readonly prometheusPort: number,
+  ) {}
+
+  static async create(dist: string): Promise<Deployment> {
+    const prometheusPort = await freePort();
+    const cluster = await ClusterOfProcesses.create({
+      size: 3,
+      databases: 'own',
+      variables: { PROMETHEUS_URL: `http://127.0.0.1:${prometheusPort}` },
+      entryOf: () => join(dist, 'apps', 'server', 'src', 'main.js'),
+    });
+    return new Deployment(cluster, dist, prometheusPort);
+  }
+
+  async start(selected: readonly App[]): Promise<void> {
+    const { admin } = this.cluster;
+    await this.cluster.start();
+    const { projectId, schemaId, apiKey } = await createProject(admin, 'drills', []);
+    this.#projectId = projectId;
+    mkdirSync(this.#directory, { recursive: true });
+    writeFileSync(join(this.#directory, 'api-key'), apiKey);
+    const items = selected.map((key) => {
+      const content = { revision: randomUUID(), ...initialFields[apps[key].runtime] };
+      return { projectId, key, operation: 'create', schemaId, content };
+    });
+    await admin.do('POST', '/v1/changesets', { title: 'Create the configs', items });
+    await admin.do('PUT', `/v1/projects/${projectId}/safeguards`, { sizeGuard: true });
+    for (const app of selected) for (let n = 0; n < apps[app].size; n++) await this.#addService(app, await freePort());
+    this.#startPrometheus();
+    await this.untilSettled(selected, 180_000);
+  }
+
+  async close({ keepLogs }: { readonly keepLogs: boolean }): Promise<void> {
+    await Promise.all([...this.#services].map((service) => service.stop()));
+    await this.#reaper.close();
+    await this.cluster.close({ keepLogs });
+  }
+
+  servicesOf(selected: readonly App[]): readonly SupervisedService[] {
+    return [...this.#services].filter(({ options }) => selected.includes(options.app));
+  }
+
+  /** Stops the instance, and starts one with a new name and an empty disk, as a Kubernetes Deployment does. */
+  async replace(service: SupervisedService): Promise<void> {
+    await service.stop();
+    this.#services.delete(service);
+    await (await this.#addService(service.options.app, service.options.port)).untilResponding();
+  }
+
+  async config(app: App): Promise<Config> {
+    return (await this.cluster.admin.do('GET', `/v1/projects/${this.#projectId}/configs/${app}`)) as unknown as Config;
+  }
+
+  /** Returns the items of a changeset or change request. */
+  itemsOf({ apps: keys, revision, fields }: Change): Promise<readonly object[]> {
+    return Promise.all(
+      keys.map(async (key) => {
+        const { version: expectedVersion, content: current } = await this.config(key);
+        const content = { ...current, ...fields, revision };
+        return { projectId: this.#projectId, key, operation: 'update', expectedVersion, content };
+      }),
+    );
+  }
+
+  /** Starts a rollout to 10%, 50% and 100% of the instances, and returns its ID. */
+  async startRollout(change: Change, seconds: number, checks: readonly object[] = []): Promise<string> {
+    const { admin } = this.cluster;
+    const stages = [10, 50, 100].map((percent) => ({ percent, seconds }));
+    const items = await this.itemsOf(change);
+    const { id, hash } = await admin.do('POST', '/v1/requests', { title: 'Drill', items, stages, checks });
+    const start = (seen: (message: string) => string): Promise<unknown> =>
+      admin.do('POST', '/v1/rollouts', { requestId: id, hash }).catch((error: Error) => {
+        // Prometheus needs a few scrapes before a check can be good.
+        if (!seen(error.message).includes('must be good before')) throw error;
+      });
+    await eventually('the rollout starts', start, 60_000);
+    return String(id);
+  }
+
+  async rollout(id: string): Promise<RolloutDto> {
+    return (await this.cluster.admin.do('GET', `/v1/rollouts/${id}`)) as unknown as RolloutDto;
+  }
+
+  /** Waits until every instance serves the published value, has cached it, and is connected. */
+  async untilSettled(selected: readonly App[], timeoutMs = 60_000): Promise<void> {
+    const isSettled = async (seen: (names: readonly string[]) => readonly string[]): Promise<boolean> => {
+      const { items } = await this.cluster.admin.do('GET', `/v1/projects/${this.#projectId}/instances`);
+      const listed = items as readonly { readonly instance: string; readonly lost?: unknown }[];
+      const unsettled: string[] = [];
+      for (const app of selected) {
+        const { revision } = (await this.config(app)).content;
+        for (const service of this.servicesOf([app])) {
+          const isConnected = listed.some(({ instance, lost }) => instance === service.name && !lost);
+          if (!isConnected || !service.hasOnDisk('cache', revision) || (await service.probe()) !== `200 ${revision}`)
+            unsettled.push(service.name);
+        }
+      }
+      return seen(unsettled).length === 0;
+    };
+    await eventually('all instances are connected and use the published values', isSettled, timeoutMs);
+  }
+
+  get #directory(): string {
+    return join(this.cluster.directory, 'logs', 'services');
+  }
+
+  async #addService(app: App, port: number): Promise<SupervisedService> {
+    const service = await SupervisedService.start({
+      app,
+      name: `${app}-${++this.#serviceCount}`,
+      port,
+      directory: this.#directory,
+      dist: this.dist,
+      nodeUrls: this.cluster.nodes.map(({ url }) => url),
+      apiKeyFile: join(this.#directory, 'api-key'),
+      reaper: this.#reaper,
+    });
+    this.#services.add(service);
+    return service;
+  }
+
+  #startPrometheus(): void {
+    const targets = this.servicesOf(['api']).map(({ name, options }) => ({
+      targets: [`127.0.0.1:${options.port}`],
+      labels: { pod: name },
+    }));
+    const file = join(this.#directory, 'prometheus.yml');
+    const job = { job_name: 'api', scrape_interval: '2s', static_configs: targets };
+    writeFileSync(file, JSON.stringify({ scrape_configs: [job] }));
+    const flags = [
+      `--config.file=${file}`,
+      `--storage.tsdb.path=${join(this.#directory, 'prometheus')}`,
+      `--web.listen-address=127.0.0.1:${this.prometheusPort}`,
+    ];
+    this.#reaper.watch(spawn('prometheus', flags, { stdio: 'ignore' }));
+  }
+}

@@ -1,0 +1,62 @@
+import type { BuildMutation } from '../builds/build-mutations';
+
+/** A build without one halt rule. */
+export interface DrillMutation extends BuildMutation {
+  /** The drill that must fail. */
+  readonly drill: string;
+  /** The failure that shows the missing rule. Any other failure proves nothing. */
+  readonly failure: RegExp;
+}
+
+const verdictRules = 'apps/server/src/rollouts/verdict.rules.js';
+
+export const drillMutations: readonly DrillMutation[] = [
+  {
+    name: 'no-rejection',
+    file: 'apps/server/src/rollouts/health-reports.js',
+    original: 'const at = performance.now();',
+    mutated: "if (status === 'rejected') return; const at = performance.now();",
+    drill: 'listener',
+    failure: /^no halt/,
+  },
+  {
+    name: 'no-restarts',
+    file: verdictRules,
+    original: 'if (restarting)',
+    mutated: 'if (false)',
+    drill: 'crash',
+    failure: /^no halt/,
+  },
+  {
+    name: 'no-silence',
+    file: verdictRules,
+    original: 'if (silent.length > 0 &&',
+    mutated: 'if (false &&',
+    drill: 'endless-loop',
+    failure: /^no halt/,
+  },
+  {
+    name: 'no-checks',
+    file: verdictRules,
+    original: 'if (bad.length >=',
+    mutated: 'if (false && bad.length >=',
+    drill: 'prometheus',
+    failure: /^no halt/,
+  },
+  {
+    name: 'no-size-guard',
+    file: 'apps/server/src/change-requests/core/write-policy.rules.js',
+    original: 'safeguards?.sizeGuard &&',
+    mutated: 'false &&',
+    drill: 'size-guard',
+    failure: /list was accepted/,
+  },
+  {
+    name: 'no-drop',
+    file: 'libs/client/src/candidate-feed.js',
+    original: 'this.trials.dropAll(',
+    mutated: 'void (',
+    drill: 'cut-off',
+    failure: /did not return to the published value/,
+  },
+];

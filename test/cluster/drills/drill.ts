@@ -1,0 +1,39 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import type { Deployment } from './deployment';
+import type { App } from './supervised-service';
+
+export interface DrillResult {
+  /** How many instances loaded the change. */
+  readonly touched: number;
+  /** From the start of the rollout to its halt, by the times in the log. */
+  readonly haltMs?: number;
+  /** From the start of the rollout until all instances were seen serving the published value. */
+  readonly recoveryMs?: number;
+  readonly summary: string;
+  /** The requirements that were not met. */
+  readonly failures: readonly string[];
+}
+
+export interface Drill {
+  readonly name: string;
+  /** Completes "The change…". */
+  readonly description: string;
+  /** Drills overlap unless they share an app. */
+  readonly apps: readonly App[];
+  run(deployment: Deployment): Promise<DrillResult>;
+}
+
+export const formatSeconds = (ms: number): string => `${(ms / 1_000).toFixed(ms < 1_000 ? 2 : 1)} s`;
+
+export const printProgress = (line: string): void =>
+  void process.stderr.write(`${process.uptime().toFixed(0).padStart(5)} s  ${line}\n`);
+
+/** Returns the first value that `isDone` accepts, or the last one before the timeout. */
+export async function poll<T>(read: () => Promise<T>, isDone: (value: T) => boolean, timeoutMs: number): Promise<T> {
+  const deadline = performance.now() + timeoutMs;
+  for (; ; await wait(500)) {
+    const isLate = performance.now() > deadline;
+    const value = await read();
+    if (isDone(value) || isLate) return value;
+  }
+}

@@ -1,0 +1,184 @@
+import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { get } from 'node:http';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { eventually } from '../../support/eventually';
+import { LinkProxy } from '../links/link-proxy';
+import type { Reaper } from '../processes/reaper';
+
+/** Each app follows the config that has its name. */
+export const apps = {
+  api: { runtime: 'node', size: 6 },
+  search: { runtime: 'node', size: 6 },
+  billing: { runtime: 'python', size: 4 },
+  edge: { runtime: 'nginx', size: 4 },
+} as const;
+export type App = keyof typeof apps;
+
+export interface ServiceOptions {
+  readonly app: App;
+  readonly name: string;
+  readonly port: number;
+  /** The parent of the service's working directory. */
+  readonly directory: string;
+  /** The build that provides the library and `cg`. */
+  readonly dist: string;
+  readonly nodeUrls: readonly string[];
+  readonly apiKeyFile: string;
+  readonly reaper: Reaper;
+}
+
+const restartDelayMs = 1_000;
+const probeIntervalMs = 2_000;
+/** Longer than a rollout may take to notice a hung instance, so that the restart does not help it. */
+const livenessTimeoutMs = 50_000;
+const stopTimeoutMs = 20_000;
+
+/**
+ * One instance under a supervisor, which restarts it when it exits or stops responding. The supervisor knows nothing of
+ * rollouts, and its probes are the service's traffic.
+ */
+export class SupervisedService {
+  restarts = 0;
+  readonly #directory: string;
+  #child: ChildProcess | undefined;
+  #restartTimer: NodeJS.Timeout | undefined;
+  readonly #probeTimer = setInterval(() => void this.#checkLiveness(), probeIntervalMs);
+  #respondedAt = performance.now();
+  #isStopping = false;
+
+  private constructor(
+    readonly options: ServiceOptions,
+    /** A Node service reaches the nodes through these, so that it can be cut off. */
+    private readonly links: LinkProxy[],
+  ) {
+    this.#directory = join(options.directory, options.name);
+    for (const folder of ['cache', 'config']) mkdirSync(join(this.#directory, folder), { recursive: true });
+    this.#spawn();
+  }
+
+  static async start(options: ServiceOptions): Promise<SupervisedService> {
+    const targets = apps[options.app].runtime === 'node' ? options.nodeUrls : [];
+    return new SupervisedService(options, await Promise.all(targets.map((url) => LinkProxy.to(new URL(url).host))));
+  }
+
+  get name(): string {
+    return this.options.name;
+  }
+
+  /** Whether any process of this instance has ever loaded the revision. */
+  hasLoaded(revision: string): boolean {
+    const path = join(this.#directory, 'revisions');
+    return existsSync(path) && readFileSync(path, 'utf8').split('\n').includes(revision);
+  }
+
+  hasOnDisk(folder: 'cache' | 'config', revision: string): boolean {
+    return readdirSync(join(this.#directory, folder)).some((name) => {
+      try {
+        return readFileSync(join(this.#directory, folder, name), 'utf8').includes(revision);
+      } catch (error) {
+        // A temporary file may have been renamed since the listing.
+        if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
+        throw error;
+      }
+    });
+  }
+
+  /** Resolves with the status and the revision in use, such as `200 abc`, or undefined without a response. */
+  probe(): Promise<string | undefined> {
+    const options = { agent: false, signal: AbortSignal.timeout(probeIntervalMs) };
+    return new Promise((resolve) => {
+      get(`http://127.0.0.1:${this.options.port}/`, options, (response) => {
+        text(response).then(
+          (body) => resolve(`${response.statusCode} ${body}`),
+          () => resolve(undefined),
+        );
+      }).on('error', () => resolve(undefined));
+    });
+  }
+
+  async untilResponding(): Promise<void> {
+    await eventually(`${this.name} responds`, () => this.probe(), 120_000);
+  }
+
+  /** Ends the process without a goodbye, and resolves when it has exited. The supervisor restarts it. */
+  async kill(): Promise<void> {
+    const child = this.#child;
+    if (child?.kill('SIGKILL')) await once(child, 'exit');
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    clearInterval(this.#probeTimer);
+    clearTimeout(this.#restartTimer);
+    const child = this.#child;
+    const timer = setTimeout(() => child?.kill('SIGKILL'), stopTimeoutMs);
+    if (child?.kill('SIGTERM')) await once(child, 'exit');
+    clearTimeout(timer);
+    await Promise.all(this.links.splice(0).map((link) => link.close()));
+  }
+
+  async #checkLiveness(): Promise<void> {
+    if ((await this.probe()) !== undefined) this.#respondedAt = performance.now();
+    else if (performance.now() - this.#respondedAt > livenessTimeoutMs) await this.kill();
+  }
+
+  #spawn(): void {
+    const { app, name, port, dist, apiKeyFile, reaper } = this.options;
+    const env = {
+      PATH: process.env['PATH'],
+      PORT: String(port),
+      ...(apps[app].runtime === 'node' && {
+        LIBRARY: join(dist, 'libs', 'client'),
+        URLS: this.links.map(({ address }) => `http://${address}`).join(),
+        API_KEY: readFileSync(apiKeyFile, 'utf8'),
+        APP: app,
+        INSTANCE: name,
+      }),
+    };
+    const child = spawn(process.execPath, this.#arguments(), { cwd: this.#directory, env, stdio: 'pipe' });
+    reaper.watch(child);
+    this.#child = child;
+    this.#respondedAt = performance.now();
+    const log = (line: string): void =>
+      appendFileSync(join(this.#directory, 'log'), `${new Date().toISOString()} ${line.trimEnd()}\n`);
+    child.stderr.on('data', (chunk) => log(String(chunk)));
+    child.stdout.on('data', (chunk) => {
+      for (const link of this.links)
+        if (String(chunk).endsWith('firewall closed\n')) link.cut();
+        else link.heal();
+    });
+    child.once('exit', (code, signal) => {
+      log(`exited: ${code ?? signal}`);
+      this.#child = undefined;
+      if (this.#isStopping) return;
+      this.restarts += 1;
+      this.#restartTimer = setTimeout(() => this.#spawn(), restartDelayMs);
+    });
+  }
+
+  #arguments(): readonly string[] {
+    const { app, name, port, dist, nodeUrls, apiKeyFile } = this.options;
+    const program = (file: string): string => join(__dirname, 'services', file);
+    const agent = [
+      [join(dist, 'apps', 'cli', 'cg.js'), 'agent', '--url', nodeUrls.join(), '--api-key-file', apiKeyFile],
+      ['--app', app, '--instance', name, '--cache-dir', 'cache', '--safe-env', '--spread', '1s'],
+      ['--health', `http://127.0.0.1:${port}/`],
+    ].flat();
+    const nginx = program('nginx.sh');
+    switch (apps[app].runtime) {
+      case 'node':
+        return [program('service.cjs')];
+      case 'python':
+        return [...agent, '--write', `${app}=config/service.json`, '--', 'python3', program('service.py')];
+      case 'nginx':
+        return [
+          [...agent, '--write', `${app}=config/service.env`],
+          ['--validate', `sh '${nginx}' validate`, '--reload', `sh '${nginx}' reload`, '--', 'sh', nginx, 'run'],
+        ].flat();
+    }
+  }
+}
