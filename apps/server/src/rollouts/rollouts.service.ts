@@ -76,7 +76,7 @@ export class RolloutsService implements OnModuleInit {
     } catch (error) {
       if (!(error instanceof Rejected) || error.code !== 'rollout-not-found') throw error;
       const { state } = await this.reader.get(requestId, context);
-      const hint = state === 'finished' ? ` To take the change back, undo it: cg undo ${requestId}` : '';
+      const hint = state === 'finished' ? ' Undo the change instead (cg activity, then cg undo).' : '';
       reject('rollout-not-ready', `The rollout is ${state} already.${hint}`);
     }
     return this.#finishIfAsked(requestId, context);
