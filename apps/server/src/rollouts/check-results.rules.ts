@@ -15,17 +15,23 @@ export type Evaluation = Omit<CheckResult, 'at'>;
 /** A stage needs this many good results in a row, and as many bad ones halt the rollout. */
 export const requiredResults = 3;
 
-/**
- * Escapes a name for a regular expression inside a PromQL string. Character classes need no backslash, so most names
- * work in every kind of quotes.
- */
+/** Escapes a name for a regular expression. The result contains no quotes, so it cannot end a PromQL string. */
 const escapeName = (name: string): string =>
   name.replaceAll(/[^\w:/@-]/gu, (character) =>
-    /[.+*?()|{}$ ,=]/.test(character) ? `[${character}]` : `\\\\x{${character.codePointAt(0)?.toString(16)}}`,
+    /[.+*?()|{}$ ,=]/.test(character) ? `[${character}]` : `\\x{${character.codePointAt(0)?.toString(16)}}`,
   );
 
-export const expandQuery = (query: string, instances: readonly string[]): string =>
-  query.replaceAll('$holders', () => `(?:${[...new Set(instances)].sort().map(escapeName).join('|')})`);
+/** Comments are matched too, because a quote in a comment does not start a string. */
+const stringOrComment = /`[^`]*`|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|#.*/g;
+
+export function expandQuery(query: string, instances: readonly string[]): string {
+  // An empty expression would match every series that lacks the label, so use one that matches nothing.
+  const pattern = `(?:${instances.length === 0 ? 'a^' : [...new Set(instances)].sort().map(escapeName).join('|')})`;
+  // PromQL unescapes backslashes in all strings except those in backticks.
+  return query.replaceAll(stringOrComment, (text) =>
+    text.replaceAll('$holders', () => (text.startsWith('`') ? pattern : pattern.replaceAll('\\', '\\\\'))),
+  );
+}
 
 const maxDetailLength = 300;
 
