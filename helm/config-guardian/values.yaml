@@ -64,6 +64,7 @@ secret:
   oidcClientSecret: ''
   secretsKeys: ''
   otlpHeaders: ''
+  prometheusToken: ''
 # Use the Secret's jwt-secrets key instead of deriving a key from the cluster secret. Always on with a shared database.
 jwtSecrets: false
 # Use the Secret's password-peppers and security-notices-url keys (docs/admin/users-and-roles.md).
@@ -75,6 +76,8 @@ oidcClientSecret: false
 secretsKeys: false
 # Use the Secret's otlp-headers key as OTEL_EXPORTER_OTLP_HEADERS, to authenticate to the telemetry collector.
 otlpHeaders: false
+# Use the Secret's prometheus-token key as PROMETHEUS_TOKEN, for the checks of rollouts. Set PROMETHEUS_URL under config.
+prometheusToken: false
 
 # Any non-secret variable from docs/reference/configuration.md.
 config:

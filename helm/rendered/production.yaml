@@ -1232,7 +1232,7 @@ data:
         {
           "id": 25,
           "type": "row",
-          "title": "External services",
+          "title": "Rollouts",
           "collapsed": false,
           "panels": [],
           "gridPos": {
@@ -1245,7 +1245,7 @@ data:
         {
           "id": 26,
           "type": "timeseries",
-          "title": "Redis mirror lag",
+          "title": "Active rollouts",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -1253,6 +1253,172 @@ data:
           "gridPos": {
             "x": 0,
             "y": 48,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max by (state) (config_guardian_rollouts_active{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"})",
+              "legendFormat": "{{state}}"
+            }
+          ]
+        },
+        {
+          "id": 27,
+          "type": "timeseries",
+          "title": "Halts in the last hour",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 8,
+            "y": 48,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max(increase(config_guardian_rollout_halts_total{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}[1h]))",
+              "legendFormat": "halts"
+            }
+          ]
+        },
+        {
+          "id": 28,
+          "type": "timeseries",
+          "title": "Longest wait past the end of a stage",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 16,
+            "y": 48,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "s",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max(config_guardian_rollout_wait_seconds{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"})",
+              "legendFormat": "wait"
+            }
+          ]
+        },
+        {
+          "id": 29,
+          "type": "row",
+          "title": "External services",
+          "collapsed": false,
+          "panels": [],
+          "gridPos": {
+            "x": 0,
+            "y": 56,
+            "w": 24,
+            "h": 1
+          }
+        },
+        {
+          "id": 30,
+          "type": "timeseries",
+          "title": "Redis mirror lag",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 57,
             "w": 8,
             "h": 8
           },
@@ -1294,7 +1460,7 @@ data:
           ]
         },
         {
-          "id": 27,
+          "id": 31,
           "type": "timeseries",
           "title": "Circuit breaker state (2 = open)",
           "datasource": {
@@ -1303,7 +1469,7 @@ data:
           },
           "gridPos": {
             "x": 8,
-            "y": 48,
+            "y": 57,
             "w": 8,
             "h": 8
           },
@@ -1345,7 +1511,7 @@ data:
           ]
         },
         {
-          "id": 28,
+          "id": 32,
           "type": "timeseries",
           "title": "Calls by outcome",
           "datasource": {
@@ -1354,7 +1520,7 @@ data:
           },
           "gridPos": {
             "x": 16,
-            "y": 48,
+            "y": 57,
             "w": 8,
             "h": 8
           },
@@ -1396,7 +1562,7 @@ data:
           ]
         },
         {
-          "id": 29,
+          "id": 33,
           "type": "timeseries",
           "title": "Failing webhooks",
           "datasource": {
@@ -1405,7 +1571,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 56,
+            "y": 65,
             "w": 8,
             "h": 8
           },
@@ -1447,7 +1613,7 @@ data:
           ]
         },
         {
-          "id": 30,
+          "id": 34,
           "type": "timeseries",
           "title": "Webhook deliveries by outcome",
           "datasource": {
@@ -1456,7 +1622,7 @@ data:
           },
           "gridPos": {
             "x": 8,
-            "y": 56,
+            "y": 65,
             "w": 8,
             "h": 8
           },
@@ -1498,20 +1664,20 @@ data:
           ]
         },
         {
-          "id": 31,
+          "id": 35,
           "type": "row",
           "title": "Resources",
           "collapsed": false,
           "panels": [],
           "gridPos": {
             "x": 0,
-            "y": 64,
+            "y": 73,
             "w": 24,
             "h": 1
           }
         },
         {
-          "id": 32,
+          "id": 36,
           "type": "timeseries",
           "title": "CPU",
           "datasource": {
@@ -1520,7 +1686,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 65,
+            "y": 74,
             "w": 8,
             "h": 8
           },
@@ -1562,7 +1728,7 @@ data:
           ]
         },
         {
-          "id": 33,
+          "id": 37,
           "type": "timeseries",
           "title": "Memory",
           "datasource": {
@@ -1571,7 +1737,7 @@ data:
           },
           "gridPos": {
             "x": 8,
-            "y": 65,
+            "y": 74,
             "w": 8,
             "h": 8
           },
@@ -1613,7 +1779,7 @@ data:
           ]
         },
         {
-          "id": 34,
+          "id": 38,
           "type": "timeseries",
           "title": "Event loop lag (p99)",
           "datasource": {
@@ -1622,7 +1788,7 @@ data:
           },
           "gridPos": {
             "x": 16,
-            "y": 65,
+            "y": 74,
             "w": 8,
             "h": 8
           },
@@ -1664,7 +1830,7 @@ data:
           ]
         },
         {
-          "id": 35,
+          "id": 39,
           "type": "timeseries",
           "title": "Garbage collection",
           "datasource": {
@@ -1673,7 +1839,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 73,
+            "y": 82,
             "w": 8,
             "h": 8
           },
@@ -1715,7 +1881,7 @@ data:
           ]
         },
         {
-          "id": 36,
+          "id": 40,
           "type": "timeseries",
           "title": "Open files",
           "datasource": {
@@ -1724,7 +1890,7 @@ data:
           },
           "gridPos": {
             "x": 8,
-            "y": 73,
+            "y": 82,
             "w": 8,
             "h": 8
           },
@@ -1766,7 +1932,7 @@ data:
           ]
         },
         {
-          "id": 37,
+          "id": 41,
           "type": "timeseries",
           "title": "Entries not yet durable in PostgreSQL",
           "datasource": {
@@ -1775,7 +1941,7 @@ data:
           },
           "gridPos": {
             "x": 16,
-            "y": 73,
+            "y": 82,
             "w": 8,
             "h": 8
           },
@@ -3272,6 +3438,16 @@ spec:
             summary: '{{ $value }} temporary changes could not expire.'
             description: 'Services still read values that should have expired. The leader retries every 10 seconds.'
             runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianexpiriesfail
+        - alert: ConfigGuardianRolloutWaiting
+          # Use the minimum, because a node that is cut off does not learn that the rollout has moved on.
+          expr: min by (namespace, service) (config_guardian_rollout_wait_seconds{job="config-guardian"}) > 600
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: 'A rollout has waited {{ $value | humanizeDuration }} past the end of its stage.'
+            description: 'Part of the fleet may be using a change that has not proved healthy. The rollout halts after waiting for an hour.'
+            runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianrolloutwaiting
         - alert: ConfigGuardianWebhooksFail
           expr: config_guardian_webhooks_failing{job="config-guardian"} > 0
           for: 1h

@@ -578,6 +578,16 @@ spec:
             summary: '{{ $value }} temporary changes could not expire.'
             description: 'Services still read values that should have expired. The leader retries every 10 seconds.'
             runbook_url: docs/runbook.md#configguardianexpiriesfail
+        - alert: ConfigGuardianRolloutWaiting
+          # Use the minimum, because a node that is cut off does not learn that the rollout has moved on.
+          expr: min by (namespace, service) (config_guardian_rollout_wait_seconds{job="config-guardian"}) > 600
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: 'A rollout has waited {{ $value | humanizeDuration }} past the end of its stage.'
+            description: 'Part of the fleet may be using a change that has not proved healthy. The rollout halts after waiting for an hour.'
+            runbook_url: docs/runbook.md#configguardianrolloutwaiting
         - alert: ConfigGuardianWebhooksFail
           expr: config_guardian_webhooks_failing{job="config-guardian"} > 0
           for: 1h

@@ -1228,7 +1228,7 @@ data:
         {
           "id": 25,
           "type": "row",
-          "title": "External services",
+          "title": "Rollouts",
           "collapsed": false,
           "panels": [],
           "gridPos": {
@@ -1241,7 +1241,7 @@ data:
         {
           "id": 26,
           "type": "timeseries",
-          "title": "Redis mirror lag",
+          "title": "Active rollouts",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -1249,6 +1249,172 @@ data:
           "gridPos": {
             "x": 0,
             "y": 48,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max by (state) (config_guardian_rollouts_active{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"})",
+              "legendFormat": "{{state}}"
+            }
+          ]
+        },
+        {
+          "id": 27,
+          "type": "timeseries",
+          "title": "Halts in the last hour",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 8,
+            "y": 48,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max(increase(config_guardian_rollout_halts_total{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}[1h]))",
+              "legendFormat": "halts"
+            }
+          ]
+        },
+        {
+          "id": 28,
+          "type": "timeseries",
+          "title": "Longest wait past the end of a stage",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 16,
+            "y": 48,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "s",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max(config_guardian_rollout_wait_seconds{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"})",
+              "legendFormat": "wait"
+            }
+          ]
+        },
+        {
+          "id": 29,
+          "type": "row",
+          "title": "External services",
+          "collapsed": false,
+          "panels": [],
+          "gridPos": {
+            "x": 0,
+            "y": 56,
+            "w": 24,
+            "h": 1
+          }
+        },
+        {
+          "id": 30,
+          "type": "timeseries",
+          "title": "Redis mirror lag",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 57,
             "w": 8,
             "h": 8
           },
@@ -1290,7 +1456,7 @@ data:
           ]
         },
         {
-          "id": 27,
+          "id": 31,
           "type": "timeseries",
           "title": "Circuit breaker state (2 = open)",
           "datasource": {
@@ -1299,7 +1465,7 @@ data:
           },
           "gridPos": {
             "x": 8,
-            "y": 48,
+            "y": 57,
             "w": 8,
             "h": 8
           },
@@ -1341,7 +1507,7 @@ data:
           ]
         },
         {
-          "id": 28,
+          "id": 32,
           "type": "timeseries",
           "title": "Calls by outcome",
           "datasource": {
@@ -1350,7 +1516,7 @@ data:
           },
           "gridPos": {
             "x": 16,
-            "y": 48,
+            "y": 57,
             "w": 8,
             "h": 8
           },
@@ -1392,7 +1558,7 @@ data:
           ]
         },
         {
-          "id": 29,
+          "id": 33,
           "type": "timeseries",
           "title": "Failing webhooks",
           "datasource": {
@@ -1401,7 +1567,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 56,
+            "y": 65,
             "w": 8,
             "h": 8
           },
@@ -1443,7 +1609,7 @@ data:
           ]
         },
         {
-          "id": 30,
+          "id": 34,
           "type": "timeseries",
           "title": "Webhook deliveries by outcome",
           "datasource": {
@@ -1452,7 +1618,7 @@ data:
           },
           "gridPos": {
             "x": 8,
-            "y": 56,
+            "y": 65,
             "w": 8,
             "h": 8
           },
@@ -1494,20 +1660,20 @@ data:
           ]
         },
         {
-          "id": 31,
+          "id": 35,
           "type": "row",
           "title": "Resources",
           "collapsed": false,
           "panels": [],
           "gridPos": {
             "x": 0,
-            "y": 64,
+            "y": 73,
             "w": 24,
             "h": 1
           }
         },
         {
-          "id": 32,
+          "id": 36,
           "type": "timeseries",
           "title": "CPU",
           "datasource": {
@@ -1516,7 +1682,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 65,
+            "y": 74,
             "w": 8,
             "h": 8
           },
@@ -1558,7 +1724,7 @@ data:
           ]
         },
         {
-          "id": 33,
+          "id": 37,
           "type": "timeseries",
           "title": "Memory",
           "datasource": {
@@ -1567,7 +1733,7 @@ data:
           },
           "gridPos": {
             "x": 8,
-            "y": 65,
+            "y": 74,
             "w": 8,
             "h": 8
           },
@@ -1609,7 +1775,7 @@ data:
           ]
         },
         {
-          "id": 34,
+          "id": 38,
           "type": "timeseries",
           "title": "Event loop lag (p99)",
           "datasource": {
@@ -1618,7 +1784,7 @@ data:
           },
           "gridPos": {
             "x": 16,
-            "y": 65,
+            "y": 74,
             "w": 8,
             "h": 8
           },
@@ -1660,7 +1826,7 @@ data:
           ]
         },
         {
-          "id": 35,
+          "id": 39,
           "type": "timeseries",
           "title": "Garbage collection",
           "datasource": {
@@ -1669,7 +1835,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 73,
+            "y": 82,
             "w": 8,
             "h": 8
           },
@@ -1711,7 +1877,7 @@ data:
           ]
         },
         {
-          "id": 36,
+          "id": 40,
           "type": "timeseries",
           "title": "Open files",
           "datasource": {
@@ -1720,7 +1886,7 @@ data:
           },
           "gridPos": {
             "x": 8,
-            "y": 73,
+            "y": 82,
             "w": 8,
             "h": 8
           },
@@ -1762,7 +1928,7 @@ data:
           ]
         },
         {
-          "id": 37,
+          "id": 41,
           "type": "timeseries",
           "title": "Entries not yet durable in PostgreSQL",
           "datasource": {
@@ -1771,7 +1937,7 @@ data:
           },
           "gridPos": {
             "x": 16,
-            "y": 73,
+            "y": 82,
             "w": 8,
             "h": 8
           },
@@ -3224,6 +3390,16 @@ spec:
             summary: '{{ $value }} temporary changes could not expire.'
             description: 'Services still read values that should have expired. The leader retries every 10 seconds.'
             runbook_url: docs/runbook.md#configguardianexpiriesfail
+        - alert: ConfigGuardianRolloutWaiting
+          # Use the minimum, because a node that is cut off does not learn that the rollout has moved on.
+          expr: min by (namespace, service) (config_guardian_rollout_wait_seconds{job="config-guardian"}) > 600
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: 'A rollout has waited {{ $value | humanizeDuration }} past the end of its stage.'
+            description: 'Part of the fleet may be using a change that has not proved healthy. The rollout halts after waiting for an hour.'
+            runbook_url: docs/runbook.md#configguardianrolloutwaiting
         - alert: ConfigGuardianWebhooksFail
           expr: config_guardian_webhooks_failing{job="config-guardian"} > 0
           for: 1h

@@ -14,6 +14,7 @@ metadata:
 data:
   LOG_LEVEL: "info"
   OTEL_EXPORTER_OTLP_ENDPOINT: "https://otlp.example.com"
+  PROMETHEUS_URL: "https://prometheus.example.com"
   REQUIRE_HTTPS: "true"
   TRUST_PROXY: "10.0.0.0/8"
 ---
@@ -140,7 +141,7 @@ spec:
         helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: replica
       annotations:
-        checksum/config: bb55fe363a2899f6039e6e51ab2f88b1bf48c9a2f11f5cbc5d6d5fae1e941cd2
+        checksum/config: 8d8998369e74bb87e736e8f1d44753447e2f32b818eddd5527697e0d0228f77b
     spec:
       serviceAccountName: config-guardian
       automountServiceAccountToken: false
@@ -239,6 +240,8 @@ spec:
               value: /run/secrets/config-guardian/secrets-keys
             - name: OTEL_EXPORTER_OTLP_HEADERS_FILE
               value: /run/secrets/config-guardian/otlp-headers
+            - name: PROMETHEUS_TOKEN_FILE
+              value: /run/secrets/config-guardian/prometheus-token
             - name: POSTGRES_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -336,6 +339,8 @@ spec:
                 path: secrets-keys
               - key: otlp-headers
                 path: otlp-headers
+              - key: prometheus-token
+                path: prometheus-token
         - name: tls
           secret:
             secretName: config-guardian-tls
@@ -584,7 +589,7 @@ spec:
         helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: member
       annotations:
-        checksum/config: bb55fe363a2899f6039e6e51ab2f88b1bf48c9a2f11f5cbc5d6d5fae1e941cd2
+        checksum/config: 8d8998369e74bb87e736e8f1d44753447e2f32b818eddd5527697e0d0228f77b
     spec:
       serviceAccountName: config-guardian
       automountServiceAccountToken: false
@@ -692,6 +697,8 @@ spec:
               value: /run/secrets/config-guardian/secrets-keys
             - name: OTEL_EXPORTER_OTLP_HEADERS_FILE
               value: /run/secrets/config-guardian/otlp-headers
+            - name: PROMETHEUS_TOKEN_FILE
+              value: /run/secrets/config-guardian/prometheus-token
             - name: POSTGRES_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -789,6 +796,8 @@ spec:
                 path: secrets-keys
               - key: otlp-headers
                 path: otlp-headers
+              - key: prometheus-token
+                path: prometheus-token
         - name: tls
           secret:
             secretName: config-guardian-tls

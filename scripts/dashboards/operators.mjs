@@ -99,6 +99,23 @@ export const operators = {
       ],
     },
     {
+      title: 'Rollouts',
+      panels: [
+        graph('Active rollouts', 'short', {
+          expr: `max by (state) (${series('rollouts_active')})`,
+          legend: '{{state}}',
+        }),
+        graph('Halts in the last hour', 'short', {
+          expr: `max(increase(${series('rollout_halts_total')}[1h]))`,
+          legend: 'halts',
+        }),
+        graph('Longest wait past the end of a stage', 's', {
+          expr: `max(${series('rollout_wait_seconds')})`,
+          legend: 'wait',
+        }),
+      ],
+    },
+    {
       title: 'External services',
       panels: [
         graph('Redis mirror lag', 's', { expr: series('mirror_lag_seconds'), legend: '{{instance}}' }),

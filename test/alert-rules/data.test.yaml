@@ -368,6 +368,30 @@ tests:
               summary: '2 temporary changes could not expire.'
               description: 'Services still read values that should have expired. The leader retries every 10 seconds.'
               runbook_url: docs/runbook.md#configguardianexpiriesfail
+  - name: 'fires once per cluster for a rollout that waits, but not for a node with stale state'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_rollout_wait_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0+60x20 0x5'
+      - series: 'config_guardian_rollout_wait_seconds{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '0+60x20 0x5'
+      - series: 'config_guardian_rollout_wait_seconds{job="config-guardian",namespace="prod",service="other",instance="c"}'
+        values: '0+60x26'
+      - series: 'config_guardian_rollout_wait_seconds{job="config-guardian",namespace="prod",service="other",instance="d"}'
+        values: '0x26'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ConfigGuardianRolloutWaiting
+      - eval_time: 15m
+        alertname: ConfigGuardianRolloutWaiting
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, severity: warning }
+            exp_annotations:
+              summary: 'A rollout has waited 15m 0s past the end of its stage.'
+              description: 'Part of the fleet may be using a change that has not proved healthy. The rollout halts after waiting for an hour.'
+              runbook_url: docs/runbook.md#configguardianrolloutwaiting
+      - eval_time: 22m
+        alertname: ConfigGuardianRolloutWaiting
   - name: 'fires for webhooks that fail for an hour, but not for a short outage'
     interval: 1m
     input_series:

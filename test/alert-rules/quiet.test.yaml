@@ -13,6 +13,8 @@ tests:
         values: '0x90'
       - series: 'config_guardian_expiries_failing{job="config-guardian",namespace="prod",service="cg",instance="a"}'
         values: '0x90'
+      - series: 'config_guardian_rollout_wait_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x90'
       - series: 'config_guardian_circuit_state{job="config-guardian",namespace="prod",service="cg",instance="a",to="redis",use="limits"}'
         values: '0x90'
       - series: 'up{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -202,6 +204,8 @@ tests:
         alertname: ConfigGuardianMirrorLags
       - eval_time: 80m
         alertname: ConfigGuardianExpiriesFail
+      - eval_time: 80m
+        alertname: ConfigGuardianRolloutWaiting
       - eval_time: 80m
         alertname: ConfigGuardianWebhooksFail
       - eval_time: 80m

@@ -9,7 +9,14 @@ ingress:
   host: config.example.com
   tlsSecret: config-example-com
   annotations: { nginx.ingress.kubernetes.io/backend-protocol: HTTPS }
-config: { TRUST_PROXY: '10.0.0.0/8', REQUIRE_HTTPS: 'true', OTEL_EXPORTER_OTLP_ENDPOINT: 'https://otlp.example.com' }
+config:
+  {
+    TRUST_PROXY: '10.0.0.0/8',
+    REQUIRE_HTTPS: 'true',
+    OTEL_EXPORTER_OTLP_ENDPOINT: 'https://otlp.example.com',
+    PROMETHEUS_URL: 'https://prometheus.example.com',
+  }
 otlpHeaders: true
+prometheusToken: true
 oidcClientSecret: true
 secretsKeys: true

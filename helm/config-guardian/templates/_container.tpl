@@ -59,6 +59,10 @@
 - name: OTEL_EXPORTER_OTLP_HEADERS_FILE
   value: /run/secrets/config-guardian/otlp-headers
 {{- end }}
+{{- if .Values.prometheusToken }}
+- name: PROMETHEUS_TOKEN_FILE
+  value: /run/secrets/config-guardian/prometheus-token
+{{- end }}
 {{- if eq .Values.database.mode "sidecar" }}
 - name: POSTGRES_PASSWORD
   valueFrom:
@@ -191,6 +195,10 @@
       {{- if .Values.otlpHeaders }}
       - key: otlp-headers
         path: otlp-headers
+      {{- end }}
+      {{- if .Values.prometheusToken }}
+      - key: prometheus-token
+        path: prometheus-token
       {{- end }}
 {{- if eq .Values.database.mode "external" }}
 - name: database

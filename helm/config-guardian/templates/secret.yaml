@@ -35,4 +35,7 @@ stringData:
   {{- if .Values.otlpHeaders }}
   otlp-headers: {{ required "secret.otlpHeaders or secret.existingSecret is required" .Values.secret.otlpHeaders | quote }}
   {{- end }}
+  {{- if .Values.prometheusToken }}
+  prometheus-token: {{ required "secret.prometheusToken or secret.existingSecret is required" .Values.secret.prometheusToken | quote }}
+  {{- end }}
 {{- end }}

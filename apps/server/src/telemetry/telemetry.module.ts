@@ -11,6 +11,7 @@ import { Metrics } from './metrics';
 import { MetricsController } from './metrics.controller';
 import { MetricsPush } from './metrics-push';
 import { NodeMetrics } from './node-metrics';
+import { RolloutMetrics } from './rollout-metrics';
 import { StateMetrics } from './state-metrics';
 import { TracingShutdown } from './tracing/tracing-shutdown';
 
@@ -26,6 +27,7 @@ import { TracingShutdown } from './tracing/tracing-shutdown';
     NodeMetrics,
     ClusterMetrics,
     EncryptionMetrics,
+    RolloutMetrics,
     MetricsPush,
   ],
 })
