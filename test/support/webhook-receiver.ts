@@ -13,6 +13,7 @@ export interface ReceivedEvent {
     readonly actor: string | null;
     readonly webhookId?: string;
     readonly changes?: readonly { readonly key: string; readonly operation: string; readonly version: number }[];
+    readonly rollout?: { readonly id: string; readonly reason: string | null };
     readonly request?: { readonly id: string; readonly title: string; readonly state: string };
   };
 }

@@ -61,6 +61,8 @@ const createCommand = (): Command =>
     'cg webhook create https://ci.example.com/hooks/configs',
     '# Post changes in all environments to a chat channel',
     'cg webhook create "$SLACK_WEBHOOK_URL" --format slack --all-environments',
+    '# Get notified when a rollout is halted',
+    'cg webhook create https://oncall.example.com/hooks --events rollout.halted',
   ])
     .argument('<url>', 'URL of the receiver')
     .option('--events <names...>', 'Send only these events')

@@ -30,19 +30,25 @@ const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 
 /** Formats an event as a human-readable chat message. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
-  const note = event.request?.note;
-  const ending = note ? `: ${quoted(truncate(note, maxNoteLength))}` : '.';
-  return `${describeEvent(event, names)}${ending}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  return `${describeEvent(event, names)}${endingOf(event)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+}
+
+function endingOf({ request, rollout }: WebhookEvent): string {
+  if (request?.note) return `: ${quoted(truncate(request.note, maxNoteLength))}`;
+  // Anyone with an API key can supply a reason. In a code span, it cannot even use emphasis.
+  const reason = escapeChatText(truncate(rollout?.reason ?? '', maxNoteLength));
+  return reason === '' ? '.' : `: \`${reason}\``;
 }
 
 function describeEvent(
-  { type, changes = [], request, protection, secret }: WebhookEvent,
+  { type, changes = [], request, rollout, protection, safeguards, secret }: WebhookEvent,
   { actor, projects }: ChatNames,
 ): string {
   const actorLabel = actor === null ? 'Config Guardian' : escapeChatText(actor);
   const projectsLabel = formatList(projects.map(escapeChatText));
   const requestLabel = `${quoted(request?.title ?? '')} in ${projectsLabel}`;
-  const keys = formatList(changes.map(({ key }) => `\`${key}\``));
+  const rolloutLabel = `the rollout ${quoted(rollout?.title ?? '')} in ${projectsLabel}`;
+  const keys = formatList((rollout?.keys ?? changes.map(({ key }) => key)).map((key) => `\`${key}\``));
   switch (type) {
     case 'config.changed':
       return `${actorLabel} ${formatList(changes.map(describeChange))} in ${projectsLabel}`;
@@ -62,6 +68,14 @@ function describeEvent(
         : `${requestLabel} could not be published`;
     case 'request.ended':
       return `${requestLabel} has ended${changes.length === 0 ? '' : `, which changed ${keys}`}`;
+    case 'rollout.started':
+      return `${actorLabel} started ${rolloutLabel}, which changes ${keys} ${rollout?.isUnstaged ? 'without stages' : `in ${pluralize(rollout?.stageCount ?? 0, 'stage')}`}`;
+    case 'rollout.halted':
+      return `${actorLabel} halted ${rolloutLabel} at stage ${rollout?.stage} of ${rollout?.stageCount}`;
+    case 'rollout.finished':
+      return `${actorLabel} finished ${rolloutLabel} and published ${keys}`;
+    case 'safeguards.changed':
+      return `${actorLabel} set the safeguards of ${projectsLabel}${safeguards ? `: ${describeSafeguards(safeguards)}` : ''}`;
     case 'protection.changed':
       return `${actorLabel} set the protection of ${projectsLabel}${protection ? `: ${describeProtection(protection)}` : ''}`;
     case 'protection.lifted':
@@ -83,6 +97,13 @@ const pluralize = (number: number, noun: string): string => `${number} ${noun}${
 
 const describeProtection = ({ approvals, undoHours, emergency }: NonNullable<WebhookEvent['protection']>): string =>
   `${pluralize(approvals, 'approval')}, undo for ${pluralize(undoHours, 'hour')}, emergency changes by ${emergency}`;
+
+const describeSafeguards = ({
+  requiresStages,
+  checkCount,
+  sizeGuard,
+}: NonNullable<WebhookEvent['safeguards']>): string =>
+  `stages ${requiresStages ? 'required' : 'optional'}, ${pluralize(checkCount, 'check')}, size guard ${sizeGuard ? 'on' : 'off'}`;
 
 function describeChange({ key, operation, version }: EventChange): string {
   switch (operation) {

@@ -74,7 +74,7 @@ class Receiver {
         if (result === '200') this.accepted.add(index);
         return { result, pauseMs: result === '429' ? this.pauseMs : undefined };
       },
-      findEvent: ({ index }) => Promise.resolve(eventAt(index)),
+      findEvents: ({ index }) => Promise.resolve([eventAt(index)]),
       onNeedsEvents: () => this.#feed(queue),
       now: () => this.now,
       random: () => 0,
@@ -281,4 +281,41 @@ describe('DeliveryQueue', () => {
     };
     await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), run), { numRuns: 100 });
   }, 600_000);
+});
+
+describe('a log entry with several messages', () => {
+  const rollout = { attempt: 1, title: 'Raise', keys: [], stage: 1, stageCount: 2, isUnstaged: false, reason: null };
+  const halts = ['a', 'b', 'c'].map((id): WebhookEvent => ({
+    ...eventAt(1),
+    type: 'rollout.halted',
+    rollout: { ...rollout, id },
+  }));
+
+  it.each([
+    ['continues after a rejected message', { result: '500' }, 'abc', 'abcb'],
+    ['stops at a requested pause', { result: '429', pauseMs: minute }, 'ab', 'abbc'],
+    ['stops if the receiver does not respond', { result: 'timeout' }, 'ab', 'abbc'],
+    ['stops for a receiver that is gone', { result: '410' }, 'ab', 'ab'],
+  ])('%s, and never repeats an accepted one', async (_name, failure, firstAttempt, allAttempts) => {
+    let [sent, now] = ['', startTime];
+    const queue = new DeliveryQueue({ id: 'hook', modIndex: 1 }, { position: 0, failingSince: null }, [], {
+      isActive: () => true,
+      eventFor: (event) => event,
+      post: (event) => Promise.resolve((sent += event.rollout?.id) === 'ab' ? failure : { result: '200' }),
+      findEvents: () => Promise.resolve(halts),
+      onNeedsEvents: () => undefined,
+      now: () => now,
+      random: () => 0.5,
+    });
+    queue.receive({ events: halts, upTo: 1 }, 1);
+    await turn();
+    expect(sent).toBe(firstAttempt);
+    expect(queue.progress()?.deliveries).toMatchObject([
+      { lastResult: failure.result, nextAttemptAt: expect.any(String) },
+    ]);
+    now += hour;
+    queue.sendDue();
+    await turn();
+    expect(sent).toBe(allAttempts);
+  });
 });

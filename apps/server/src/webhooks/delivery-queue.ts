@@ -1,8 +1,9 @@
 import type { WebhookProgress } from './commands/record-webhook-progress.command';
-import { retryDelayMs, disableAfterMs, isAccepted, isGone } from './retries.rules';
+import { retryDelayMs, disableAfterMs, isAccepted, isGone, isResponse } from './retries.rules';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import type { EventBatch } from './project-events';
 import type { WebhookEvent } from './webhook-message';
+import { deliveryTypeOf, messageKeyOf } from './webhook-message';
 import type { WebhookSenderEntity } from './webhook-sender.entity';
 import type { WebhookEntity } from './webhook.entity';
 import type { AttemptResult } from './webhook-requests';
@@ -17,8 +18,8 @@ export interface DeliveryContext {
   /** Returns the variant of the event that the webhook subscribes to, if any. */
   eventFor(event: WebhookEvent): WebhookEvent | undefined;
   post(event: WebhookEvent): Promise<AttemptResult>;
-  /** Reads an event again in the form in which it was delivered. */
-  findEvent(delivery: Pick<Delivery, 'index' | 'type'>): Promise<WebhookEvent | undefined>;
+  /** Reads the events of a delivery again, in the form in which they were sent. */
+  findEvents(delivery: Pick<Delivery, 'index' | 'type'>): Promise<readonly WebhookEvent[] | undefined>;
   /** Called when the queue can take more events. */
   onNeedsEvents(): void;
   /** Milliseconds since the epoch. */
@@ -54,6 +55,8 @@ export class DeliveryQueue {
   #cursor: number;
   #hasMore = false;
   readonly #pendingRetries = new Map<number, Delivery>();
+  /** The messages of pending deliveries that a retry can skip. A new leader sends them again, with the same IDs. */
+  readonly #acceptedMessages = new Map<number, Set<string>>();
   /** Retries and failed first attempts that are not yet recorded in the log. */
   readonly #unrecordedRetries = new Map<number, Delivery>();
   /** The most recent successful first attempts that are not yet recorded in the log. */
@@ -108,6 +111,7 @@ export class DeliveryQueue {
 
   /** Schedules a delivery that a user requested, or that was pending when this node became the leader. */
   schedule({ index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt }: WebhookDeliveryEntity): void {
+    this.#acceptedMessages.delete(index);
     this.#pendingRetries.set(index, { index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt });
   }
 
@@ -179,15 +183,17 @@ export class DeliveryQueue {
   async #sendNext(): Promise<void> {
     this.#isSending.firstAttempts = true;
     for (let [event] = this.#queue; event && this.#canSend && this.#hasRoom; [event] = this.#queue) {
-      const subscribed = this.context.eventFor(event);
-      if (subscribed) {
-        const { index, type } = subscribed;
-        const delivery = this.#recordAttempt({ index, type, attempts: 0 }, await this.context.post(subscribed));
+      const { index } = event;
+      const entryEvents = this.#queue.filter((queued) => queued.index === index);
+      const subscribed = entryEvents.flatMap((entryEvent) => this.context.eventFor(entryEvent) ?? []);
+      if (subscribed.length > 0) {
+        const type = deliveryTypeOf(subscribed);
+        const delivery = this.#recordAttempt({ index, type, attempts: 0 }, await this.#postAll(index, subscribed));
         if (isPending(delivery)) this.#unrecordedRetries.set(index, delivery);
         else this.#unrecordedSuccesses = [...this.#unrecordedSuccesses, delivery].slice(-maxRetainedDeliveries);
       }
-      this.#queue.shift();
-      this.#position = event.index;
+      this.#queue.splice(0, entryEvents.length);
+      this.#position = index;
     }
     this.#isSending.firstAttempts = false;
     if (this.#queue.length > 0) return;
@@ -198,12 +204,35 @@ export class DeliveryQueue {
   async #sendRetries(): Promise<void> {
     this.#isSending.retries = true;
     for (let due = this.#nextDue(); due && this.#canSend; due = this.#nextDue()) {
-      const event = await this.context.findEvent(due).catch(() => undefined);
+      const events = await this.context.findEvents(due).catch(() => undefined);
       // The database is unavailable. The next round retries.
-      if (!event) break;
-      this.#unrecordedRetries.set(due.index, this.#recordAttempt(due, await this.context.post(event)));
+      if (!events) break;
+      this.#unrecordedRetries.set(due.index, this.#recordAttempt(due, await this.#postAll(due.index, events)));
     }
     this.#isSending.retries = false;
+  }
+
+  /** Sends the outstanding messages of a log entry. Returns the last failure, if there is one. */
+  async #postAll(index: number, events: readonly WebhookEvent[]): Promise<AttemptResult> {
+    const accepted = this.#acceptedMessages.get(index) ?? new Set();
+    this.#acceptedMessages.delete(index);
+    let success: AttemptResult | undefined;
+    let failure: AttemptResult | undefined;
+    for (const event of events) {
+      if (accepted.has(messageKeyOf(event))) continue;
+      const attempt = await this.context.post(event);
+      if (isAccepted(attempt.result)) {
+        success = attempt;
+        accepted.add(messageKeyOf(event));
+        continue;
+      }
+      failure = attempt;
+      // A receiver that rejects one message may accept the next, unless it is unreachable, gone or asks for a pause.
+      if (!isResponse(attempt.result) || isGone(attempt.result) || attempt.pauseMs !== undefined) break;
+    }
+    if (failure) this.#acceptedMessages.set(index, accepted);
+    // Accepted messages are remembered only after a failure, so at least one message was sent.
+    return (failure ?? success) as AttemptResult;
   }
 
   #nextDue(): Delivery | undefined {

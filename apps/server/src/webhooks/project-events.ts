@@ -1,7 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import type { RequestEventType } from '../change-requests/core/request-event.entity';
 import { filterEventNote } from '../change-requests/event-notes';
-import type { EventChangeRequest, WebhookEvent } from './webhook-message';
+import type { RolloutEventType } from '../rollouts/core/rollout.entity';
+import type { EventChangeRequest, EventRollout, WebhookEvent } from './webhook-message';
 import type { EventType } from './webhook.rules';
 
 /** A range of log indexes in one project. */
@@ -19,7 +20,7 @@ export interface EventRange {
 }
 
 export interface EventBatch {
-  /** One event per log entry, in log order. */
+  /** In log order. The events of rollouts follow the other event of their log entry, if it has one. */
   readonly events: readonly WebhookEvent[];
   /** The events are complete up to this index. */
   readonly upTo: number;
@@ -33,6 +34,7 @@ const eventTypeByCommand: Readonly<Record<string, EventType>> = {
   'api-key.regenerate': 'project.api-key-regenerated',
   'protection.set': 'protection.changed',
   'protection.lift': 'protection.lifted',
+  'safeguards.set': 'safeguards.changed',
   'secret.put': 'secret.rotated',
   'webhook.disable': 'webhook.disabled',
   'webhook.test': 'webhook.test',
@@ -97,6 +99,19 @@ const requestEventsSql = `
   FROM request_events e WHERE e.project_id = $1 AND e.index > $2 AND e.index <= $3 AND e.type = ANY ($4)
   ORDER BY e.index LIMIT ${batchSize}`;
 
+const rolloutSteps = ['started', 'halted', 'finished'] as const satisfies readonly RolloutEventType[];
+
+/** One log entry can halt any number of rollouts, so the limit must not split an entry. Halts come before a start. */
+const rolloutEventsSql = `
+  SELECT index, at, actor_id, type, json_build_object(
+    'id', request_id, 'attempt', attempt, 'title', title, 'keys', keys::json, 'stage', stage,
+    'stageCount', json_array_length(stages::json), 'isUnstaged', is_unstaged, 'reason', reason
+  ) AS rollout
+  FROM (
+    SELECT * FROM rollout_events WHERE project_id = $1 AND index > $2 AND index <= $3 AND type = ANY ($4)
+    ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
+  ) AS e ORDER BY index, type <> 'halted', request_id`;
+
 interface ConfigChangesRow {
   readonly mod_index: string;
   readonly at: Date;
@@ -121,6 +136,13 @@ interface RequestRow extends EventChangeRequest {
   readonly proposed_changes: WebhookEvent['changes'] | null;
   readonly is_failed_expiry: boolean;
 }
+interface RolloutRow {
+  readonly index: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+  readonly type: (typeof rolloutSteps)[number];
+  readonly rollout: EventRollout;
+}
 
 /** Reads the next batch of a project's events. */
 export async function readProjectEvents(
@@ -136,7 +158,7 @@ export async function readProjectEvents(
   ): Promise<readonly Row[]> => {
     const rows = await transaction.query<Row[]>(query, [projectId, after, end, argument]);
     const last = rows.at(-1);
-    if (last && rows.length === batchSize) end = Number(indexOf(last));
+    if (last && rows.length >= batchSize) end = Number(indexOf(last));
     return rows;
   };
   const changeRows = await read<ConfigChangesRow>(configChangesSql, (row) => row.mod_index, withUnchanged);
@@ -146,6 +168,7 @@ export async function readProjectEvents(
     (row) => row.index,
     Object.keys(eventTypeByRequestEvent),
   );
+  const rolloutRows = await read<RolloutRow>(rolloutEventsSql, (row) => row.index, rolloutSteps);
   const events = new Map<number, WebhookEvent>();
   for (const { mod_index, at, actor_id, changes } of changeRows) {
     const base = { type: 'config.changed', index: Number(mod_index), at: at.toISOString() } as const;
@@ -162,18 +185,25 @@ export async function readProjectEvents(
     const note = await filterEventNote(transaction, { ...row, requestId: row.request_id, index }, coveredProjectIds);
     events.set(index, toRequestEvent({ ...row, note }, projectId, events.get(index)));
   }
-  const complete = [...events.values()].filter(({ index }) => index <= end);
+  const rolloutEvents = rolloutRows.map(({ index, at, actor_id: actorId, type, rollout }): WebhookEvent => {
+    return { type: `rollout.${type}`, index: Number(index), at: at.toISOString(), actorId, projectId, rollout };
+  });
+  const complete = [...events.values(), ...rolloutEvents].filter(({ index }) => index <= end);
   return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
 }
 
-/**
- * The audit summary is the only history of protection settings. It is part of the hash chain, so its format is frozen.
- */
+/** Audit summaries are the only history of these settings. They are part of the hash chain, so their format is frozen. */
 const protectionSummary = /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)$/;
+const safeguardsSummary = /^set safeguards: stages (\S+), (\d+) checks, size guard (on|off)$/;
 
-function detailsOf(type: EventType, row: AuditedRow): Pick<WebhookEvent, 'webhookId' | 'protection' | 'secret'> {
+function detailsOf(type: EventType, row: AuditedRow): Partial<WebhookEvent> {
   if (type.startsWith('webhook.')) return { webhookId: row.subject_id };
   if (type === 'secret.rotated') return { secret: { name: row.subject_id, version: Number(row.version_after) } };
+  const [, stages, checks, sizeGuard] = safeguardsSummary.exec(row.summary) ?? [];
+  if (stages !== undefined)
+    return {
+      safeguards: { requiresStages: stages !== 'optional', checkCount: Number(checks), sizeGuard: sizeGuard === 'on' },
+    };
   const [, approvals, undoHours, emergency] = protectionSummary.exec(row.summary) ?? [];
   if (emergency === undefined) return {};
   return { protection: { approvals: Number(approvals), undoHours: Number(undoHours), emergency } };

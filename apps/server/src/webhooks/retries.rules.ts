@@ -39,3 +39,6 @@ export function parseRetryAfter(
 /** The asctime format has no time zone, but is UTC like the other two HTTP date formats. */
 const parseHttpDate = (text: string): number =>
   httpDate.test(text) ? Date.parse(text.endsWith('GMT') ? text : `${text} GMT`) : NaN;
+
+/** Whether the result is an HTTP status, rather than the reason why there was no response. */
+export const isResponse = (result: string): boolean => /^\d+$/.test(result);

@@ -16,12 +16,13 @@ function consoleUrlOf(publicUrl: string, event: WebhookEvent): string {
   return `${publicUrl}/console/${consolePathOf(event)}`;
 }
 
-function consolePathOf({ type, projectId, webhookId, changes = [], request }: WebhookEvent): string {
+function consolePathOf({ type, projectId, webhookId, changes = [], request, rollout }: WebhookEvent): string {
+  if (rollout) return `projects/${projectId}/requests/${rollout.id}/rollout`;
   if (request) return `requests/${request.id}`;
   const project = `projects/${projectId}`;
   if (webhookId !== undefined) return `${project}/webhooks/${webhookId}`;
   if (type === 'project.api-key-regenerated') return `${project}/api-key`;
-  if (type.startsWith('protection.')) return `${project}/protection`;
+  if (type.startsWith('protection.') || type === 'safeguards.changed') return `${project}/protection`;
   if (type === 'secret.rotated') return `${project}/secrets`;
   const [firstChange, secondChange] = changes;
   return firstChange && !secondChange

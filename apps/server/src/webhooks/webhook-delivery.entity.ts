@@ -19,6 +19,7 @@ export class WebhookDeliveryEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index of the event.' })
   readonly index: number;
 
+  /** If the log entry has rollout events, this lists all of its messages. See `deliveryTypeOf`. */
   @Column({ type: 'text', comment: 'Type of the event.' })
   readonly type: string;
 

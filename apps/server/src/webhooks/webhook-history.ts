@@ -6,7 +6,7 @@ import { mergeEvents } from './merge-events';
 import type { EventBatch, EventRange } from './project-events';
 import { readProjectEvents } from './project-events';
 import type { WebhookEvent } from './webhook-message';
-import { eventFor } from './webhook-message';
+import { eventFor, parseDeliveryType } from './webhook-message';
 import type { WebhookScope } from './webhook-scope.rules';
 
 const timeoutMs = 10_000;
@@ -16,7 +16,8 @@ const projectsWithEventsSql = `
   SELECT ordinal FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS ranges (project_id, after, ordinal)
   WHERE EXISTS (SELECT FROM config_revisions r WHERE r.project_id = ranges.project_id AND r.mod_index > ranges.after)
     OR EXISTS (SELECT FROM audit_records a WHERE a.project_id = ranges.project_id AND a.index > ranges.after)
-    OR EXISTS (SELECT FROM request_events e WHERE e.project_id = ranges.project_id AND e.index > ranges.after)`;
+    OR EXISTS (SELECT FROM request_events e WHERE e.project_id = ranges.project_id AND e.index > ranges.after)
+    OR EXISTS (SELECT FROM rollout_events o WHERE o.project_id = ranges.project_id AND o.index > ranges.after)`;
 
 /** A purged environment has no row in the state, but its last events may still need to be delivered. */
 const removedEnvironmentsSql = `
@@ -33,8 +34,8 @@ export interface HistoryRange extends Omit<EventRange, 'projectId'> {
 }
 
 /**
- * Derives events from revisions, audit records and change request history. These are stored anyway, so webhooks add no
- * cost to a write.
+ * Derives events from revisions, audit records and the history of change requests and rollouts. These are stored
+ * anyway, so webhooks add no cost to a write.
  */
 @Injectable()
 export class WebhookHistory {
@@ -61,17 +62,21 @@ export class WebhookHistory {
     });
   }
 
-  /** Reads an event again in the form in which it was delivered. */
-  async findEvent(
+  /** Reads the events of a delivery again, in the form in which they were sent. */
+  async findEvents(
     scope: WebhookScope,
     { index, type }: Pick<WebhookEvent, 'index'> & { readonly type: string },
-  ): Promise<WebhookEvent | undefined> {
-    const range = { after: index - 1, upTo: index, withUnchanged: type === 'config.changed' };
+  ): Promise<readonly WebhookEvent[] | undefined> {
+    const keys = parseDeliveryType(type);
+    const range = { after: index - 1, upTo: index, withUnchanged: keys.some((key) => key.type === 'config.changed') };
     // The webhook may have included environments at the time, even if it no longer does.
     for (const candidateScope of [scope, { ...scope, environmentsSince: 0 }]) {
       const [batch] = await this.read([{ ...range, scope: candidateScope }]);
-      const delivered = eventFor(batch?.events[0], (event) => event.type === type);
-      if (delivered) return delivered;
+      const delivered = keys.flatMap((key) => {
+        const found = batch?.events.find(({ rollout }) => rollout?.id === key.rolloutId);
+        return eventFor(found, (event) => event.type === key.type) ?? [];
+      });
+      if (delivered.length === keys.length) return delivered;
     }
     return undefined;
   }
@@ -128,6 +133,9 @@ function mergeBatches(batches: readonly EventBatch[]): EventBatch {
   const entries = new Map<number, WebhookEvent[]>();
   for (const event of batches.flatMap(({ events }) => events))
     if (event.index <= upTo) entries.set(event.index, [...(entries.get(event.index) ?? []), event]);
-  const events = [...entries.values()].flatMap((entryEvents) => mergeEvents(entryEvents) ?? []);
+  const events = [...entries.values()].flatMap((entryEvents) => {
+    const merged = mergeEvents(entryEvents.filter(({ rollout }) => !rollout));
+    return [...(merged ? [merged] : []), ...entryEvents.filter(({ rollout }) => rollout)];
+  });
   return { events: events.sort((a, b) => a.index - b.index), upTo };
 }

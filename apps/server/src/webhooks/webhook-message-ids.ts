@@ -10,8 +10,8 @@ import { messageIdOf } from './webhook-message';
 export class WebhookMessageIds {
   constructor(private readonly consensus: ConsensusService) {}
 
-  of(webhookId: string, index: number): string {
-    return messageIdOf(this.#clusterOf(index), webhookId, index);
+  of(webhookId: string, index: number, rolloutId: string | undefined): string {
+    return messageIdOf(this.#clusterOf(index), webhookId, index, rolloutId);
   }
 
   /** Returns the ID that the cluster had when this index was written. */

@@ -43,8 +43,8 @@ function aSender(
   const { consensus, events } = aConsensus(machine);
   const sent: { readonly url: string; readonly headers: Readonly<Record<string, string>> }[] = [];
   const history = {
-    findEvent: (_scope: unknown, { index: at }: WebhookEvent) =>
-      Promise.resolve(eventLog.find(({ index }) => index === at)),
+    findEvents: (_scope: unknown, { index: at }: WebhookEvent) =>
+      Promise.resolve(eventLog.filter(({ index }) => index === at)),
     read: (ranges: readonly HistoryRange[]) =>
       Promise.resolve(
         ranges.map(({ after, upTo }) => ({

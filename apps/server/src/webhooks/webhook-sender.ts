@@ -7,7 +7,7 @@ import type { LeaderTask } from '../consensus/leader-tasks';
 import { LeaderTasks } from '../consensus/leader-tasks';
 import { disableWebhook } from './commands/disable-webhook.command';
 import { recordWebhookProgress } from './commands/record-webhook-progress.command';
-import { isAccepted } from './retries.rules';
+import { isAccepted, isResponse } from './retries.rules';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import { WebhookBodies } from './webhook-bodies';
 import { WebhookHistory } from './webhook-history';
@@ -121,7 +121,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
         return eventFor(event, ({ type, webhookId: subjectId }) => subjectId !== webhookId && types.includes(type));
       },
       post: (event) => this.#post(webhookId, event),
-      findEvent: (delivery) => this.#findEvent(webhookId, delivery),
+      findEvents: (delivery) => this.#findEvents(webhookId, delivery),
       onNeedsEvents: () => void this.#refill(),
       now: () => this.consensus.now,
       random: Math.random,
@@ -138,7 +138,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     const usesPreviousSecret = previousSecret !== null && Date.parse(previousSecretUntil ?? '') > now;
     const body = this.bodies.of(webhook, event);
     const headers = signHeaders(
-      this.ids.of(webhookId, event.index),
+      this.ids.of(webhookId, event.index, event.rollout?.id),
       body,
       usesPreviousSecret ? [secret, previousSecret] : [secret],
       now,
@@ -147,16 +147,16 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     const outcome = await this.requests.post(url, headers, body);
     const durationMs = Math.round(performance.now() - startedAt);
     const { result, pauseMs } = outcome;
-    this.attempts[isAccepted(result) ? 'accepted' : /^\d+$/.test(result) ? 'refused' : 'unanswered'] += 1;
+    this.attempts[isAccepted(result) ? 'accepted' : isResponse(result) ? 'refused' : 'unanswered'] += 1;
     // Start the next round now, so that the pause is recorded and survives a leader change.
     if (pauseMs !== undefined) this.tasks.wake();
     return { ...outcome, durationMs };
   }
 
-  async #findEvent(webhookId: string, delivery: Pick<WebhookDeliveryEntity, 'index' | 'type'>) {
+  async #findEvents(webhookId: string, delivery: Pick<WebhookDeliveryEntity, 'index' | 'type'>) {
     const { state } = this.consensus;
     const webhook = state.of(webhooks).get(webhookId);
-    return webhook && this.history.findEvent(scopeOf(state, webhook), delivery);
+    return webhook && this.history.findEvents(scopeOf(state, webhook), delivery);
   }
 
   /** Reads more events for all queues that need them, in one batch. */

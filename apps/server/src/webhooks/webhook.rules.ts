@@ -9,14 +9,17 @@ import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 /** The default subscriptions. Receivers that predate change requests know only these events. */
 export const defaultEventTypes = ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'] as const;
 /** Sent only by nodes that support cluster version 4. */
-export const securityEventTypes = ['protection.changed', 'protection.lifted', 'secret.rotated'] as const;
+export const version4EventTypes = [
+  ...(['protection.changed', 'protection.lifted', 'safeguards.changed', 'secret.rotated'] as const),
+  ...(['rollout.started', 'rollout.halted', 'rollout.finished'] as const),
+] as const;
 
 /** The events that a webhook can subscribe to. `webhook.test` is sent only on request. */
 export const eventTypes = [
   ...defaultEventTypes,
   ...(['request.opened', 'request.approved', 'request.rejected', 'request.published'] as const),
   ...(['request.failed', 'request.ended', 'config.emergency'] as const),
-  ...securityEventTypes,
+  ...version4EventTypes,
 ] as const;
 export type EventType = (typeof eventTypes)[number] | 'webhook.test';
 

@@ -23,7 +23,7 @@ import { WebhookTargets } from './webhook-targets';
 import { WebhookUrls } from './webhook-urls';
 import type { WebhookEntity } from './webhook.entity';
 import type { WebhookRow, WebhookView } from './webhook.rules';
-import { requireWebhook, securityEventTypes, defaultEventTypes, viewOf, webhookEtag } from './webhook.rules';
+import { requireWebhook, version4EventTypes, defaultEventTypes, viewOf, webhookEtag } from './webhook.rules';
 import type {
   CreatedWebhookDto,
   CreateWebhookDto,
@@ -142,7 +142,7 @@ export class WebhooksService {
    * events permanently.
    */
   #requireSupportedEvents(events: readonly string[] = []): void {
-    if (securityEventTypes.some((type) => events.includes(type))) this.consensus.requireSupported({ since: 4 });
+    if (version4EventTypes.some((type) => events.includes(type))) this.consensus.requireSupported({ since: 4 });
   }
 
   /** Validates an updated URL and returns it in its stored form. */
