@@ -399,3 +399,14 @@ describe('in a protected project', () => {
     expectProblem(await menu.expire(id, ada), 409, 'request-closed');
   });
 });
+
+describe('a temporary change combined with other features', () => {
+  it.each(['cake', 'soup'])('leaves no copy of %s after it was added twice', async (dish) => {
+    await menu.open(addDish(dish), { until: inMinutes(10) });
+    const second = await menu.open(addDish(dish), { until: inMinutes(20) });
+    await menu.patch(addDish('tea')).expect(201);
+    skipMinutes(21);
+    await menu.waitForState(second, 'ended');
+    expect(await menu.content()).toEqual({ ...initial, dishes: ['soup', 'tea'] });
+  });
+});

@@ -35,7 +35,9 @@ it.each<[string, JsonValue, JsonValue, JsonValue, JsonValue, string[]]>([
   ['merges inside an entry', [{ p: 1, n: 'a' }], [{ p: 2, n: 'a' }], [{ p: 2, n: 'b' }], [{ p: 1, n: 'b' }], []],
   ['leaves an added entry that was edited', [], ['x', 'y'], ['x', 'z'], ['z'], ['']],
   ['leaves a list that it reordered', ['a', 'b'], ['b', 'a'], ['b', 'a', 'c'], ['b', 'a', 'c'], ['']],
-  ['leaves a list with duplicates of its entry', [1], [1, 1], [2, 1, 1], [2, 1, 1], ['']],
+  ['removes only its own copy of an entry', [1], [1, 1], [2, 1, 1], [2, 1], []],
+  ['removes all copies that it added', [0], [0, 1, 1], [0, 1, 1, 2], [0, 2], []],
+  ['leaves a copy that may be the original one', [1], [1, 1], [2, 1], [2, 1], ['']],
 ])('%s', (_name, original, changed, current, expected, conflicts) => {
   expect(undo(original, changed, current)).toEqual([expected, conflicts]);
 });

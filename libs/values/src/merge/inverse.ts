@@ -117,14 +117,16 @@ export interface RebasedInverse extends SplitInverse {
 /**
  * Carries an inverse of `before` across a later write. The write overwrites the values that it changes, and also those
  * at `writtenPaths` in `after`, even if they are unchanged. Lists are followed entry by entry where that is unambiguous.
+ * With `takesEqualEntries`, adding or writing a list entry also overwrites the entries that are equal to it.
  */
 export function rebaseInverse(
   inverse: Inverse | undefined,
   before: MaybeJson,
   after: MaybeJson,
   writtenPaths: readonly string[] = [],
+  { takesEqualEntries = false } = {},
 ): RebasedInverse {
-  const rebase = new Rebase();
+  const rebase = new Rebase(takesEqualEntries);
   const written = writtenPaths.map((path) => tokensOf(path) ?? []);
   return {
     ...(inverse && rebase.split(inverse, { before, after, written, pointer: '' })),
@@ -159,6 +161,8 @@ class Rebase {
   /** The number of table cells left for aligning lists, which bounds the time of the whole rebase. */
   #alignmentBudget = 250_000;
 
+  constructor(private readonly takesEqualEntries: boolean) {}
+
   split(inverse: Inverse, write: Write): SplitInverse {
     const { before, after, written, pointer } = write;
     if ('fields' in inverse && isJsonObject(after)) {
@@ -186,22 +190,39 @@ class Rebase {
     return { overwritten: inverse };
   }
 
-  /** Returns undefined if the inverse moves entries or edits duplicates, which cannot be told apart. */
+  /** Returns undefined if the inverse moves entries or replaces duplicates, which cannot be told apart. */
   #splitList(original: List, write: Write<List>): SplitInverse | undefined {
     const { before, after, pointer } = write;
     const [originalIds, beforeIds, afterIds] = [this.#idsOf(original), this.#idsOf(before), this.#idsOf(after)];
-    const [inOriginal, inBefore, inAfter] = [indexById(originalIds), indexById(beforeIds), indexById(afterIds)];
+    const [inOriginal, inBefore, inAfter] = [indexesById(originalIds), indexesById(beforeIds), indexesById(afterIds)];
     const edits = this.#hunksOf(beforeIds, originalIds).flatMap(toSingleEntries);
+    const isUnique = (id: number): boolean => countOf(inBefore, id) === 1 && !inOriginal.has(id);
+    // Any copy of an added entry can be removed, unless the write may have removed one that was there originally.
+    const isSpareCopy = (id: number): boolean =>
+      countOf(inBefore, id) > countOf(inOriginal, id) &&
+      (!inOriginal.has(id) || countOf(inAfter, id) >= countOf(inBefore, id));
     const isAmbiguous = (edit: Hunk): boolean =>
-      beforeIds.slice(edit.start, edit.end).some((id) => inBefore.get(id) === duplicate || inOriginal.has(id)) ||
+      !beforeIds.slice(edit.start, edit.end).every(edit.otherStart === edit.otherEnd ? isSpareCopy : isUnique) ||
       (!isOneToOne(edit) && originalIds.slice(edit.otherStart, edit.otherEnd).some((id) => inBefore.has(id)));
     if (edits.some(isAmbiguous)) return undefined;
+
+    const takenIds = new Set(
+      this.takesEqualEntries
+        ? afterIds.filter(
+            (id, index) =>
+              countOf(inAfter, id) > countOf(inBefore, id) ||
+              (countOf(inAfter, id) > 1 && writtenBelow(write, index).length > 0),
+          )
+        : [],
+    );
+    const writtenAt = (index: number): Write['written'] =>
+      takenIds.has(afterIds[index] ?? -1) && inBefore.has(afterIds[index] ?? -1) ? [[]] : writtenBelow(write, index);
 
     const { indexesAfter, removed } = this.#trackEntries(beforeIds, afterIds);
     // A moved entry is found by its value.
     const locate = (index: number): number | undefined => {
-      const moved = inAfter.get(beforeIds[index] ?? duplicate) ?? duplicate;
-      return moved === duplicate ? indexesAfter[index] : moved;
+      const copies = inAfter.get(beforeIds[index] ?? -1);
+      return copies?.length === 1 ? copies[0] : indexesAfter[index];
     };
     const [remaining, overwritten] = [new ListEditor(after), new ListEditor(before)];
     let [anchor, scanned, hasConflict] = [-1, 0, false];
@@ -215,7 +236,7 @@ class Rebase {
         const parts = this.split(inverseOf(entries[0], before[start]) ?? {}, {
           before: before[start],
           after: after[indexAfter],
-          written: writtenBelow(write, indexAfter),
+          written: writtenAt(indexAfter),
           pointer: appendToken(pointer, indexAfter),
         });
         remaining.set(indexAfter, applyInverse(parts.remaining, after[indexAfter]));
@@ -224,7 +245,7 @@ class Rebase {
       }
       const isUntouched = (index: number): boolean => {
         const found = locate(index) ?? -1;
-        return afterIds[found] === beforeIds[index] && writtenBelow(write, found).length === 0;
+        return afterIds[found] === beforeIds[index] && writtenAt(found).length === 0;
       };
       const isPresent = entries.map((entry) => inAfter.has(this.#ids.idOf(entry)));
       if (indexes.every(isUntouched) && !isPresent.includes(true)) {
@@ -297,14 +318,15 @@ function toSingleEntries(hunk: Hunk): readonly Hunk[] {
   });
 }
 
-/** Stands for the index of a value that occurs more than once. */
-const duplicate = -1;
+type IndexesById = ReadonlyMap<number, readonly number[]>;
 
-function indexById(ids: readonly number[]): ReadonlyMap<number, number> {
-  const indexes = new Map<number, number>();
-  for (const [index, id] of ids.entries()) indexes.set(id, indexes.has(id) ? duplicate : index);
+function indexesById(ids: readonly number[]): IndexesById {
+  const indexes = new Map<number, number[]>();
+  for (const [index, id] of ids.entries()) if (!indexes.get(id)?.push(index)) indexes.set(id, [index]);
   return indexes;
 }
+
+const countOf = (indexes: IndexesById, id: number): number => indexes.get(id)?.length ?? 0;
 
 /** Edits a list by the indexes that its entries had at the start. */
 class ListEditor {

@@ -129,7 +129,16 @@ export function transferOwnership(
   let keepsTemporaryValue = false;
   for (const row of rows) {
     const { requestId, baseVersion } = row;
-    const { remaining, overwritten, conflicts } = rebaseInverse(parseInverse(row.inverse), before, after, writtenPaths);
+    const { remaining, overwritten, conflicts } = rebaseInverse(
+      parseInverse(row.inverse),
+      before,
+      after,
+      writtenPaths,
+      {
+        // Equal list entries need a single owner. Otherwise one expiry would look like the removal of both.
+        takesEqualEntries: temporaryRequestId !== undefined,
+      },
+    );
     const [takenSchemaId, schemaId] = changesSchema ? [row.schemaId, null] : [null, row.schemaId];
     putOrDelete(state, { ...row, inverse: serializeOrNull(remaining), schemaId, modIndex: index });
     if (!overwritten && takenSchemaId === null) continue;
