@@ -409,4 +409,30 @@ describe('a temporary change combined with other features', () => {
     await menu.waitForState(second, 'ended');
     expect(await menu.content()).toEqual({ ...initial, dishes: ['soup', 'tea'] });
   });
+
+  it('gives an included override back to its environment', async () => {
+    const [staging, production] = [await anEnvironment('staging'), await anEnvironment('production')];
+    await staging.patch(discount(20)).expect(201);
+    const overrides = await overridesOf(staging);
+    const include = [{ key: 'menu', pointer: '/discount' }];
+    const promotion = { projectId: production.project.id, from: 'staging', include };
+    const body = { title: 'Try', promotion, until: inMinutes(10) };
+    const { id } = (await world.asAdmin('post', '/v1/requests').send(body).expect(201)).body;
+    skipMinutes(11);
+    await menu.waitForState(id, 'ended');
+    const path = `/v1/projects/${production.project.id}/promotions`;
+    await world.asAdmin('post', path).send({ from: 'staging' }).expect(200);
+    await promote(staging);
+    expect(await overridesOf(staging)).toEqual(overrides);
+    expect([await menu.content(), await production.content()]).toEqual([initial, initial]);
+  });
+
+  it('still undoes a promotion whose value was extended', async () => {
+    const staging = await anEnvironment('staging');
+    await menu.patch(discount(20)).expect(201);
+    const body = { title: 'Try', promotion: { projectId: staging.project.id }, until: inMinutes(10) };
+    await world.asAdmin('post', '/v1/requests').send(body).expect(201);
+    await staging.expire(await staging.open(discount(20), { until: inMinutes(20) })).expect(200);
+    expect([await staging.content(), await overridesOf(staging)]).toEqual([initial, []]);
+  });
 });

@@ -51,6 +51,8 @@ export interface Owned {
   readonly request: ChangeRequest;
   readonly originals: Cells;
   readonly baseVersion: number;
+  /** The base version that the change set, or that the temporary promotion which it extends did. */
+  readonly promotedVersion?: number;
 }
 
 export class Config {
@@ -254,9 +256,9 @@ export class Model {
     if (request?.until !== undefined) {
       const original = withOriginals(before, taken);
       const originals = pick(original, changedCells(original, after));
-      config.owned = [...config.owned, { request, originals, baseVersion: taken[0]?.baseVersion ?? baseBefore }].filter(
-        hasCells,
-      );
+      const { baseVersion = baseBefore, promotedVersion } = taken[0] ?? {};
+      const owned = { request, originals, baseVersion, promotedVersion: write.baseVersion ?? promotedVersion };
+      config.owned = [...config.owned, owned].filter(hasCells);
     }
     if (isEmergency && config.project.isProtected)
       for (const pending of this.requests) pending.noteEmergency(config, changedCells(before, after));

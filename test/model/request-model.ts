@@ -279,9 +279,9 @@ export class ChangeRequest {
     return this.model.configs.flatMap((config) =>
       config.owned
         .filter(({ request }) => request === this)
-        .map(({ originals, baseVersion }) => {
+        .map(({ originals, baseVersion, promotedVersion }) => {
           const reverses = this.change?.writes.find((written) => written.config === config);
-          const undoesPromotion = reverses?.baseVersion === config.baseVersion;
+          const undoesPromotion = promotedVersion === config.baseVersion;
           const after = config.restore(originals, undoesPromotion ? config.baseVersion : baseVersion);
           return { config, after, reverses, ends: this, baseVersion: undoesPromotion ? baseVersion : undefined };
         }),

@@ -5,6 +5,7 @@ import { reject } from '../../common/problems/rejected';
 import type { ApplyContext, VersionChain } from '../../consensus/command';
 import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
+import { environmentOf } from '../../projects/environment.rules';
 import { changeRequests, takeovers, temporaryChanges, temporaryValues } from './change-request.table';
 import type { OriginalValues, TemporaryValuesEntity } from './temporary-values.entity';
 import type { ConfigWrite } from './write-policy.rules';
@@ -126,9 +127,15 @@ export function transferOwnership(
   const [before, after] = [parseContent(write.before?.content), parseContent(write.after?.content)];
   const changesSchema = write.before?.schemaId !== write.after?.schemaId;
   const taken: OriginalValues[] = [];
+  const { before: baseBefore, after: baseAfter } = write.baseVersions;
   let keepsTemporaryValue = false;
+  let promotedVersion = baseAfter === baseBefore ? null : baseAfter;
   for (const row of rows) {
     const { requestId, baseVersion } = row;
+    if (!ownsValues(row)) {
+      if (!write.after || baseAfter !== baseBefore) release(state, row, requestId);
+      continue;
+    }
     const { remaining, overwritten, conflicts } = rebaseInverse(
       parseInverse(row.inverse),
       before,
@@ -143,6 +150,8 @@ export function transferOwnership(
     putOrDelete(state, { ...row, inverse: serializeOrNull(remaining), schemaId, modIndex: index });
     if (!overwritten && takenSchemaId === null) continue;
     const values = { inverse: serializeOrNull(overwritten), schemaId: takenSchemaId, baseVersion };
+    // Extending a temporary promotion must still undo that promotion.
+    if (taken.length === 0 && row.promotedVersion === baseAfter) promotedVersion = baseAfter;
     taken.push(values);
     state.append(takeovers, { index, projectId, key, requestId, ...values });
     keepsTemporaryValue ||= conflicts.length > 0 || (takenSchemaId !== null && takenSchemaId !== write.after?.schemaId);
@@ -155,18 +164,21 @@ export function transferOwnership(
       before,
     );
     const schemaId = taken.find((values) => values.schemaId !== null)?.schemaId ?? write.before?.schemaId ?? null;
-    const { before: baseBefore, after: baseAfter } = write.baseVersions;
-    putOrDelete(state, {
+    const row = {
       projectId,
       key,
       requestId: temporaryRequestId,
       inverse: serializeOrNull(inverseOf(original, after)),
       schemaId: original === undefined || schemaId === write.after?.schemaId ? null : schemaId,
       baseVersion: taken[0]?.baseVersion ?? baseBefore,
-      promotedVersion: baseAfter === baseBefore ? null : baseAfter,
+      promotedVersion,
       version: write.version,
       modIndex: index,
-    });
+    };
+    // An environment must not stay based on a temporary version, even if its own content did not change.
+    const parentId = baseAfter === baseBefore ? undefined : environmentOf(state, projectId)?.parentId;
+    const hasTemporaryBase = parentId !== undefined && state.of(temporaryValues).get(parentId, key, temporaryRequestId);
+    if (ownsValues(row) || hasTemporaryBase) state.of(temporaryValues).put(row);
     if (temporaryValuesOf(state, write).length > maxTemporaryChangesPerConfig)
       reject(
         'request-not-ready',
@@ -198,9 +210,12 @@ function restore(
   putOrDelete(state, { promotedVersion: null, version: 0, ...current, projectId, key, ...values, modIndex });
 }
 
+/** A row without values only restores the base version. */
+const ownsValues = ({ inverse, schemaId }: OriginalValues): boolean => inverse !== null || schemaId !== null;
+
 function putOrDelete(state: WritableState, row: TemporaryValuesEntity): void {
   const current = state.of(temporaryValues).get(row.projectId, row.key, row.requestId);
-  if (row.inverse === null && row.schemaId === null) release(state, row, row.requestId);
+  if (!ownsValues(row)) release(state, row, row.requestId);
   else if (current?.inverse !== row.inverse || current.schemaId !== row.schemaId) state.of(temporaryValues).put(row);
 }
 
