@@ -435,4 +435,12 @@ describe('a temporary change combined with other features', () => {
     await staging.expire(await staging.open(discount(20), { until: inMinutes(20) })).expect(200);
     expect([await staging.content(), await overridesOf(staging)]).toEqual([initial, []]);
   });
+
+  it('blocks a switch to a schema that rejects the original value', async () => {
+    const { id: schemaId } = await world.aSchema({ properties: { discount: { maximum: 5 } } });
+    const id = await menu.open(discount(5), { until: inMinutes(10) });
+    const switched = await menu.put({ ...initial, discount: 5 }, { schemaId });
+    expect(expectProblem(switched, 409, 'request-not-ready').detail).toContain(id);
+    expect((await menu.put({ ...initial, discount: 4 }, { schemaId })).status).toBe(200);
+  });
 });

@@ -206,6 +206,17 @@ export class Model {
   validate(writes: readonly Write[], by: Person | undefined): void {
     if (by && roles[by] !== 'admin' && writes.some(needsAdmin)) refuse('needs the admin role');
     if (writes.some(({ config, after }) => !this.isValid(config, after))) refuse('invalid content');
+    const blocksExpiry = (write: Write): boolean =>
+      write.config.content?.['schema'] !== write.after?.['schema'] &&
+      (by !== undefined || !write.ends) &&
+      !this.fitsSchema(
+        splitOwned(write).kept.reduce(
+          (content, { originals, baseVersion }) =>
+            content && { ...content, ...pick(write.config.restore(originals, baseVersion), Object.keys(originals)) },
+          write.after,
+        ),
+      );
+    if (writes.some(blocksExpiry)) refuse('the new schema blocks an expiry');
   }
 
   /** Only the last change of a config can be undone alone, and never so that a temporary value becomes permanent. */

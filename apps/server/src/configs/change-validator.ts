@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { Caller } from '../common/caller';
 import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { reject } from '../common/problems/rejected';
+import { reject, Rejected } from '../common/problems/rejected';
 import { TimeSlicer } from '../common/time-slicer';
 import { ConsensusService } from '../consensus/consensus.service';
 import { environmentOf } from '../projects/environment.rules';
@@ -15,6 +14,8 @@ import { secretVersionsOf } from '../secrets/core/secret.rules';
 import type { TruncatedResult } from '../schemas/truncate-result';
 import { truncateResult } from '../schemas/truncate-result';
 import { ConfigHistory } from './config-history';
+import { contentsAfterExpiries } from './expiring-contents';
+import type { PlannedWrite } from './expiring-contents';
 import { enforceReferenceLimits } from './secret-usage';
 import type { ValidatedContent } from './config.rules';
 import { requireConfig } from './config.rules';
@@ -62,15 +63,17 @@ export class ChangeValidator {
   }
 
   async prepareUpdate(
-    { projectId, key }: ConfigName,
+    write: PlannedWrite,
     content: SerializedContent,
     requestedSchemaId: string | undefined,
-    caller: Caller,
+    caller: RequestContext,
   ) {
+    const { projectId, key } = write;
     const config = requireConfig(this.consensus.state, projectId, key);
     const schemaId = requestedSchemaId ?? config.schemaId;
     if (schemaId !== config.schemaId) this.consensus.checkPermission(projectRole('admin'), caller, { projectId });
     const validated = await this.#validateContent({ projectId, key }, schemaId, content);
+    await this.#requireExpiriesFit(write, validated, caller);
     return { projectId, key, ...validated, namesSchema: requestedSchemaId !== undefined };
   }
 
@@ -89,8 +92,32 @@ export class ChangeValidator {
     if (schemaName(this.consensus.state, schemaId) === null)
       reject('schema-not-found', `The schema used by version ${targetVersion} has been deleted.`);
     const validated = await this.#validateContent({ projectId, key }, schemaId, { value: new JsonText(text), text });
+    await this.#requireExpiriesFit({ projectId, key, baseVersion }, validated, context);
     const isInEnvironment = environmentOf(this.consensus.state, projectId) !== undefined;
     return { projectId, key, targetVersion, ...validated, ...(isInEnvironment && { baseVersion }) };
+  }
+
+  /** Rejects a switch to a schema that does not accept the values which running temporary changes will restore. */
+  async #requireExpiriesFit(write: PlannedWrite, validated: ValidatedContent, context: RequestContext): Promise<void> {
+    const { state } = this.consensus;
+    const { projectId, key } = write;
+    if (validated.schemaId === requireConfig(state, projectId, key).schemaId) return;
+    const parentId = environmentOf(state, projectId)?.parentId;
+    const readBase = async (version: number | null): Promise<string | null> =>
+      parentId === undefined || version === null
+        ? null
+        : (await this.history.revision(parentId, key, version, context)).content;
+    for await (const { requestId, content } of contentsAfterExpiries(state, write, validated.content, readBase)) {
+      try {
+        await this.#validateContent(write, validated.schemaId, { value: new JsonText(content), text: content });
+      } catch (error) {
+        if (!(error instanceof Rejected) || !error.detail.errors) throw error;
+        reject(
+          'request-not-ready',
+          `The new schema rejects the values of ${key} that the temporary change ${requestId} will restore. Expire that change first, or make its values permanent.`,
+        );
+      }
+    }
   }
 
   async #validateContent(

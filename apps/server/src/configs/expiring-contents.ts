@@ -1,0 +1,50 @@
+import { applyInverse, followBase, rebaseInverse } from '@config-guardian/values';
+import { changeRequests } from '../change-requests/core/change-request.table';
+import {
+  parseContent,
+  parseInverse,
+  serializeOrNull,
+  temporaryValuesOf,
+} from '../change-requests/core/temporary-values.rules';
+import type { OwnershipFields } from '../change-requests/core/temporary-values.rules';
+import type { StateView } from '../consensus/state/state';
+import { baseVersionOf } from './config-base.rules';
+import type { BaseVersionField } from './config-base.rules';
+import { configs } from './configs.table';
+
+export interface PlannedWrite extends BaseVersionField {
+  readonly projectId: string;
+  readonly key: string;
+  readonly planned?: Pick<OwnershipFields, 'releases'> | undefined;
+}
+
+/** Yields the content that each running temporary change of the config would restore after a write, in order of expiry. */
+export async function* contentsAfterExpiries(
+  state: StateView,
+  write: PlannedWrite,
+  newContent: string,
+  readBase: (version: number | null) => Promise<string | null>,
+): AsyncGenerator<{ readonly requestId: string; readonly content: string }> {
+  const untilOf = (requestId: string): number => Date.parse(state.of(changeRequests).get(requestId)?.until ?? '');
+  const rows = temporaryValuesOf(state, write)
+    .filter(({ requestId }) => requestId !== write.planned?.releases)
+    .sort((a, b) => untilOf(a.requestId) - untilOf(b.requestId));
+  if (rows.length === 0) return;
+  const before = parseContent(state.of(configs).get(write.projectId, write.key)?.content);
+  const after = parseContent(newContent);
+  const baseVersion = write.baseVersion === undefined ? baseVersionOf(state, write) : write.baseVersion;
+  let value = after;
+  for (const row of rows) {
+    let { remaining } = rebaseInverse(parseInverse(row.inverse), before, after);
+    if (!remaining) continue;
+    if (baseVersion !== row.baseVersion && baseVersion !== row.promotedVersion)
+      remaining = followBase(
+        remaining,
+        parseContent(await readBase(row.baseVersion)),
+        parseContent(await readBase(baseVersion)),
+      );
+    value = applyInverse(remaining, value);
+    const content = serializeOrNull(value);
+    if (content !== null) yield { requestId: row.requestId, content };
+  }
+}
