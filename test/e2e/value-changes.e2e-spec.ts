@@ -443,4 +443,52 @@ describe('a temporary change combined with other features', () => {
     expect(expectProblem(switched, 409, 'request-not-ready').detail).toContain(id);
     expect((await menu.put({ ...initial, discount: 4 }, { schemaId })).status).toBe(200);
   });
+
+  const warningsOf = async (item: object) => {
+    const body = { title: 'Preview', dryRun: true, items: [{ projectId: shop.id, key: 'menu', ...item }] };
+    const [preview] = (await world.asAdmin('post', '/v1/changesets').send(body)).body.items;
+    expect(preview.errors).toEqual([]);
+    return preview.expiryWarnings;
+  };
+
+  it('is named by the dry run of a write that ends its expiry', async () => {
+    const requestId = await menu.open(discount(50), { until: inMinutes(10) });
+    const warning = { requestId, kind: 'takes-over', message: expect.stringContaining('menu#/discount') };
+    expect(await warningsOf(menu.item(...discount(50)))).toEqual([warning]);
+    expect(await warningsOf({ operation: 'delete' })).toMatchObject([{ requestId }]);
+    expect(await warningsOf(menu.item(...addDish('tea')))).toBeUndefined();
+    expect(await warningsOf(menu.item(...discount(10)))).toBeUndefined();
+  });
+
+  it('is named by the dry run of a rollback or restore that brings its value back', async () => {
+    const rollBack = (targetVersion: number, expectedVersion: number) =>
+      warningsOf({ operation: 'rollback', targetVersion, expectedVersion });
+    const expired = await menu.open(discount(30), { until: inMinutes(10) });
+    await menu.expire(expired).expect(200);
+    expect(await rollBack(2, 3)).toEqual([{ requestId: expired, kind: 'brings-back', message: expect.any(String) }]);
+
+    const requestId = await menu.open(discount(50), { until: inMinutes(10) });
+    await menu.patch(discount(60)).expect(201);
+    expect(await rollBack(4, 5)).toMatchObject([{ requestId, undoIndex: await menu.lastIndex() }]);
+    expect(await rollBack(1, 5)).toBeUndefined();
+    const undoIndex = await menu.lastIndex();
+    expect((await menu.planUndo(undoIndex)).preview[0].expiryWarnings).toBeUndefined();
+
+    await menu.undo(undoIndex);
+    await world.asAdmin('delete', `${menu.path}?expectedVersion=6`).expect(204);
+    const restore = { operation: 'create', schemaId: anySchema.id, content: { ...initial, discount: 50 } };
+    expect(await warningsOf(restore)).toMatchObject([{ requestId, undoIndex: await menu.lastIndex() }]);
+  });
+
+  it('is named by a replacement if its expiry brings the text back, like a scheduled change', async () => {
+    const temporary = await menu.open([replace('/title', 'Closed')], { until: inMinutes(10) });
+    const scheduled = await menu.open(addDish('Menu of the day'), { publishAt: inMinutes(10) });
+    const search = async (find: string) =>
+      (await world.asAdmin('post', '/v1/replacements').send({ find, replace: 'x', projectIds: [shop.id] })).body;
+    expect((await search('Menu')).returningMatches).toMatchObject([
+      { requestId: temporary, kind: 'expiry' },
+      { requestId: scheduled, kind: 'request' },
+    ]);
+    expect(await search('dishes')).not.toHaveProperty('returningMatches');
+  });
 });

@@ -33,6 +33,7 @@ import type { ChangesetItem, PinnedItem } from './changeset.rules';
 import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
 import { targetSchema } from './dry-run-item';
 import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
+import { ExpiryWarnings } from './expiry-warnings';
 import { errorsAt, tryEach } from './item-errors';
 import { baseVersionField, ItemValidator } from './item-validator';
 import { mapItems, asItemRejection } from './map-items';
@@ -67,6 +68,7 @@ export class ChangesetWriter {
     private readonly pending: PendingChanges,
     private readonly history: ConfigHistory,
     @Inject(SETTINGS) private readonly settings: Settings,
+    private readonly expiryWarnings: ExpiryWarnings,
   ) {}
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
@@ -195,6 +197,7 @@ export class ChangesetWriter {
           content,
           version,
           currentContent: current?.content ?? null,
+          writtenPaths: validated.operation === 'update' ? validated.writtenPaths : undefined,
           bytes,
           ...(rejection && !isNoOp && { rejection }),
         };
@@ -225,18 +228,17 @@ export class ChangesetWriter {
     const previousVersion = current?.version ?? null;
     const metadata = { projectId, key, operation, previousVersion, ...baseVersionField(item), previousSchema, schema };
     try {
-      const {
-        content,
-        version,
-        currentContent,
-        bytes,
-        newSchema = schema,
-        rejection,
-      } = await (simulation ?? this.simulate(item, context));
+      const simulated = await (simulation ?? this.simulate(item, context));
+      const { content, version, currentContent, bytes, newSchema = schema, rejection } = simulated;
       const changes = await this.history.diffContents(currentContent, content, budget.remaining);
       const errors = rejection ? errorsAt(pointer, rejection) : [];
       const warnings =
-        version === previousVersion ? {} : await this.pending.affectedBy(item, currentContent, content, context);
+        version === previousVersion
+          ? {}
+          : {
+              ...(await this.pending.affectedBy(item, currentContent, content, context)),
+              ...(await this.expiryWarnings.find(item, simulated, context)),
+            };
       return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors, ...warnings } };
     } catch (error) {
       const rejection = asItemRejection(error);

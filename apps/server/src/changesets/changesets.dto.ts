@@ -31,6 +31,7 @@ import { maxVersion, ExpectedVersionProperty } from '../schemas/expected-version
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
 import { exampleSchemaId } from '../schemas/schemas.dto';
 import { maxPatchOperations } from './patch-content';
+import { ExpiryWarningDto } from './expiry-warning.dto';
 
 const operations: readonly RevisionOperation[] = ['create', 'update', 'rollback', 'delete'];
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
@@ -386,6 +387,12 @@ export class DryRunItemDto {
     description: 'Open or scheduled change requests that touch a value which this item changes. At most 20.',
   })
   readonly affectedRequests?: readonly AffectedRequestDto[];
+
+  @ApiPropertyOptional({
+    type: [ExpiryWarningDto],
+    description: 'The temporary changes whose values this item leaves without their expiry.',
+  })
+  readonly expiryWarnings?: readonly ExpiryWarningDto[];
 
   @ApiPropertyOptional({
     type: PartlyUndoneDto,

@@ -6,6 +6,7 @@ import { ChangesetWriter } from './changeset-writer';
 import { ChangesetsController } from './changesets.controller';
 import { ChangesetsService } from './changesets.service';
 import { ContentWorker } from './content-worker';
+import { ExpiryWarnings } from './expiry-warnings';
 import { ItemValidator } from './item-validator';
 import { PartialUndos } from './partial-undos';
 import { PatchQueue } from './patch-queue';
@@ -24,6 +25,7 @@ import { UndoPlans } from './undo-plans';
     ProposedChanges,
     ContentWorker,
     ItemValidator,
+    ExpiryWarnings,
     PartialUndos,
     PatchQueue,
     PendingChanges,

@@ -7,6 +7,7 @@ import { schemas } from '../schemas/schemas.table';
 import type { ChangeInput } from './change-input';
 import type { AppliedItem } from './changeset-payload';
 import type { AffectedRequestDto, PartlyUndoneDto } from './changesets.dto';
+import type { ExpiryWarningDto } from './expiry-warning.dto';
 
 export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly version: number | null;
@@ -17,6 +18,7 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly changes: JsonText;
   readonly errors: readonly InputError[];
   readonly affectedRequests?: readonly AffectedRequestDto[];
+  readonly expiryWarnings?: readonly ExpiryWarningDto[];
   readonly partlyUndoes?: PartlyUndoneDto;
 }
 
@@ -27,6 +29,8 @@ export interface SimulatedItem {
   readonly version: number;
   /** The current content as canonical JSON. */
   readonly currentContent: string | null;
+  /** The paths that a patch names, if the config holds temporary values. */
+  readonly writtenPaths?: readonly string[] | undefined;
   /** How much the item counts toward `changesetLimits.bytes`. */
   readonly bytes: number;
   /** The schema used for validation, if it has not been stored yet. */

@@ -7,10 +7,11 @@ import { ComparisonController } from './comparison.controller';
 import { ComparisonService } from './comparison.service';
 import { ReplacementsController } from './replacements.controller';
 import { ReplacementsService } from './replacements.service';
+import { ReturningMatches } from './returning-matches';
 
 @Module({
   imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
   controllers: [ComparisonController, ReplacementsController],
-  providers: [ComparedSides, ComparisonService, ReplacementsService],
+  providers: [ComparedSides, ComparisonService, ReplacementsService, ReturningMatches],
 })
 export class ComparisonModule {}

@@ -66,7 +66,44 @@ export class PartialMatchDto {
   readonly excerpt: string;
 }
 
+export class ReturningMatchDto {
+  @ApiProperty({ example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' })
+  readonly projectId: string;
+
+  @ApiProperty({ example: 'checkout' })
+  readonly key: string;
+
+  @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' })
+  readonly requestId: string;
+
+  @ApiProperty({ example: 'Fail over the database' })
+  readonly title: string;
+
+  @ApiProperty({
+    enum: ['expiry', 'request'],
+    example: 'expiry',
+    description: 'Whether the text returns when a temporary change expires, or when a change request is published.',
+  })
+  readonly kind: 'expiry' | 'request';
+
+  @ApiProperty({
+    type: String,
+    format: 'date-time',
+    nullable: true,
+    example: '2026-01-31T09:00:00.000Z',
+    description: 'When it returns, or null if the change request is not scheduled.',
+  })
+  readonly at: string | null;
+}
+
 export class ProposedReplacementDto extends ProposedChangesDto {
+  @ApiPropertyOptional({
+    type: [ReturningMatchDto],
+    maxItems: 100,
+    description: 'The temporary changes and pending change requests that will write the text again. First page only.',
+  })
+  readonly returningMatches?: readonly ReturningMatchDto[];
+
   @ApiProperty({
     type: [PartialMatchDto],
     description: 'The items that replace part of a longer word or number. Use `whole` to skip such matches.',

@@ -20,13 +20,15 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { environmentOf } from '../projects/environment.rules';
 import { visibleProjects } from '../projects/visible-projects.rules';
 import { replaceInJson } from './replace-in-json';
-import type { PartialMatchDto, ReplaceDto } from './replacements.dto';
+import type { PartialMatchDto, ReplaceDto, ReturningMatchDto } from './replacements.dto';
+import { ReturningMatches } from './returning-matches';
 
 /** The number of candidate configs fetched per search. */
 const searchBatchSize = 100;
 
 export interface ProposedReplacement extends Proposal {
   readonly partialMatches: readonly PartialMatchDto[];
+  readonly returningMatches?: readonly ReturningMatchDto[];
   readonly nextCursor: string | null;
 }
 
@@ -47,6 +49,7 @@ export class ReplacementsService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly proposals: ProposedChanges,
+    private readonly returning: ReturningMatches,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxContentBytes'>,
   ) {}
 
@@ -63,11 +66,14 @@ export class ReplacementsService {
     const groupStart = changes.findIndex(({ position: [baseId, key] }) => baseId === nextBaseId && key === nextKey);
     const length = groupStart > 0 ? groupStart : items.length;
     const last = changes[length - 1];
+    const returningMatches =
+      dto.cursor === undefined ? await this.returning.find(this.#resolveProjectIds(dto, context), dto, context) : [];
     return {
       items: items.slice(0, length).map((item, _position, page) => this.#followBase(item, page)),
       preview: preview.slice(0, length),
       hasMore,
       partialMatches: changes.slice(0, length).flatMap(({ partialMatch }) => partialMatch ?? []),
+      ...(returningMatches.length > 0 && { returningMatches }),
       nextCursor: hasMore && last ? encodeCursor(last.position) : null,
     };
   }
