@@ -492,3 +492,17 @@ describe('a temporary change combined with other features', () => {
     expect(await search('dishes')).not.toHaveProperty('returningMatches');
   });
 });
+
+describe('the list of change requests', () => {
+  it('shows a scheduled change that a changed schema rejects', async () => {
+    const schema = await world.aSchema({ properties: { discount: { maximum: 100 } } });
+    const sale = new ValueChanges(world, shop, 'sale');
+    await sale.create(initial, schema.id);
+    await sale.open(discount(90), { publishAt: inMinutes(10) });
+    const listed = async () => (await world.asAdmin('get', `/v1/requests?projectId=${shop.id}`)).body.items[0];
+    expect(await listed()).not.toHaveProperty('isInvalid');
+    const body = { definition: { properties: { discount: { maximum: 50 } } }, expectedVersion: 1 };
+    await world.asAdmin('put', `/v1/schemas/${schema.id}`).send(body).expect(200);
+    expect(await listed()).toMatchObject({ isInvalid: true, problem: expect.stringContaining('validation') });
+  });
+});

@@ -6,6 +6,7 @@ import type { ConsensusService } from '../consensus/consensus.service';
 import type { History } from '../consensus/history';
 import { ListRequestsQuery } from './change-request-input.dto';
 import { ChangeRequestList } from './change-request-list';
+import type { InvalidItems } from './invalid-items';
 import type { OutdatedItems } from './outdated-items';
 
 /**
@@ -33,7 +34,13 @@ function createPageFetcher() {
   };
   const overrides = { requireSupported: { value: () => undefined }, now: { value: Date.now() } };
   const consensus = Object.create(consensusOf(world.machine), overrides) as ConsensusService;
-  const list = new ChangeRequestList(consensus, history as unknown as History, {} as OutdatedItems, parseSettings({}));
+  const list = new ChangeRequestList(
+    consensus,
+    history as unknown as History,
+    {} as OutdatedItems,
+    { hasAny: () => Promise.resolve(false) } as unknown as InvalidItems,
+    parseSettings({}),
+  );
   const fetchPage = async (input: Partial<ListRequestsQuery>) => {
     queriedIndexes.splice(0);
     const query = Object.assign(new ListRequestsQuery(), input);

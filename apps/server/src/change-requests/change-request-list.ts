@@ -25,6 +25,7 @@ import { ClosedRequestEntity } from './core/closed-request.entity';
 import { RequestEventEntity } from './core/request-event.entity';
 import type { RequestItemEntity } from './core/request-item.entity';
 import { withVisibleProblem } from './event-notes';
+import { InvalidItems } from './invalid-items';
 import { isLate, OutdatedItems } from './outdated-items';
 
 /** Finds the newest closed change requests of the given projects, with one index scan per project. */
@@ -77,6 +78,7 @@ export class ChangeRequestList {
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly outdated: OutdatedItems,
+    private readonly invalid: InvalidItems,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -189,7 +191,13 @@ export class ChangeRequestList {
             ((visible?.has(item.projectId) ?? true) ? reason : 'An item in a project that you cannot see is outdated.');
           if (outdatedReason !== undefined) break;
         }
-        const view = toActiveView(this.consensus.state, context, changeRequest, { now, outdatedReason, visible });
+        const isInvalid = outdatedReason === undefined && (await this.invalid.hasAny(transaction, changeRequest));
+        const view = toActiveView(this.consensus.state, context, changeRequest, {
+          now,
+          outdatedReason,
+          isInvalid,
+          visible,
+        });
         const matches =
           (view.state !== 'ended' || (!only && key === undefined)) &&
           (requestedState === undefined || view.state === requestedState) &&

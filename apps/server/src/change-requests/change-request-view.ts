@@ -68,6 +68,7 @@ export interface ChangeRequestView {
   /** Why the change request cannot be published now, or why it was closed. */
   readonly problem: string | null;
   readonly isBehind: boolean;
+  readonly isInvalid?: true;
   /** False for an emergency change that has not been acknowledged yet. */
   readonly isSeen: boolean;
   readonly createdAt: string;
@@ -135,6 +136,8 @@ export interface ViewContext {
   readonly now: string;
   /** Why an item is outdated, if any is. */
   readonly outdatedReason: string | undefined;
+  /** Whether an item fails validation. A single change request reports that in the `errors` of its items instead. */
+  readonly isInvalid?: boolean;
   /** The projects that the caller can see. */
   readonly visible: VisibleProjects;
 }
@@ -143,7 +146,7 @@ export function toActiveView(
   state: StateView,
   caller: Caller,
   changeRequest: ChangeRequestEntity,
-  { now, outdatedReason, visible: visibleProjects }: ViewContext,
+  { now, outdatedReason, isInvalid, visible: visibleProjects }: ViewContext,
 ): ChangeRequestView {
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const projectIds = requiredRoles.flatMap(({ projectId }) =>
@@ -155,7 +158,7 @@ export function toActiveView(
   const missingApprovals = Math.max(...byProject.map(missingApprovalsOf));
   const isApproved = changeRequest.state === 'open' && missingApprovals === 0;
   const isBehind = outdatedReason !== undefined;
-  const blocker = findBlocker(state, changeRequest, { now, outdatedReason }, missingApprovals);
+  const blocker = findBlocker(state, changeRequest, { now, outdatedReason, isInvalid }, missingApprovals);
   const status = {
     state: isApproved ? ('approved' as const) : changeRequest.state,
     isLive: false,
@@ -181,6 +184,7 @@ export function toActiveView(
     ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
     ...status,
     isBehind,
+    ...(isInvalid && { isInvalid }),
     isSeen: changeRequest.emergency === null,
     actions,
   };
@@ -207,7 +211,7 @@ function temporaryStatus(
 function findBlocker(
   stateView: StateView,
   changeRequest: ChangeRequestEntity,
-  { now, outdatedReason }: Pick<ViewContext, 'now' | 'outdatedReason'>,
+  { now, outdatedReason, isInvalid }: Omit<ViewContext, 'visible'>,
   missingApprovals: number,
 ): string | null {
   const { state, problem, publishAt, until } = changeRequest;
@@ -217,6 +221,7 @@ function findBlocker(
   const authorProblem = findAuthorProblem(stateView, changeRequest);
   if (authorProblem !== undefined) return authorProblem;
   if (outdatedReason !== undefined) return outdatedReason;
+  if (isInvalid) return 'It no longer passes validation, because a schema or secret has changed.';
   if (missingApprovals > 0)
     return missingApprovals === 1 ? 'One more approval is needed.' : `${missingApprovals} more approvals are needed.`;
   if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';

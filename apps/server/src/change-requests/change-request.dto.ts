@@ -148,6 +148,13 @@ export class RequestDto {
   })
   readonly isBehind: boolean;
 
+  @ApiPropertyOptional({
+    example: true,
+    description:
+      'Present in lists if a changed schema or secret keeps it from being published. The `errors` of its items have the details.',
+  })
+  readonly isInvalid?: boolean;
+
   @ApiProperty({ example: true, description: 'False for an emergency change that has not been acknowledged yet.' })
   readonly isSeen: boolean;
 

@@ -10,6 +10,7 @@ import { ChangeRequestRebaser } from './change-request-rebaser';
 import { ChangeRequestScheduler } from './change-request-scheduler';
 import { ChangeRequestsController } from './change-requests.controller';
 import { ChangeRequestsService } from './change-requests.service';
+import { InvalidItems } from './invalid-items';
 import { OutdatedItems } from './outdated-items';
 import { ProtectionsController } from './protections.controller';
 import { TemporaryChangeExpiry } from './temporary-change-expiry';
@@ -26,6 +27,7 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
     ChangeRequestScheduler,
     ChangeRequestRebaser,
     ChangeRequestsService,
+    InvalidItems,
     OutdatedItems,
   ],
   exports: [ChangeRequestsService],
