@@ -37,7 +37,10 @@ export class ChangeRequestRebaser {
     for (const [position, item] of items.entries()) {
       const conflict = item.patch && (await this.#findPatchConflict(toChangeInput(item, changeRequest), context));
       if (conflict) {
-        errors.add({ pointer: `/items/${position}`, message: `${item.key}: ${conflict}; edit the change request` });
+        errors.add({
+          pointer: `/items/${position}`,
+          message: `${item.key}: ${conflict}; withdraw the change request and open a new one`,
+        });
         continue;
       }
       // A patch whose guards hold applies to any version.
@@ -77,7 +80,8 @@ export class ChangeRequestRebaser {
     const current = this.consensus.state.of(configs).get(projectId, key);
     if (!current && content === null) return undefined;
     const conflict = current ? 'has changed since, and this change request would delete it' : 'has been deleted since';
-    if (!current || content === null) return [{ message: `${key} ${conflict}; edit the change request` }];
+    if (!current || content === null)
+      return [{ message: `${key} ${conflict}; withdraw the change request and open a new one` }];
     const base =
       expectedVersion === 0 ? undefined : await this.history.revision(projectId, key, expectedVersion, context);
     const { content: mergedContent, kept } = await this.textMerge.merge({
@@ -87,11 +91,15 @@ export class ChangeRequestRebaser {
     });
     if (kept.length > 0)
       return kept.map(({ pointer }) => ({
-        message: `${shorten(key + pointer, 180)} was also changed by someone else; edit the change request`,
+        message: `${shorten(key + pointer, 180)} was also changed by someone else; withdraw the change request and open a new one`,
       }));
     const schemaId = item.schemaId !== base?.schemaId && item.schemaId !== current.schemaId ? item.schemaId : null;
     if (schemaId !== null && base && current.schemaId !== base.schemaId)
-      return [{ message: `the schema of ${key} was also changed by someone else; edit the change request` }];
+      return [
+        {
+          message: `the schema of ${key} was also changed by someone else; withdraw the change request and open a new one`,
+        },
+      ];
     if (mergedContent === null || (mergedContent === current.content && schemaId === null)) return undefined;
     const target = { projectId, key, ...baseVersionField(item), ...(schemaId !== null && { schemaId }) };
     return { ...target, operation: 'update', content: new JsonText(mergedContent), expectedVersion: current.version };

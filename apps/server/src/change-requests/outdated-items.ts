@@ -57,7 +57,9 @@ export class OutdatedItems {
       maxDepth: this.settings.maxDepth,
       guards: guarding,
     });
-    return 'error' in result ? `${key}: ${result.error.message}. Edit the change request.` : undefined;
+    return 'error' in result
+      ? `${key}: ${result.error.message}. Withdraw the change request and open a new one.`
+      : undefined;
   }
 
   /** Checks what the guards of a patch cannot see: a deletion, another schema, and an emergency write to a scheduled path. */

@@ -152,7 +152,10 @@ export function requireReviewer(
   const projectIds = reviewableProjectsOf(state, caller, requiredRoles);
   if (projectIds.length > 0) return projectIds;
   if (state.clusterVersion < approvalsByProject.since) requireRoles(state, caller, requiredRoles);
-  return reject('forbidden', 'Reviewing needs the role to make the changes in one of its protected projects.');
+  const role = requiredRoles.every((required) => required.role === 'admin')
+    ? 'the admin role'
+    : 'the role to make the changes';
+  return reject('forbidden', `Reviewing needs ${role} in one of its protected projects.`);
 }
 
 export const approvalScopesOf = ({ approvalScopes }: ChangeRequestEntity): Record<string, readonly string[]> =>
