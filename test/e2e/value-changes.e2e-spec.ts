@@ -501,7 +501,7 @@ describe('the list of change requests', () => {
     await sale.open(discount(90), { publishAt: inMinutes(10) });
     const listed = async () => (await world.asAdmin('get', `/v1/requests?projectId=${shop.id}`)).body.items[0];
     expect(await listed()).not.toHaveProperty('isInvalid');
-    const body = { definition: { properties: { discount: { maximum: 50 } } }, expectedVersion: 1 };
+    const body = { content: { properties: { discount: { maximum: 50 } } }, expectedVersion: 1 };
     await world.asAdmin('put', `/v1/schemas/${schema.id}`).send(body).expect(200);
     expect(await listed()).toMatchObject({ isInvalid: true, problem: expect.stringContaining('validation') });
   });

@@ -5,6 +5,7 @@ import { warnAboutAffectedRequests } from '../change-requests/affected-requests'
 import { opensChangeRequest } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { describeItems } from '../change-requests/change-request';
+import { confirmRevival, warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
 import type { Context } from '../command-line/command';
 import { abortCommand, exitCodes } from '../command-line/command-error';
@@ -78,6 +79,7 @@ export async function applyProposal(
       rounds.push(round);
       if (!opensRequest && isText(out)) out.differences(round, await describePreview(context, round.preview));
       warnAboutAffectedRequests(context, round.preview);
+      warnAboutExpiries(context, round.preview, options);
       if (!isConfirmed) {
         const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
         const hint = `Nothing was changed. Add --yes to change ${count}.${approvalHint(proposal.preview)}`;
@@ -85,6 +87,7 @@ export async function applyProposal(
         out.message(hint);
         return requireAllValid(proposal.preview);
       }
+      await confirmRevival(round.preview, options);
       const changedBefore = counts.changed;
       // Start with the batches that need approval, so that a refusal comes before anything is changed.
       for (const batch of batches.toSorted((a, b) => Number(needsApproval(b)) - Number(needsApproval(a))))

@@ -2,6 +2,8 @@ import type { Command } from 'commander';
 import type { Api } from '../api/api';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { withChangeOptions } from '../change-requests/change-options';
+import { shortId } from '../change-requests/change-request';
+import { formatTime } from '../change-requests/time-arguments';
 import { defineCommand, withContext } from '../command-line/command';
 import { formatCount, formatShortValue } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
@@ -52,6 +54,7 @@ export const replaceCommand = (): Command =>
           });
         } finally {
           if (proposal.partialMatches?.length) context.out.message(describePartialMatches(proposal.partialMatches));
+          for (const match of proposal.returningMatches ?? []) context.out.message(describeReturningMatch(match, find));
         }
       }),
     );
@@ -73,6 +76,7 @@ const mergePages = (pages: readonly Page[]): Page => ({
   preview: pages.flatMap(({ preview }) => preview),
   hasMore: pages.at(-1)?.hasMore ?? false,
   partialMatches: pages.flatMap(({ partialMatches = [] }) => partialMatches),
+  returningMatches: pages[0]?.returningMatches,
 });
 
 const retryHint =
@@ -86,4 +90,13 @@ function describePartialMatches(matches: readonly PartialMatch[]): readonly stri
   const more = matches.length - lines.length;
   const heading = `In ${formatCount(matches.length, 'config')}, a match is part of a longer word or number. --whole skips these:`;
   return hangingIndent([heading, ...lines, ...(more > 0 ? [`and ${more} more`] : [])], 4);
+}
+
+function describeReturningMatch(
+  { key, requestId, title, kind, at }: ApiSchemas['ReturningMatchDto'],
+  find: string,
+): string {
+  const name = `${shortId({ id: requestId })} (${title})`;
+  const event = kind === 'expiry' ? `the temporary change ${name} expires` : `change request ${name} is published`;
+  return `Warning: ${key} will contain ${formatShortValue(find)} when ${event}${at === null ? '' : `, on ${formatTime(at)}`}.`;
 }

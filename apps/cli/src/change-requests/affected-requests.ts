@@ -1,23 +1,32 @@
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
+import type { ChangeOptions } from './change-options';
 import { shortId } from './change-request';
+import { confirmRevival, warnAboutExpiries } from './expiry-warnings';
 import { formatTime } from './time-arguments';
 
 type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
 type Scope = { readonly projectId: string; readonly key?: string };
-type WarningContext = Pick<Context, 'api' | 'out'>;
+type WarningContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 type PreviewedItem = Pick<ApiSchemas['DryRunItemDto'], 'key' | 'affectedRequests'>;
+
+export interface PendingWrite {
+  readonly config: Required<Scope>;
+  readonly item: () => ChangesetItem | Promise<ChangesetItem>;
+  /** Set for a rollback or restore, which may bring back a value that was temporary. */
+  readonly isRollback?: true;
+}
 
 /** Prints a warning for each pending change request that a dry run or preview reports. */
 export function warnAboutAffectedRequests(
   { out }: Pick<Context, 'out'>,
   items: readonly PreviewedItem[],
-  ignoredId?: string,
+  ignoredIds: readonly string[] = [],
 ): void {
   for (const { key, affectedRequests = [] } of items)
     for (const { id, title, publishAt, pointer } of affectedRequests) {
-      if (id === ignoredId) continue;
+      if (ignoredIds.includes(id)) continue;
       const status = publishAt === null ? 'is pending' : `is scheduled for ${formatTime(publishAt)}`;
       out.message(
         `Warning: change request ${shortId({ id })} (${title}) ${status} and also changes ${key}${pointer && `#${pointer}`}.`,
@@ -36,16 +45,19 @@ export async function previewItems(
 }
 
 /**
- * Warns about the pending change requests that a write would touch. The dry run validates everything a second time, so
- * it only runs if the project, or the config with `key`, has an active change request.
+ * Warns about the pending change requests and temporary values that a write would touch. The dry run validates
+ * everything a second time, so it only runs if the config has an active change request, or returns to earlier content.
  */
 export async function checkPendingRequests(
   context: WarningContext,
-  scope: Scope,
-  buildItems: () => readonly ChangesetItem[] | Promise<readonly ChangesetItem[]>,
+  options: ChangeOptions,
+  { config, item, isRollback }: PendingWrite,
 ): Promise<void> {
-  if (await hasActiveRequests(context, scope))
-    warnAboutAffectedRequests(context, await previewItems(context, await buildItems()));
+  if (!isRollback && !(await hasActiveRequests(context, config))) return;
+  const previews = await previewItems(context, [await item()]);
+  warnAboutAffectedRequests(context, previews);
+  warnAboutExpiries(context, previews, options);
+  if (isRollback) await confirmRevival(previews, options);
 }
 
 export async function hasActiveRequests({ api }: Pick<Context, 'api'>, scope: Scope): Promise<boolean> {

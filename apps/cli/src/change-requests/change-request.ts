@@ -140,12 +140,17 @@ function describeProjectApprovals(
     });
 }
 
-/** A hint for a change request that is outdated. */
+/** A hint for a change request that is outdated. An update cannot resolve a conflict, which `problem` explains. */
 export const describeUpdateHint = (request: ChangeRequest): string =>
-  `Its author can update it with: cg requests update ${shortId(request)}`;
+  request.problem?.endsWith('open a new one.')
+    ? `To withdraw it, run: cg withdraw ${shortId(request)}`
+    : `Its author can update it with: cg requests update ${shortId(request)}`;
 
 const nameOf = ({ id, name }: Person): string => name ?? id;
 
 /** Prints the whole change request with `-o json`, otherwise its diff. */
-export const showItems = (out: Output, request: ChangeRequestDetails): void =>
-  out.differences(request, describeItems(request.items));
+export const showItems = (
+  out: Output,
+  request: ChangeRequestDetails,
+  projectLabelOf?: (projectId: string) => string,
+): void => out.differences(request, describeItems(request.items, projectLabelOf));

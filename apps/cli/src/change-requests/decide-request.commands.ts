@@ -67,7 +67,7 @@ async function warnAboutOtherRequests(context: Context, { id, items }: ChangeReq
     if (operation === 'create') return [];
     return [operation === 'delete' ? { ...config, operation } : { ...config, operation: 'update', content }];
   });
-  if (writes.length > 0) warnAboutAffectedRequests(context, await previewItems(context, writes), id);
+  if (writes.length > 0) warnAboutAffectedRequests(context, await previewItems(context, writes), [id]);
 }
 
 const defineDecisionCommand = (name: string, summary: string, examples: Examples): Command =>

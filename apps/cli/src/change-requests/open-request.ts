@@ -6,8 +6,10 @@ import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
+import { loadProjectLabels } from '../projects/project-labels';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import { checkPendingRequests } from './affected-requests';
+import type { PendingWrite } from './affected-requests';
 import type { ChangeOptions, Schedule } from './change-options';
 import { opensChangeRequest, parseSchedule } from './change-options';
 import { formatTime } from './time-arguments';
@@ -98,9 +100,7 @@ export function approvalHint(
     : ' Approval is required: use --request to open a change request.';
 }
 
-interface ConfigChange extends RequestSummary {
-  readonly config: Pick<ChangesetItem, 'projectId' | 'key'>;
-  readonly item: () => ChangesetItem | Promise<ChangesetItem>;
+interface ConfigChange extends RequestSummary, PendingWrite {
   readonly patch?: ChangesetItem | undefined;
 }
 
@@ -111,10 +111,10 @@ interface ConfigChange extends RequestSummary {
 export async function applyOneOrOpenRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
-  { config, item, patch, ...summary }: ConfigChange,
+  { config, item, isRollback, patch, ...summary }: ConfigChange,
   applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
-  await checkPendingRequests(context, config, async () => [await item()]);
+  await checkPendingRequests(context, options, { config, item, isRollback });
   const buildDraft = async () => ({ ...summary, items: [await item()], patches: [patch] });
   return applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
     if (!(error instanceof ApiError)) throw error;
@@ -139,8 +139,6 @@ async function openChangeRequest(
   schedule: Schedule,
 ): Promise<void> {
   const { timeZone, publishAt, until } = schedule;
-  if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
-  if (until !== undefined) out.message(`Expires on ${formatTime(until, timeZone)}.`);
   const body = { ...draft, title: shorten(draft.title, maxTitleLength), ...schedule };
   const send = (items = draft.items) => api.change<ChangeRequestDetails>('POST', '/v1/requests', { ...body, items });
   const changeRequest = await send(draft.items?.map((item, position) => patches[position] ?? item)).catch(
@@ -154,7 +152,9 @@ async function openChangeRequest(
       return opened;
     },
   );
-  showItems(out, changeRequest);
+  if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
+  if (until !== undefined && changeRequest.state !== 'ended') out.message(`Expires on ${formatTime(until, timeZone)}.`);
+  showItems(out, changeRequest, await loadProjectLabels(api, changeRequest.items));
   out.message([...describeOpened(changeRequest, targetFlags), ...(describeOutcome?.(changeRequest) ?? [])]);
 }
 

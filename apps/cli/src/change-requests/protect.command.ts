@@ -3,10 +3,12 @@ import { Option } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
+import type { Context } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
+import { warnAboutBlockedRequests } from './remaining-requests';
 
 type Protection = ApiSchemas['ProtectionDto'];
 
@@ -51,7 +53,7 @@ export const protectCommand = (): Command =>
         const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
         if (lift) out.message(await removeProtection(api, project, projectName));
         else {
-          const updated = await setProtection(api, project, requested);
+          const updated = await setProtection(context, project, requested);
           out.object(updated, describeProtection(projectName, updated));
         }
         if (allEnvironments)
@@ -61,7 +63,7 @@ export const protectCommand = (): Command =>
               out.message(
                 lift
                   ? await removeProtection(api, environment, labelOf(environment))
-                  : describeProtection(labelOf(environment), await setProtection(api, environment, requested)),
+                  : describeProtection(labelOf(environment), await setProtection(context, environment, requested)),
               ),
           );
         const untouched = environments.flatMap((environment) => {
@@ -76,9 +78,12 @@ export const protectCommand = (): Command =>
 
 const protectionPath = ({ id }: Project): string => `/v1/projects/${id}/protection`;
 
-async function setProtection(api: Api, project: Project, requested: Options): Promise<Protection> {
+async function setProtection(context: Context, project: Project, requested: Options): Promise<Protection> {
+  const { api } = context;
   const current = await api.get<Protection>(protectionPath(project));
-  return api.change('PUT', protectionPath(project), { ...current, approvals: current.approvals || 1, ...requested });
+  return warnAboutBlockedRequests(context, project.id, () =>
+    api.change('PUT', protectionPath(project), { ...current, approvals: current.approvals || 1, ...requested }),
+  );
 }
 
 /** Returns the message to print. */

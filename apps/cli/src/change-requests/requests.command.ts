@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
-import { defineCommand, withContext } from '../command-line/command';
+import { asSubcommand, defineCommand, withContext } from '../command-line/command';
 import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
 import { expireCommand, updateCommand } from './decide-request.commands';
@@ -32,10 +32,10 @@ export const requestsCommand = (): Command =>
     .alias('request')
     // A hidden alias, for consistency with the other command groups.
     .addCommand(withListAction(defineCommand('list', summary, examples)), { hidden: true })
-    .addCommand(reopenCommand())
-    .addCommand(showCommand())
-    .addCommand(updateCommand())
-    .addCommand(expireCommand());
+    .addCommand(asSubcommand('requests', reopenCommand()))
+    .addCommand(asSubcommand('requests', showCommand()))
+    .addCommand(asSubcommand('requests', updateCommand()))
+    .addCommand(asSubcommand('requests', expireCommand()));
 
 const withListAction = (command: Command): Command =>
   command
@@ -65,7 +65,7 @@ const withListAction = (command: Command): Command =>
           STATE: (request) =>
             request.actions.includes('seen')
               ? 'emergency'
-              : `${describeState(request)}${request.isBehind ? ', outdated' : ''}`,
+              : `${describeState(request)}${request.isBehind ? ', outdated' : ''}${request.isInvalid ? ', invalid' : ''}`,
           APPROVALS: ({ approvals, approvalsNeeded, emergency }) =>
             approvalsNeeded === 0 || emergency !== null ? null : `${approvals.length} of ${approvalsNeeded}`,
           PROJECT: ({ projectIds }) => projectIds.map((id) => projectLabels.get(id) ?? id).join(' '),

@@ -48,10 +48,12 @@ export interface Context {
 export function defineGroup(name: string, summary: string, commands: readonly Command[]): Command {
   const examples = commands.flatMap((command) => getExamples(command).find((line) => !isComment(line)) ?? []);
   const group = defineCommand(name, summary, examples).helpCommand('help [command]', 'Show help for a command');
-  for (const command of commands)
-    group.addCommand(command.showHelpAfterError(`Run \`cg ${name} ${command.name()} --help\` for usage.`));
+  for (const command of commands) group.addCommand(asSubcommand(name, command));
   return group;
 }
+
+export const asSubcommand = (groupName: string, command: Command): Command =>
+  command.showHelpAfterError(`Run \`cg ${groupName} ${command.name()} --help\` for usage.`);
 
 /** Wraps a command's action to pass it a `Context`, followed by commander's arguments and options. */
 export const withContext =

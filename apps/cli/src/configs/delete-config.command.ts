@@ -35,7 +35,7 @@ export const deleteCommand = (): Command =>
         const yes = options.yes ?? (opensChangeRequest(options) || undefined);
         const config = { projectId: project.id, key };
         const item = () => ({ ...config, operation: 'delete', expectedVersion: version }) as const;
-        if (!yes) await checkPendingRequests(context, config, () => [item()]);
+        if (!yes) await checkPendingRequests(context, options, { config, item });
         await confirmDeletion(api, {
           path,
           description: `${key} (version ${version}) from ${projectLabel}`,

@@ -14,6 +14,7 @@ import { abortCommand } from '../command-line/command-error';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 import { reportChangedSecrets, requireNoLaterRotation, warnAboutChangedSecrets } from '../secrets/changed-secrets';
+import { requireReferencesKept } from '../secrets/reference-changes';
 import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
 import { listRevisions } from './revisions';
@@ -24,10 +25,11 @@ import type { StoredConfig } from './stored-config';
 interface Options extends ConfirmableOptions {
   readonly withSchema?: true;
   readonly asOf?: string;
+  readonly plain?: true;
 }
 
-export const rollbackCommand = (): Command =>
-  withChangeOptions(
+export function rollbackCommand(): Command {
+  const command: Command = withChangeOptions(
     defineCommand('rollback', 'Roll back to an earlier version or point in time, or restore a deleted config', [
       '# Roll back to the previous content',
       'cg rollback checkout',
@@ -48,7 +50,11 @@ export const rollbackCommand = (): Command =>
     )
     .option('--with-schema', 'Also roll back to the schema of that version')
     .addOption(asOfOption().conflicts('withSchema'))
-    .option('--yes', 'Confirm a rollback that deletes configs, covers the whole project or reverses a rollback')
+    .option('--plain', 'Allow replacing a secret reference with plain text that all project members can read')
+    .option(
+      '--yes',
+      'Confirm a rollback that deletes configs, covers the whole project, reverses a rollback or brings back a temporary value',
+    )
     .addHelpText(
       'after',
       '\nA rollback also discards all later changes. To undo one change and keep the others, use cg undo.',
@@ -68,12 +74,17 @@ export const rollbackCommand = (): Command =>
         const project = await currentProject();
         const current = await findConfig(api, project, requireKey(key));
         const config = { projectId: project.id, key };
+        if (current && requestedVersion === undefined && command.parent?.args[0] === 'restore')
+          abortCommand(
+            'failed',
+            `${key} is not deleted. To return to an earlier version, run: cg rollback ${key}${context.targetFlags}`,
+          );
         if (current && requestedVersion === undefined) await requireNoLaterRotation(context, project, current);
         if (!current) {
           const { version, content, schemaId } = await findVersionToRestore(api, project, key, requestedVersion);
           const path = `/v1/projects/${project.id}/configs`;
           const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
-          const change = { title: `Restore ${key}`, note, config, item };
+          const change = { title: `Restore ${key}`, note, config, item, isRollback: true } as const;
           const created = await applyOneOrOpenRequest(context, options, change, () =>
             api.change<StoredConfig>('POST', path, { key, schemaId, content, note, emergency }),
           );
@@ -83,18 +94,27 @@ export const rollbackCommand = (): Command =>
         }
         const targetVersion = requestedVersion ?? (await choosePreviousVersion(context, project, current, options));
         const { version: expectedVersion } = current;
-        const item = async (): Promise<ChangesetItem> => {
-          const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
-            `${configUrlPath(project, key)}/revisions/${targetVersion}`,
-          );
-          const change = { ...config, operation: 'update', expectedVersion, content } as const;
-          return withSchema ? { ...change, schemaId } : change;
-        };
-        const title = `Roll back ${key} to version ${targetVersion}`;
-        const updatedConfig = await applyOneOrOpenRequest(context, options, { title, note, config, item }, () => {
-          const body = { targetVersion, expectedVersion, note, withSchema, emergency };
-          return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
+        const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
+          `${configUrlPath(project, key)}/revisions/${targetVersion}`,
+        );
+        if (!options.plain) await requireReferencesKept(context, project, current, content ?? null);
+        const item = (): ChangesetItem => ({
+          ...config,
+          operation: 'update',
+          expectedVersion,
+          content,
+          ...(withSchema && { schemaId }),
         });
+        const title = `Roll back ${key} to version ${targetVersion}`;
+        const updatedConfig = await applyOneOrOpenRequest(
+          context,
+          options,
+          { title, note, config, item, isRollback: true },
+          () => {
+            const body = { targetVersion, expectedVersion, note, withSchema, emergency };
+            return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
+          },
+        );
         if (!updatedConfig) return;
         const lines = describeChanges(changesBetween(current.content, updatedConfig.content)).map(
           (line) => `  ${line}`,
@@ -103,10 +123,16 @@ export const rollbackCommand = (): Command =>
           `Rolled back ${key} to version ${targetVersion}. It is now at version ${updatedConfig.version}.`,
           ...lines,
         ]);
+        if (project.parentId !== null)
+          out.message(
+            'Rolled-back values that came from the base project return with the next promotion, unless you change them there.',
+          );
         await warnAboutChangedSecrets(context, project, updatedConfig, targetVersion);
         await remindToPromote({ api, out }, project, [key]);
       }),
     );
+  return command;
+}
 
 /** Rolls back to a point in time: configs created since then are deleted, and deleted ones are restored. */
 async function rollBackToTime(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { isSameJsonValue, shorten, valueAt } from '@config-guardian/values';
+import { isJsonArray, isSameJsonValue, pointerOf, shorten, valueAt } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
@@ -94,7 +94,8 @@ export const setCommand = (): Command =>
           out.object(created, `Created ${key} at version ${created.version}.`);
           return remindToPromote({ api, out }, project, [key]);
         }
-        await updateConfig(context, { project, current, target, configPath, value, schemaId }, options);
+        const assignment = { project, current, target, configPath, value, schemaId };
+        await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
       }),
     );
 
@@ -106,6 +107,21 @@ interface Assignment {
   readonly configPath: ConfigPath;
   readonly value: JsonValue;
   readonly schemaId: string | undefined;
+}
+
+/** Appending an entry that is already there temporarily extends it or makes it permanent, instead of adding a copy. */
+async function withTemporaryEntry(context: Context, assignment: Assignment, { at }: Options): Promise<Assignment> {
+  const { project, current, configPath, value } = assignment;
+  const listTokens = configPath.tokens.slice(0, -1);
+  const list = valueAt(current.content, listTokens);
+  if (at !== undefined || configPath.tokens.at(-1) !== '-' || !isJsonArray(list)) return assignment;
+  const index = list.findLastIndex((entry) => isSameJsonValue(entry, value));
+  if (index < 0) return assignment;
+  const tokens = [...listTokens, String(index)];
+  const patch = [{ op: 'replace', path: pointerOf(tokens), value }] as const;
+  const item = { projectId: project.id, key: current.key, operation: 'patch', patch } as const;
+  const isTemporary = await takesOverTemporaryValue(context, current, item);
+  return isTemporary ? { ...assignment, configPath: { ...configPath, tokens } } : assignment;
 }
 
 async function updateConfig(context: Context, assignment: Assignment, options: Options): Promise<void> {

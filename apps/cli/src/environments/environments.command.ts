@@ -5,7 +5,7 @@ import { defineCommand, defineGroup, withContext } from '../command-line/command
 import { quoteForShell } from '../command-line/shell-quoting';
 import type { Project } from '../projects/find-project';
 import { showKey } from '../projects/show-key';
-import { formatProtected, listAllEnvironments } from './sibling-environments';
+import { formatProtected, listAllEnvironments, warnIfUnprotected } from './sibling-environments';
 
 export const environmentsCommand = (): Command =>
   defineGroup('env', "Manage a project's environments, such as staging", [listCommand(), createCommand()]);
@@ -32,7 +32,8 @@ const createCommand = (): Command =>
     .argument('<name>', 'Environment name')
     .action(
       withContext(async (context, environmentName: string) => {
-        const { id, name } = await findBaseProject(context);
+        const base = await findBaseProject(context);
+        const { id, name } = base;
         const path = `/v1/projects/${id}/environments`;
         const created = await context.api.change<ApiSchemas['CreatedProjectDto']>('POST', path, {
           name: environmentName,
@@ -41,6 +42,7 @@ const createCommand = (): Command =>
         context.out.message(
           `Created ${name}/${environmentName}. It is empty. To copy the configs of ${name} into it, run: cg promote ${quoteForShell(environmentName)}`,
         );
+        warnIfUnprotected(context, base, created);
       }),
     );
 

@@ -2,10 +2,12 @@ import { pointerOf } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
-import { hasActiveRequests, warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
+import { warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
+import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import { formatTime } from '../change-requests/time-arguments';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Context } from '../command-line/command';
@@ -91,12 +93,12 @@ export const promoteCommand = (): Command =>
           return { title, note, promotion: { projectId: environment.id, ...selection } };
         };
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
-        if (await hasActiveRequests(context, { projectId: environment.id })) {
+        const pending = await listPendingIfPossible(context, environment.id);
+        if (pending.length > 0) {
           const { changesets } = await api.change<Promotion>('POST', path, { ...selection, dryRun: true });
-          warnAboutAffectedRequests(
-            context,
-            changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items),
-          );
+          const previews = changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
+          warnAboutAffectedRequests(context, previews);
+          warnAboutExpiries(context, previews, options);
         }
         const promotion = await (dryRun ? promote() : applyOrOpenRequest(context, options, buildDraft, promote)).catch(
           (error: unknown) => {
@@ -105,14 +107,18 @@ export const promoteCommand = (): Command =>
             if (error.code !== 'request-not-ready' || preview?.changesets.length !== 0) throw error;
           },
         );
-        if (!promotion) return preview && reportUnpromoted(context, preview, names);
+        const report = (result: Promotion): void => {
+          reportUnpromoted(context, result, names);
+          if (result.changesets.length === 0) reportRunningChanges(context, pending);
+        };
+        if (!promotion) return preview && report(preview);
         const items = promotion.changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
         const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
         out.object(
           promotion,
           items.flatMap((item) => describeItem(item, labels.get(item.projectId))),
         );
-        reportUnpromoted(context, promotion, names);
+        report(promotion);
         const errors = items.flatMap((item) =>
           (item.errors ?? []).flatMap((error) =>
             isApprovalError(error) ? [] : `${error.pointer ?? item.key} ${error.message}`,

@@ -87,3 +87,16 @@ export async function remindToPromote(
       `-p ${quoteForShell(project.name)}`,
   );
 }
+
+/** An environment does not inherit the protection of its base project. */
+export function warnIfUnprotected(
+  { out }: Pick<Context, 'out'>,
+  base: Project,
+  environment: Pick<Project, 'name' | 'isProtected'>,
+): void {
+  const label = `${base.name}/${environment.name}`;
+  if (base.isProtected && !environment.isProtected)
+    out.message(
+      `${label} is NOT protected, although ${base.name} is. To protect it, run: cg protect ${quoteForShell(label)}`,
+    );
+}

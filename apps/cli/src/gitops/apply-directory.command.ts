@@ -10,7 +10,10 @@ import { remindToPromote } from '../environments/sibling-environments';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import type { ChangesetItem, RequestDraft } from '../change-requests/open-request';
-import { checkPendingRequests, warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { previewItems, warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import type { ChangeRequest } from '../change-requests/change-request';
+import { warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import { patchForEdit } from '../configs/config-patch';
 import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
@@ -18,6 +21,7 @@ import { formatCommitNote } from './applied-commits';
 import type { Comparison, Difference } from './compare-directory';
 import { compareDirectory, listDifferences, describeDifferences, convertEnvValues } from './compare-directory';
 import { requireNoConflict } from './conflicts';
+import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
 import { parseDirectory, readDirectory } from './local-configs';
 import {
   isAlreadyRequested,
@@ -78,11 +82,30 @@ async function applyDirectory(
   const plan = await planApply(context, directory, keys, options);
   if (plan.items.length === 0) return reportNoChanges(context, plan, options);
   if (options.dryRun) return previewApply(context, plan, options);
+  if (opensChangeRequest(options) && (await isAlreadyRequested(context, plan.comparison.merge, options))) return;
+  const pending = await listPendingIfPossible(context, plan.comparison.project.id);
+  await warnAboutPending(context, plan, options, pending);
   const changeset = await submitApply(context, plan, options);
-  if (!changeset) return;
-  context.out.differences(changeset, describeDifferences(plan.differences));
-  recordApplied(plan.comparison, plan.steps, changeset, context.out);
-  await reportApplied(context, plan);
+  if (changeset) {
+    context.out.differences(changeset, describeDifferences(plan.differences));
+    recordApplied(plan.comparison, plan.steps, changeset, context.out);
+    await reportApplied(context, plan);
+  }
+  await reportEarlierApplies(context, earlierAppliesIn(pending));
+}
+
+async function warnAboutPending(
+  context: Context,
+  { items }: ApplyPlan,
+  options: Options,
+  pending: readonly ChangeRequest[],
+): Promise<void> {
+  if (pending.length === 0) return;
+  const previews = await previewItems(context, items);
+  // A new change request may replace an earlier one of cg apply, so those are reported afterwards.
+  const replaceableIds = opensChangeRequest(options) ? earlierAppliesIn(pending).map(({ id }) => id) : [];
+  warnAboutAffectedRequests(context, previews, replaceableIds);
+  warnAboutExpiries(context, previews, options);
 }
 
 /** Compares the files with the server and decides what to send. Fails on a conflict or an unsafe `--prune`. */
@@ -125,6 +148,9 @@ async function reportNoChanges(context: Context, { comparison, items }: ApplyPla
   out.object({ items }, '');
   out.message(`Nothing to change in ${comparison.project.name}.`);
   if (!dryRun) await withdrawEarlierRequest(context, comparison.merge);
+  const pending = await listPendingIfPossible(context, comparison.project.id);
+  await reportEarlierApplies(context, earlierAppliesIn(pending));
+  reportRunningChanges(context, pending);
 }
 
 /** Implements `--dry-run`: the server validates the changes, and nothing is written. */
@@ -133,6 +159,7 @@ async function previewApply({ api, out, targetFlags }: Context, plan: ApplyPlan,
   const result = await withFileLocations(plan.steps, targetFlags, () => sendChangeset(api, body));
   out.differences(plan.differences, describeDifferences(plan.differences));
   warnAboutAffectedRequests({ out }, result.items);
+  warnAboutExpiries({ out, targetFlags }, result.items, options);
   out.message(
     `Dry run: the changes are valid for ${plan.comparison.project.name}.${approvalHint(result.items, options)}`,
   );
@@ -144,10 +171,6 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
   const { merge } = comparison;
   const { note, emergency } = options;
   const body = toChangesetBody(plan, options);
-  if (opensChangeRequest(options) && (await isAlreadyRequested(context, merge, options))) return undefined;
-  // A change request replaces the earlier one from the same directory, which needs no warning.
-  if (!opensChangeRequest(options))
-    await checkPendingRequests(context, { projectId: comparison.project.id }, () => items);
   const buildDraft = async (): Promise<RequestDraft> => ({
     title: body.title,
     items,

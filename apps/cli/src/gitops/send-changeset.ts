@@ -20,7 +20,7 @@ export interface Changeset {
 }
 
 type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] &
-  Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors' | 'affectedRequests'>>;
+  Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors' | 'affectedRequests' | 'expiryWarnings'>>;
 
 /** The server's limits for one changeset (docs/guides/changesets.md). */
 const limits = { items: 200, bytes: 4_500_000 };

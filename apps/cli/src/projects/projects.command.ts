@@ -8,7 +8,7 @@ import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
 import { describeInstances, describeUnreachableNode, confirmDeletion } from '../deletions/deletion-preview';
 import type { Instances } from '../configs/wait-for-version.command';
-import { formatProtected } from '../environments/sibling-environments';
+import { formatProtected, warnIfUnprotected } from '../environments/sibling-environments';
 import type { Project } from './find-project';
 import { qualifiedName, findProject, labelOf, listVisibleProjects, withoutNestedEnvironments } from './find-project';
 import { requireProjectName, resolveNewName } from './project-names';
@@ -178,6 +178,10 @@ const restoreCommand = (): Command =>
         const restored = await restoreAs<Project>(api, projectPath(deleted), 'name', newName);
         out.object(restored, '');
         out.message(`Restored ${restored.name}.`);
+        // The admin of an environment may have no role in its base project.
+        const projects = restored.parentId ? await api.list<Project>('/v1/projects') : [];
+        const base = projects.find(({ id }) => id === restored.parentId);
+        if (base) warnIfUnprotected({ out }, base, restored);
       }),
     );
 

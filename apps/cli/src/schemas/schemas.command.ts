@@ -3,6 +3,7 @@ import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError, stripContentPrefix } from '../api/api-error';
 import type { Context } from '../command-line/command';
+import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { defineCommand, defineGroup, noteOption, withContext } from '../command-line/command';
 import type { Examples } from '../command-line/examples';
 import { readValue } from '../configs/read-value';
@@ -106,9 +107,11 @@ const writeCommand = (verb: 'create' | 'change', summary: string, examples: Exam
           return printWarnings(context, created);
         }
         const { id, version: expectedVersion } = await fetchSchema(api, name);
-        const updatedSchema = await api
-          .change<WrittenSchema>('PUT', `/v1/schemas/${id}`, { content, expectedVersion, note })
-          .catch((error: unknown) => rethrowWithBrokenConfigs(api, error));
+        const updatedSchema = await warnAboutBlockedRequests(context, undefined, () =>
+          api
+            .change<WrittenSchema>('PUT', `/v1/schemas/${id}`, { content, expectedVersion, note })
+            .catch((error: unknown) => rethrowWithBrokenConfigs(api, error)),
+        );
         out.object(updatedSchema, `Updated schema ${name} to version ${updatedSchema.version}.`);
         printWarnings(context, updatedSchema);
       }),

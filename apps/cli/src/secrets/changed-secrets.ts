@@ -61,9 +61,8 @@ export async function requireNoLaterRotation(
   }
   const names = editedAt === undefined ? [] : await findChangedSince(api, project, key, editedAt);
   if (names[0] !== undefined)
-    abortCommand(
-      'failed',
-      `Nothing was changed: the last change to ${key} was a new value of the secret ${names.join(', ')}. ${describeRemedy(names[0], targetFlags)}\n` +
-        `To roll back an earlier edit, give its version: cg rollback ${key} VERSION${targetFlags}`,
-    );
+    abortCommand('failed', [
+      `Nothing was changed: the last change to ${key} was a new value of the secret ${names.join(', ')}. ${describeRemedy(names[0], targetFlags)}`,
+      `To roll back an earlier edit, give its version: cg rollback ${key} VERSION${targetFlags}`,
+    ]);
 }

@@ -3,6 +3,7 @@ import { Option } from 'commander';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
+import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
@@ -147,9 +148,11 @@ const deleteCommand = (): Command =>
               'Add --yes to confirm.',
             ]),
           );
-        await api.change('DELETE', `${secretsPath(project)}/${encodeURIComponent(name)}`, undefined, {
-          expectedVersion,
-        });
+        await warnAboutBlockedRequests({ api, out }, project.id, () =>
+          api.change('DELETE', `${secretsPath(project)}/${encodeURIComponent(name)}`, undefined, {
+            expectedVersion,
+          }),
+        );
         out.message(`Deleted secret ${name} from ${project.name}.`);
       }),
     );

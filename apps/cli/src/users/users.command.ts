@@ -5,6 +5,7 @@ import type { ApiSchemas } from '../api/api-schemas';
 import { promptFor, readLine } from '../auth/prompt';
 import type { ChangeRequest } from '../change-requests/change-request';
 import { shortId } from '../change-requests/change-request';
+import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { defineCommand, defineGroup, withContext } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
@@ -100,7 +101,7 @@ const deleteCommand = (): Command =>
         const description = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
         for (const line of await describePendingRequests(api, id)) out.message(line);
         const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description, kind: 'other', yes });
-        await api.change('DELETE', `/v1/users/${id}`);
+        await warnAboutBlockedRequests({ api, out }, undefined, () => api.change('DELETE', `/v1/users/${id}`));
         out.message(`Deleted user ${email}.${describeRestore(preview, `user restore ${id}${targetFlags}`)}`);
       }),
     );

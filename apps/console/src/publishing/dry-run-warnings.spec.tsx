@@ -16,3 +16,11 @@ it('warns about a partial undo and an affected change request with one dry run',
   expect(warnings).toEqual(['This undoes only part.', expect.stringContaining('“Sale” also changes web')]);
   expect(dryRun).toHaveBeenCalledTimes(1);
 });
+
+it('says that a restore brings back a temporary value, and how to keep its expiry', async () => {
+  const config = { projectId: 'shop', key: 'web' };
+  const expiryWarnings = [{ requestId: '1', kind: 'brings-back', message: 'This brings back a value.', undoIndex: 7 }];
+  mockApi({ 'POST /v1/changesets': () => ({ valid: true, items: [{ ...config, errors: [], expiryWarnings }] }) });
+  renderPage(<DryRunWarnings items={[{ ...config, operation: 'create' }]} />);
+  expect((await screen.findByRole('status')).textContent).toContain('This brings back a value. To keep the expiry');
+});

@@ -7,6 +7,7 @@ import { formatPointer } from '../ui/change-list';
 import { Icon } from '../ui/icons';
 import { ScheduledTime } from '../ui/scheduled-time';
 import { UserText } from '../ui/user-text';
+import { ExpiryWarnings } from './expiry-warnings';
 
 type Preview = Pick<ApiSchemas['DryRunItemDto'], 'projectId' | 'key' | 'affectedRequests'>;
 
@@ -70,6 +71,7 @@ export function DryRunWarnings({ items }: { items: readonly ChangeItem[] }) {
     <>
       <PartialUndoWarning previews={previews} />
       <AffectedRequestsWarning previews={previews} />
+      <ExpiryWarnings previews={previews} />
     </>
   );
 }

@@ -7,6 +7,7 @@ import type { ConfigHistory } from '../configs/config-history';
 import type { ChangeInput } from './change-input';
 import { ChangesetWriter } from './changeset-writer';
 import type { ContentWorker } from './content-worker';
+import type { ExpiryWarnings } from './expiry-warnings';
 import { ItemValidator } from './item-validator';
 import type { PatchQueue } from './patch-queue';
 import type { PendingChanges } from './pending-changes';
@@ -43,6 +44,7 @@ describe('ChangesetWriter', () => {
       {} as PendingChanges,
       {} as ConfigHistory,
       {} as Settings,
+      {} as ExpiryWarnings,
     );
 
     let [turns, isWritten] = [0, false];

@@ -77,7 +77,8 @@ function Row({ request, projectId }: RowProps) {
   );
 }
 
-function describeState({ state, publishAt, isLive }: ChangeRequest): string {
+function describeState({ state, publishAt, isLive, isInvalid }: ChangeRequest): string {
+  if (isInvalid) return 'invalid';
   if (isLive) return state === 'failed' ? 'failed to expire' : 'live, temporary';
   if (state === 'approved') return publishAt === null ? 'approved, not live yet' : 'scheduled';
   return stateNames[state];
@@ -86,7 +87,7 @@ function describeState({ state, publishAt, isLive }: ChangeRequest): string {
 export function RequestState({ request }: { request: ChangeRequest }) {
   const { state, emergency } = request;
   return (
-    <span className="tag" data-is={emergency !== null || state === 'failed' ? 'error' : undefined}>
+    <span className="tag" data-is={emergency !== null || state === 'failed' || request.isInvalid ? 'error' : undefined}>
       {emergency === null ? describeState(request) : 'emergency change'}
     </span>
   );

@@ -3,6 +3,7 @@ import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { projectPermissionsQuery, revisionQuery, revisionsQuery } from '../../api/queries';
 import type { DraftKey } from '../../document/drafts';
+import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { notifyRejection } from '../../publishing/request-notices';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
@@ -37,9 +38,12 @@ export function MissingConfig({ draftKey: { projectId, key }, children }: Missin
           </span>
         )}
         {lastRevision && access?.permissions.includes('config.create') && (
-          <Button onClick={() => restore.mutate(lastRevision)} loading={restore.isPending}>
-            Restore version {lastRevision.version}
-          </Button>
+          <>
+            <DryRunWarnings items={buildRestoreRequest(lastRevision).items ?? []} />
+            <Button onClick={() => restore.mutate(lastRevision)} loading={restore.isPending}>
+              Restore version {lastRevision.version}
+            </Button>
+          </>
         )}
         <TextLink to="/projects/$projectId/configs" params={{ projectId }}>
           All configs

@@ -11,6 +11,7 @@ import { hasCode, messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { AffectedRequestsWarning, PartialUndoWarning, useDryRun } from '../../publishing/dry-run-warnings';
+import { ExpiryWarnings } from '../../publishing/expiry-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
 import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../publishing/undo-changes';
@@ -286,6 +287,7 @@ function ItemSelection({
       )}
       <DeletionWarning items={selectedItems} />
       <AffectedRequestsWarning previews={selectedItems} />
+      <ExpiryWarnings previews={selectedItems} />
       <PartialUndoWarning previews={isSubset ? subsetPreviews : previews} />
       {isUndo && omittedCount > 0 && selectedItems.length > 0 && (
         <p className="error">

@@ -1,0 +1,98 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { CommandLine, like } from '../../support/command-line';
+import { sharedWorld } from '../../support/shared-node';
+import { replace, ValueChanges } from '../../support/value-changes';
+import type { TestSchema, World } from '../../support/world';
+
+let world: World;
+let schema: TestSchema;
+let menu: ValueChanges;
+let shell: CommandLine;
+
+const initial = { host: 'db.old', allow: ['a'] };
+const inAnHour = (): string => new Date(Date.now() + 3_600_000).toISOString();
+const setTemporarily = (host: string) => menu.open([replace('/host', host)], { until: inAnHour() });
+
+/** Runs a command that must succeed, and returns its messages. */
+async function cg(...args: readonly string[]): Promise<string> {
+  const { code, err } = await shell.cg(...args);
+  expect({ code, err }).toEqual({ code: 0, err });
+  return err;
+}
+
+beforeAll(async () => {
+  world = await sharedWorld();
+  schema = await world.aSchema({});
+});
+beforeEach(async () => {
+  menu = new ValueChanges(world, await world.aProject());
+  await menu.create(initial, schema.id);
+  shell = CommandLine.in(world, menu.project);
+});
+afterEach(() => shell.remove());
+
+it('extends a temporary list entry instead of adding a copy', async () => {
+  await menu.open([{ op: 'add', path: '/allow/-', value: 'b' }], { until: inAnHour() });
+  expect(await cg('set', 'menu#/allow/-', 'b', '--until', '+2h')).toContain('Extended');
+  expect(await menu.content()).toEqual({ ...initial, allow: ['a', 'b'] });
+});
+
+it('warns that a deletion and a restore lose an expiry, and restores only once', async () => {
+  await setTemporarily('db.spare');
+  expect(await cg('delete', 'menu', '--yes')).toContain('Deleting menu ends the temporary change');
+  const deletion = await menu.lastIndex();
+  expect(await cg('restore', 'menu')).toMatch(new RegExp(`without its expiry\\.\\n.*cg undo ${deletion}\\b`));
+  expect(await shell.cg('restore', 'menu')).toMatchObject({ code: 2, err: like(/^menu is not deleted/) });
+});
+
+it('warns once that a replacement ends an expiry, and names the change that brings the text back', async () => {
+  await setTemporarily('db.old-failover');
+  await menu.open([{ op: 'add', path: '/spare', value: 'db.old' }], { publishAt: inAnHour() });
+  const messages = await cg('replace', 'db.old', 'db.new', '--yes');
+  expect(messages.match(/ends the expiry of menu#\/host/g)).toHaveLength(1);
+  expect(messages).toMatch(/menu will contain "db.old" when change request/);
+});
+
+it('names the change requests that cg apply withdraws or leaves as they are', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'cg-apply-'));
+  const apply = (host: string, ...flags: readonly string[]): Promise<string> => {
+    writeFileSync(join(directory, 'menu.json'), JSON.stringify({ ...initial, host }));
+    return cg('apply', directory, ...flags);
+  };
+  try {
+    await setTemporarily('db.spare');
+    await cg('pull', directory);
+    expect(await apply('db.one', '--at', '+1h')).toContain('ends the expiry of menu#/host');
+    expect(await apply('db.two', '--at', '+2h')).toMatch(
+      /Withdrew change request \w+ \(Apply menu\), which was scheduled/,
+    );
+    expect(await apply('db.spare', '--until', '+5h')).toMatch(/is still scheduled for[^]*still expires on/);
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+});
+
+it('prints no expiry that a promotion did not set', async () => {
+  const path = `/v1/projects/${menu.project.id}/environments`;
+  const { body } = await world.asAdmin('post', path).send({ name: 'staging' }).expect(201);
+  const request = { title: 'Try', promotion: { projectId: body.id }, until: inAnHour() };
+  await world.asAdmin('post', '/v1/requests').send(request).expect(201);
+  expect(await cg('promote', 'staging', '--until', '+3h')).toMatch(
+    /^staging is already up to date\.\n.*still expires on/,
+  );
+});
+
+it('names the scheduled change that protection blocks, and a new environment without protection', async () => {
+  await menu.open([replace('/host', 'db.new')], { publishAt: inAnHour() });
+  expect(await cg('protect', menu.project.name)).toMatch(/is scheduled for .*One more approval is needed/);
+  expect(await cg('env', 'create', 'eu')).toContain('/eu is NOT protected');
+});
+
+it('names the scheduled change that needs a deleted secret', async () => {
+  const secrets = `/v1/projects/${menu.project.id}/secrets`;
+  for (const name of ['host', 'other']) await world.asAdmin('put', `${secrets}/${name}`).send({ value: 'db.secret' });
+  await menu.open([replace('/host', { $secret: 'host' })], { publishAt: inAnHour() });
+  expect(await cg('secret', 'delete', 'host', '--yes')).toContain('no longer passes validation');
+});
