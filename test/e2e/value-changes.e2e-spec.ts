@@ -440,7 +440,7 @@ describe('a temporary change combined with other features', () => {
     const { id: schemaId } = await world.aSchema({ properties: { discount: { maximum: 5 } } });
     const id = await menu.open(discount(5), { until: inMinutes(10) });
     const switched = await menu.put({ ...initial, discount: 5 }, { schemaId });
-    expect(expectProblem(switched, 409, 'request-not-ready').detail).toContain(id);
+    expect([switched.status, switched.body.errors]).toMatchObject([422, [{ message: expect.stringContaining(id) }]]);
     expect((await menu.put({ ...initial, discount: 4 }, { schemaId })).status).toBe(200);
   });
 

@@ -112,10 +112,9 @@ export class ChangeValidator {
         await this.#validateContent(write, validated.schemaId, { value: new JsonText(content), text: content });
       } catch (error) {
         if (!(error instanceof Rejected) || !error.detail.errors) throw error;
-        reject(
-          'request-not-ready',
-          `The new schema rejects the values of ${key} that the temporary change ${requestId} will restore. Expire that change first, or make its values permanent.`,
-        );
+        const reason = `once the temporary change ${requestId} has expired; expire it before switching the schema, or make its values permanent`;
+        const errors = error.detail.errors.map((found) => ({ ...found, message: `${found.message} ${reason}` }));
+        reject(error.code, { ...error.detail, errors });
       }
     }
   }
