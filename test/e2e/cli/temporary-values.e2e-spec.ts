@@ -96,3 +96,9 @@ it('names the scheduled change that needs a deleted secret', async () => {
   await menu.open([replace('/host', { $secret: 'host' })], { publishAt: inAnHour() });
   expect(await cg('secret', 'delete', 'host', '--yes')).toContain('no longer passes validation');
 });
+
+it('warns when a rollback replaces a secret reference with plain text', async () => {
+  await world.asAdmin('put', `/v1/projects/${menu.project.id}/secrets/host`).send({ value: 'db.secret' });
+  await menu.patch([replace('/host', { $secret: 'host' })]).expect(201);
+  expect(await cg('rollback', 'menu')).toContain('returns to plain text');
+});

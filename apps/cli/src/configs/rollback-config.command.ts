@@ -14,7 +14,7 @@ import { abortCommand } from '../command-line/command-error';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 import { reportChangedSecrets, requireNoLaterRotation, warnAboutChangedSecrets } from '../secrets/changed-secrets';
-import { requireReferencesKept } from '../secrets/reference-changes';
+import { warnAboutReplacedReference } from '../secrets/reference-changes';
 import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
 import { listRevisions } from './revisions';
@@ -25,7 +25,6 @@ import type { StoredConfig } from './stored-config';
 interface Options extends ConfirmableOptions {
   readonly withSchema?: true;
   readonly asOf?: string;
-  readonly plain?: true;
 }
 
 export function rollbackCommand(): Command {
@@ -50,7 +49,6 @@ export function rollbackCommand(): Command {
     )
     .option('--with-schema', 'Also roll back to the schema of that version')
     .addOption(asOfOption().conflicts('withSchema'))
-    .option('--plain', 'Allow replacing a secret reference with plain text that all project members can read')
     .option(
       '--yes',
       'Confirm a rollback that deletes configs, covers the whole project, reverses a rollback or brings back a temporary value',
@@ -97,7 +95,7 @@ export function rollbackCommand(): Command {
         const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
           `${configUrlPath(project, key)}/revisions/${targetVersion}`,
         );
-        if (!options.plain) await requireReferencesKept(context, project, current, content ?? null);
+        await warnAboutReplacedReference(context, project, current, content ?? null);
         const item = (): ChangesetItem => ({
           ...config,
           operation: 'update',

@@ -11,6 +11,32 @@ import { formatReferencePath, listSecrets, findActiveSecretReferences } from './
 type ApiContext = Pick<Context, 'api' | 'targetFlags'>;
 type CurrentConfig = Pick<StoredConfig, 'key' | 'content'>;
 
+async function findReplacedReference(
+  api: Context['api'],
+  project: Project,
+  current: CurrentConfig,
+  newContent: JsonValue,
+) {
+  const becomesString = ({ pointer }: { readonly pointer: string }): boolean =>
+    typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string';
+  if (![...findSecretReferences(current.content)].some(becomesString)) return undefined;
+  return (await findActiveSecretReferences(api, project, [current])).find(becomesString);
+}
+
+/** A rollback only warns, because it must stay usable in an incident. */
+export async function warnAboutReplacedReference(
+  { api, out }: Pick<Context, 'api' | 'out'>,
+  project: Project,
+  current: CurrentConfig,
+  newContent: JsonValue,
+): Promise<void> {
+  const reference = await findReplacedReference(api, project, current, newContent);
+  if (reference)
+    out.message(
+      `Warning: ${formatReferencePath(reference)} returns to plain text that all project members can read, instead of the secret ${reference.name}.`,
+    );
+}
+
 /**
  * Fails if a plain string would replace a secret reference. A user who types a new password there most likely means to
  * rotate the secret.
@@ -21,10 +47,7 @@ export async function requireReferencesKept(
   current: CurrentConfig,
   newContent: JsonValue,
 ): Promise<void> {
-  const becomesString = ({ pointer }: { readonly pointer: string }): boolean =>
-    typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string';
-  if (![...findSecretReferences(current.content)].some(becomesString)) return;
-  const replacedReference = (await findActiveSecretReferences(api, project, [current])).find(becomesString);
+  const replacedReference = await findReplacedReference(api, project, current, newContent);
   if (!replacedReference) return;
   const { name } = replacedReference;
   abortCommand(
