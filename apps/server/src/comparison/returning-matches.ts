@@ -80,6 +80,9 @@ export class ReturningMatches {
         );
         if (!item) break;
         place = item.place;
+        // Replacing the text outdates an item that is pinned to a version, which `affectedRequests` reports.
+        const current = this.consensus.state.of(configs).get(projectId, item.key)?.content ?? null;
+        if (item.patch === null && (await this.#matches(current, replacement))) continue;
         if (await this.#matches(item.patch === null ? item.content : valuesWrittenBy(item.patch), replacement))
           yield { projectId, key: item.key, requestId, title, kind: 'request', at };
       }
