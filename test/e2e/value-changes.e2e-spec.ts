@@ -146,17 +146,6 @@ describe('a temporary change', () => {
     expect((await menu.activity())[0]).toMatchObject({ changesetId: id, isUndone: false });
   });
 
-  it('cannot include an override in a promotion, because the source would lose it after the expiry', async () => {
-    const [staging, production] = [await anEnvironment('staging'), await anEnvironment('production')];
-    await staging.patch(discount(50)).expect(201);
-    const include = [{ key: 'menu', pointer: '/discount' }];
-    const promotion = { projectId: production.project.id, from: staging.project.id, include };
-    const open = (fields: object) =>
-      world.asAdmin('post', '/v1/requests').send({ title: 'Sale', promotion, ...fields });
-    expect((await open({ until: inMinutes(1) }).expect(400)).body.errors).toMatchObject([{ pointer: '/until' }]);
-    await open({}).expect(201);
-  });
-
   it('cannot be updated once it is published', async () => {
     const id = await menu.open(discount(10), { until: inMinutes(1) });
     const { hash } = await menu.request(id);

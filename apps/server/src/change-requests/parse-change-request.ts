@@ -61,12 +61,9 @@ const pipe = new StrictValidationPipe();
 /** Validates `promotion` with the same rules as the body of a direct promotion. */
 export async function parsePromotion({
   promotion,
-  until,
 }: CreateRequestDto): Promise<PromotionScope & { readonly projectId: string }> {
   const { projectId, ...dto } = (promotion ?? {}) as { readonly projectId?: unknown };
   if (typeof projectId !== 'string') return rejectField('promotion/projectId', 'must be the ID of an environment');
-  // The expiry would remove the value from the base project, and the next promotion would then remove it from the source.
-  if (until && 'include' in dto && dto.include) rejectField('until', 'cannot be combined with promotion/include');
   try {
     const { from, keys, expected, include } = pipe.transform(dto, { type: 'body', metatype: PromoteDto }) as PromoteDto;
     return {
