@@ -217,11 +217,13 @@ export class ChangeRequestsService {
   async approve(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
     const response = await this.review(approveChangeRequest, id, dto, context);
     const changeRequest = this.consensus.state.of(changeRequests).get(id);
-    if (changeRequest?.state !== 'open' || !isDueOnApproval(this.consensus.state, changeRequest)) return response;
-    // The approval stands either way. The scheduler retries, or records why publishing failed.
-    await this.publisher.publishDue(changeRequest).catch((error: unknown) => {
-      if (!(error instanceof Rejected)) throw error;
-    });
+    if (!response.publishOnApproval) return response;
+    // The scheduler may have published it since the response was read. If publishing fails here, the approval stands,
+    // and the scheduler retries or records why.
+    if (changeRequest?.state === 'open' && isDueOnApproval(this.consensus.state, changeRequest))
+      await this.publisher.publishDue(changeRequest).catch((error: unknown) => {
+        if (!(error instanceof Rejected)) throw error;
+      });
     return this.reader.get(id, context);
   }
 
