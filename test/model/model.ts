@@ -51,6 +51,8 @@ export interface Owned {
   readonly request: ChangeRequest;
   readonly originals: Cells;
   readonly baseVersion: number;
+  /** The base version that the change set, or that the temporary promotion which it extends did. */
+  readonly promotedVersion?: number;
 }
 
 export class Config {
@@ -204,6 +206,17 @@ export class Model {
   validate(writes: readonly Write[], by: Person | undefined): void {
     if (by && roles[by] !== 'admin' && writes.some(needsAdmin)) refuse('needs the admin role');
     if (writes.some(({ config, after }) => !this.isValid(config, after))) refuse('invalid content');
+    const blocksExpiry = (write: Write): boolean =>
+      write.config.content?.['schema'] !== write.after?.['schema'] &&
+      (by !== undefined || !write.ends) &&
+      !this.fitsSchema(
+        splitOwned(write).kept.reduce(
+          (content, { originals, baseVersion }) =>
+            content && { ...content, ...pick(write.config.restore(originals, baseVersion), Object.keys(originals)) },
+          write.after,
+        ),
+      );
+    if (writes.some(blocksExpiry)) refuse('the new schema blocks an expiry');
   }
 
   /** Only the last change of a config can be undone alone, and never so that a temporary value becomes permanent. */
@@ -254,9 +267,9 @@ export class Model {
     if (request?.until !== undefined) {
       const original = withOriginals(before, taken);
       const originals = pick(original, changedCells(original, after));
-      config.owned = [...config.owned, { request, originals, baseVersion: taken[0]?.baseVersion ?? baseBefore }].filter(
-        hasCells,
-      );
+      const { baseVersion = baseBefore, promotedVersion } = taken[0] ?? {};
+      const owned = { request, originals, baseVersion, promotedVersion: write.baseVersion ?? promotedVersion };
+      config.owned = [...config.owned, owned].filter(hasCells);
     }
     if (isEmergency && config.project.isProtected)
       for (const pending of this.requests) pending.noteEmergency(config, changedCells(before, after));

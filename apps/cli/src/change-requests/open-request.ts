@@ -8,8 +8,10 @@ import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
 import { rollOut, toRolloutFields } from '../rollouts/start-rollout';
+import { loadProjectLabels } from '../projects/project-labels';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import { checkPendingRequests } from './affected-requests';
+import type { PendingWrite } from './affected-requests';
 import type { ChangeOptions, Schedule } from './change-options';
 import { opensChangeRequest, parseSchedule } from './change-options';
 import { formatTime } from './time-arguments';
@@ -106,9 +108,7 @@ export function approvalHint(
   return [...new Map(policyErrors.map((error) => [error.keyword, error])).values()].map(hintFor).join('');
 }
 
-interface ConfigChange extends RequestSummary {
-  readonly config: Pick<ChangesetItem, 'projectId' | 'key'>;
-  readonly item: () => ChangesetItem | Promise<ChangesetItem>;
+interface ConfigChange extends RequestSummary, PendingWrite {
   readonly patch?: ChangesetItem | undefined;
 }
 
@@ -119,10 +119,10 @@ interface ConfigChange extends RequestSummary {
 export async function applyOneOrOpenRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
-  { config, item, patch, ...summary }: ConfigChange,
+  { config, item, isRollback, patch, ...summary }: ConfigChange,
   applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
-  await checkPendingRequests(context, config, async () => [await item()]);
+  await checkPendingRequests(context, options, { config, item, isRollback });
   const buildDraft = async () => ({ ...summary, items: [await item()], patches: [patch] });
   return applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
     if (!(error instanceof ApiError)) throw error;
@@ -148,8 +148,6 @@ async function openChangeRequest(
   options: ChangeOptions,
 ): Promise<void> {
   const { timeZone, publishAt, until } = schedule;
-  if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
-  if (until !== undefined) out.message(`Expires on ${formatTime(until, timeZone)}.`);
   const staging = await toRolloutFields(api, (draft.promotion ?? draft.items?.[0])?.projectId, options);
   const title = shorten(draft.title, maxTitleLength);
   const body = { ...draft, title, ...schedule, ...staging, confirm: options.confirm };
@@ -165,8 +163,10 @@ async function openChangeRequest(
       return opened;
     },
   );
+  if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
+  if (until !== undefined && changeRequest.state !== 'ended') out.message(`Expires on ${formatTime(until, timeZone)}.`);
   if (options.stages) return rollOut({ api, out, targetFlags }, changeRequest, options);
-  showItems(out, changeRequest);
+  showItems(out, changeRequest, await loadProjectLabels(api, changeRequest.items));
   out.message([...describeOpened(changeRequest, targetFlags), ...(describeOutcome?.(changeRequest) ?? [])]);
 }
 
