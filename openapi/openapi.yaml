@@ -27257,7 +27257,11 @@ components:
         - config.emergency
         - protection.changed
         - protection.lifted
+        - safeguards.changed
         - secret.rotated
+        - rollout.started
+        - rollout.halted
+        - rollout.finished
     WebhookFormat:
       type: string
       enum:
@@ -28732,6 +28736,10 @@ components:
           type: boolean
           example: false
           description: Whether a config has changed since the change request was written. Use `update` to rebase it.
+        isInvalid:
+          type: boolean
+          example: true
+          description: Present in lists if a changed schema or secret keeps it from being published. The `errors` of its items have the details.
         isSeen:
           type: boolean
           example: true
@@ -29390,6 +29398,10 @@ components:
           type: boolean
           example: false
           description: Whether a config has changed since the change request was written. Use `update` to rebase it.
+        isInvalid:
+          type: boolean
+          example: true
+          description: Present in lists if a changed schema or secret keeps it from being published. The `errors` of its items have the details.
         isSeen:
           type: boolean
           example: true
@@ -30034,6 +30046,33 @@ components:
         - title
         - publishAt
         - pointer
+    ExpiryWarningDto:
+      type: object
+      properties:
+        requestId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The temporary change.
+        kind:
+          type: string
+          enum:
+            - takes-over
+            - brings-back
+          example: takes-over
+          description: Whether the item ends the expiry of a value, or brings back a value that was temporary.
+        message:
+          type: string
+          example: "This ends the expiry of menu#/discount: the temporary change 3f0b3c0e (Sale) will not restore it."
+          description: The warning to show.
+        undoIndex:
+          type: integer
+          example: 42
+          description: The log index of the change whose undo brings the value back together with its expiry.
+          format: int64
+      required:
+        - requestId
+        - kind
+        - message
     PartlyUndoneDto:
       type: object
       properties:
@@ -30121,6 +30160,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/AffectedRequestDto"
+        expiryWarnings:
+          description: The temporary changes whose values this item leaves without their expiry.
+          type: array
+          items:
+            $ref: "#/components/schemas/ExpiryWarningDto"
         partlyUndoes:
           description: Present if the items undo only part of an approved changeset, which needs no approval.
           allOf:
@@ -33224,6 +33268,41 @@ components:
       required:
         - find
         - replace
+    ReturningMatchDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        key:
+          type: string
+          example: checkout
+        requestId:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+        title:
+          type: string
+          example: Fail over the database
+        kind:
+          type: string
+          enum:
+            - expiry
+            - request
+          example: expiry
+          description: Whether the text returns when a temporary change expires, or when a change request is published.
+        at:
+          type: string
+          format: date-time
+          nullable: true
+          example: 2026-01-31T09:00:00.000Z
+          description: When it returns, or null if the change request is not scheduled.
+      required:
+        - projectId
+        - key
+        - requestId
+        - title
+        - kind
+        - at
     PartialMatchDto:
       type: object
       properties:
@@ -33262,6 +33341,12 @@ components:
           type: boolean
           example: false
           description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
+        returningMatches:
+          maxItems: 100
+          description: The temporary changes and pending change requests that will write the text again. First page only.
+          type: array
+          items:
+            $ref: "#/components/schemas/ReturningMatchDto"
         partialMatches:
           description: The items that replace part of a longer word or number. Use `whole` to skip such matches.
           type: array
