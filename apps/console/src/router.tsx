@@ -81,6 +81,16 @@ const projectRoutes = {
     validateSearch: readRequestSearch,
     component: lazyRouteComponent(() => import('./screens/change-requests/request-screen'), 'RequestScreen'),
   }),
+  rollouts: createRoute({
+    getParentRoute: () => project,
+    path: 'requests/rollouts',
+    component: lazyRouteComponent(() => import('./screens/rollouts/rollouts-screen'), 'RolloutsScreen'),
+  }),
+  rollout: createRoute({
+    getParentRoute: () => project,
+    path: 'requests/$requestId/rollout',
+    component: lazyRouteComponent(() => import('./screens/rollouts/rollout-screen'), 'RolloutScreen'),
+  }),
   protection: createRoute({
     getParentRoute: () => project,
     path: 'protection',
@@ -148,6 +158,11 @@ const globalRoutes = {
     path: 'requests/$requestId',
     validateSearch: readRequestSearch,
     component: lazyRouteComponent(() => import('./screens/change-requests/request-screen'), 'RequestScreen'),
+  }),
+  rollouts: createRoute({
+    getParentRoute: () => root,
+    path: 'requests/rollouts',
+    component: lazyRouteComponent(() => import('./screens/rollouts/rollouts-screen'), 'RolloutsScreen'),
   }),
   schemas: createRoute({
     getParentRoute: () => root,

@@ -52,7 +52,7 @@ describe('PublishActions', () => {
   it('publishes immediately or on a schedule in an unprotected project', async () => {
     const { user, onPublish, onRequested } = renderActions(0);
     await user.click(await findButton('Publish'));
-    expect(onPublish).toHaveBeenCalledWith(undefined);
+    expect(onPublish).toHaveBeenCalledWith({});
     await user.click(await findButton('Scheduling options'));
     await user.click(await screen.findByRole('menuitem', { name: /^Set an expiry/ }));
     const schedule = await findButton('Schedule');
@@ -100,7 +100,7 @@ describe('PublishActions', () => {
     expect(onPublish).not.toHaveBeenCalled();
     await user.type(screen.getByLabelText('Reason for bypassing approval'), 'Checkout is down.');
     await user.click(bypass);
-    expect(onPublish).toHaveBeenCalledWith('Checkout is down.');
+    expect(onPublish).toHaveBeenCalledWith({ emergency: 'Checkout is down.' });
   });
 
   it('offers to request approval if the project was protected in the meantime', async () => {

@@ -3,9 +3,16 @@ import { useMutation } from '@tanstack/react-query';
 import type { ReactNode, Ref } from 'react';
 import { useEffect, useState } from 'react';
 import { projectProtectionQuery } from '../api/change-requests';
-import type { ChangeRequestDetail } from '../api/change-requests';
+import type { ChangeRequestDetail, ChangeRequestInput } from '../api/change-requests';
 import { hasCode } from '../api/problem';
+import type { InputError } from '../api/problem';
 import { queryClient } from '../api/queries';
+import { safeguardsQuery } from '../api/rollouts';
+import { CheckFields, StageFields } from '../rollouts/plan-fields';
+import { fromPlan, toPlan, validatePlan } from '../rollouts/rollout-plan';
+import type { RolloutPlan } from '../rollouts/rollout-plan';
+import { isExplained, SafeguardNotices, StagesRequired, useSafeguardErrors } from '../rollouts/safeguard-notices';
+import { useStartRollout } from '../rollouts/start-rollout';
 import { PublishTarget } from '../shell/connected-instances';
 import { PublishButton } from '../shell/publish-button';
 import { ChangeButton } from '../ui/change-button';
@@ -29,12 +36,20 @@ import { useProtection } from './use-protection';
 /** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */
 type PublishMode = 'normal' | keyof ScheduleTimes | 'emergency';
 
+/** The fields that every write sends along with the change. */
+export interface WriteIntent {
+  /** The reason for bypassing approval, stages or a running rollout. */
+  readonly emergency?: string;
+  /** Confirms a change that the size guard would reject. */
+  readonly confirm?: boolean;
+}
+
 interface PublishActionsProps {
   readonly projectId: string;
   /** The label of the button that applies the change immediately. */
   readonly label: string;
   /** Not needed if `scheduling` requires a time. */
-  readonly onPublish?: (emergency?: string) => void;
+  readonly onPublish?: (intent: WriteIntent) => void;
   readonly isPublishing?: boolean;
   /** The error from the last attempt, if any. */
   readonly error?: unknown;
@@ -52,6 +67,13 @@ interface PublishActionsProps {
    * settings decide.
    */
   readonly needsApproval?: boolean | undefined;
+  /**
+   * Whether the change only updates existing configs of one project, so that it can be rolled out. If undefined, stages
+   * are offered only after the server has required them.
+   */
+  readonly canRollOut?: boolean;
+  /** The errors of the change's dry run. If set, they decide whether stages are required, not the project's safeguards. */
+  readonly previewErrors?: readonly InputError[];
   readonly disabledReason?: string | undefined;
   readonly disabled?: boolean;
   /** False while the last edit is being validated, so `disabledReason` may be stale. */
@@ -63,7 +85,7 @@ interface PublishActionsProps {
   readonly children?: ReactNode;
 }
 
-/** The footer of a dialog that changes configs. Publishes immediately or opens a change request. */
+/** The footer of a dialog that changes configs. Publishes immediately, opens a change request or starts a rollout. */
 export function PublishActions({
   projectId,
   label,
@@ -79,7 +101,7 @@ export function PublishActions({
     isValidated = true,
     children = <PublishTarget projectId={projectId} />,
   } = props;
-  const { isLoaded, approvals, canBypassApproval } = useProtection(projectId);
+  const { isLoaded, approvals, safeguards, canMakeEmergency } = useProtection(projectId);
   const requiredTime = props.scheduling === 'none' ? undefined : props.scheduling;
   const initialMode = requiredTime ?? 'normal';
   const [mode, setMode] = useState<PublishMode>(initialMode);
@@ -88,36 +110,67 @@ export function PublishActions({
   const [hasReturned, setHasReturned] = useState(false);
   const [times, setTimes] = useState(emptyTimes);
   const [reason, setReason] = useState('');
+  const [wantsStages, setWantsStages] = useState(false);
+  const [editedPlan, setEditedPlan] = useState<RolloutPlan>();
+  const plan = editedPlan ?? toPlan(safeguards?.defaultStages ?? []);
+  const start = useStartRollout();
+  const submitRequest = useMutation({
+    mutationFn: async ({ startsRollout, ...options }: Partial<ChangeRequestInput> & { startsRollout: boolean }) => {
+      const isStartable = ({ actions }: ChangeRequestDetail) => startsRollout && actions.includes('start');
+      const [request] = await openRequests(await buildRequest(), options, isStartable);
+      // If the start fails, the change request's page opens and shows why.
+      if (request && isStartable(request)) await start.mutateAsync({ request }).catch(() => undefined);
+      return request;
+    },
+    onSuccess: (request) => request && onRequested(request),
+  });
+  const failure = submitRequest.error ?? error;
+  const safeguardErrors = useSafeguardErrors(failure, props.previewErrors);
   const wasApprovalRequired = hasCode(error, 'approval-required');
   // An `approval-required` error means that the project was protected after this page loaded, so refetch its settings.
   useEffect(
     () => void (wasApprovalRequired && queryClient.invalidateQueries(projectProtectionQuery(projectId))),
     [wasApprovalRequired, projectId],
   );
+  const wereStagesRequired = hasCode(failure, 'stages-required');
+  useEffect(
+    () => void (wereStagesRequired && queryClient.invalidateQueries(safeguardsQuery(projectId))),
+    [wereStagesRequired, projectId],
+  );
   const isEmergency = mode === 'emergency';
   const isScheduled = mode === 'publishAt' || mode === 'until';
-  // Ignore `props.needsApproval` when scheduling: an undo may be exempt from approval now, but not once it is
-  // scheduled.
-  const needsApproval = wasApprovalRequired || ((isScheduled ? undefined : props.needsApproval) ?? approvals > 0);
-  const isImmediate = isEmergency || (mode === 'normal' && !needsApproval);
+  const needsStages =
+    safeguardErrors.areStagesRequired || Boolean(props.canRollOut && !props.previewErrors && safeguards?.stages);
+  const isStaged = !isEmergency && (needsStages || wantsStages);
+  const hasPlan = isStaged && props.canRollOut !== false;
+  // Ignore `props.needsApproval` when scheduling or staging: an undo may be exempt from approval now, but not as a
+  // change request.
+  const needsApproval =
+    wasApprovalRequired || ((isScheduled || isStaged ? undefined : props.needsApproval) ?? approvals > 0);
+  const isImmediate = isEmergency || (mode === 'normal' && !needsApproval && !isStaged);
   const waitsOnlyForApproval = needsApproval && !isEmergency && times.publishAt === '' && requiredTime !== 'publishAt';
-  const submitRequest = useMutation({
-    mutationFn: async () =>
-      openRequests(await buildRequest(), {
-        ...toScheduleFields(times),
-        // The project may have been protected since its settings were loaded, so this is sent even if it seems unneeded.
-        ...(times.publishAt === '' && publishOnApproval && { publishOnApproval }),
-      }),
-    onSuccess: ([request]) => request && onRequested(request),
-  });
-  const inputError =
-    isEmergency && reason.trim() === '' ? 'Enter a reason' : isScheduled ? validateSchedule(times) : undefined;
-  const blockedReason = disabledReason ?? inputError;
+  const startsRollout = isStaged && !needsApproval && !isScheduled;
+  const isRestricted = needsApproval || needsStages || safeguardErrors.rolloutConflicts.length > 0;
+  const findInputError = (): string | undefined => {
+    if (isEmergency) return reason.trim() === '' ? 'Enter a reason' : undefined;
+    if (isStaged && !hasPlan) return 'A rollout only updates existing configs of one project';
+    if (isStaged && times.until !== '') return 'A rollout cannot expire';
+    return (isStaged ? validatePlan(plan) : undefined) ?? (isScheduled ? validateSchedule(times) : undefined);
+  };
+  const blockedReason = disabledReason ?? findInputError() ?? safeguardErrors.disabledReason;
   const isBlocked = disabled || blockedReason !== undefined;
   const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
     if (isBlocked) return;
-    if (isImmediate) onPublish?.(isEmergency ? reason.trim() : undefined);
-    else submitRequest.mutate();
+    const confirmation = safeguardErrors.isConfirmed && { confirm: true };
+    if (isImmediate) return onPublish?.({ ...confirmation, ...(isEmergency && { emergency: reason.trim() }) });
+    submitRequest.mutate({
+      startsRollout,
+      ...confirmation,
+      ...toScheduleFields(times),
+      ...(isStaged && fromPlan(plan)),
+      // The project may have been protected since its settings were loaded, so this is sent even if it seems unneeded.
+      ...(times.publishAt === '' && publishOnApproval && !startsRollout && { publishOnApproval }),
+    });
   });
   const switchMode = (next: PublishMode): void => {
     setMode(next);
@@ -125,6 +178,14 @@ export function PublishActions({
     setTimes(emptyTimes);
     submitRequest.reset();
   };
+  const chooseStages = (isChosen: boolean): void => {
+    setWantsStages(isChosen);
+    switchMode('normal');
+    setHasReturned(!isChosen);
+  };
+  const goBack =
+    mode !== initialMode ? () => switchMode('normal') : wantsStages ? () => chooseStages(false) : undefined;
+  const onlyTime = requiredTime ?? (isStaged && mode === 'publishAt' && times.until === '' ? mode : undefined);
   const buttonProps = {
     // A submit button, so that Enter in a form field triggers it.
     type: 'submit' as const,
@@ -138,34 +199,47 @@ export function PublishActions({
   };
   return (
     <>
-      {requiredTime ? (
+      {needsStages && !isEmergency && <StagesRequired projectId={projectId} isRejected={wereStagesRequired} />}
+      {hasPlan && (
+        <>
+          <StageFields plan={plan} onChange={setEditedPlan} error={failure} autoFocus={wantsStages} />
+          <CheckFields plan={plan} onChange={setEditedPlan} error={failure} required={safeguards?.checks} />
+        </>
+      )}
+      {onlyTime ? (
         <DateTimeInput
-          label={timeLabels[requiredTime]}
-          value={times[requiredTime]}
-          onChange={(time) => setTimes({ ...times, [requiredTime]: time })}
+          label={isStaged ? 'Start at' : timeLabels[onlyTime]}
+          autoFocus={!requiredTime}
+          value={times[onlyTime]}
+          onChange={(time) => setTimes({ ...times, [onlyTime]: time })}
         />
       ) : (
         isScheduled && <ScheduleFields {...{ times, needsApproval }} focus={mode} onChange={setTimes} />
       )}
-      {waitsOnlyForApproval && <PublishOnApproval isChecked={publishOnApproval} onChange={setPublishOnApproval} />}
+      {waitsOnlyForApproval && <PublishOnApproval isStaged={isStaged} isChecked={publishOnApproval} onChange={setPublishOnApproval} />}
       {isEmergency && (
         <TextInput
-          label="Reason for bypassing approval"
-          description="Visible to everyone. The change stays flagged until another editor acknowledges it."
+          label={needsApproval ? 'Reason for bypassing approval' : 'Reason for the emergency'}
+          description={
+            needsApproval || needsStages
+              ? 'Visible to everyone. The change stays flagged until another editor acknowledges it.'
+              : 'Visible to everyone.'
+          }
           maxLength={500}
           autoFocus
           value={reason}
           onChange={(event) => setReason(event.currentTarget.value)}
         />
       )}
+      <SafeguardNotices state={safeguardErrors} />
       {wasApprovalRequired && !isEmergency ? (
         <ErrorAlert
           error={new Error('This change requires approval. Your edits are not lost: request approval to continue.')}
         />
       ) : (
-        Boolean(error) && <ErrorAlert error={error} />
+        Boolean(error) && !isExplained(error) && <ErrorAlert error={error} />
       )}
-      {submitRequest.error && <ErrorAlert error={submitRequest.error} />}
+      {submitRequest.error && !isExplained(submitRequest.error) && <ErrorAlert error={submitRequest.error} />}
       <Group justify="flex-end" gap="sm" className="foot">
         <div className="audience">
           {children}
@@ -173,29 +247,35 @@ export function PublishActions({
             <span className="hint">Requires {formatApprovals(Math.max(approvals, 1))}</span>
           )}
         </div>
-        {mode === 'normal' && needsApproval && canBypassApproval && (
+        {mode === 'normal' && isRestricted && canMakeEmergency && (
           <Button variant="subtle" color="gray" px="xs" onClick={() => switchMode('emergency')} disabled={disabled}>
             Emergency…
           </Button>
         )}
-        {(mode !== initialMode || props.onBack) && (
-          <Button variant="default" onClick={mode === initialMode ? props.onBack : () => switchMode('normal')}>
-            {mode === initialMode ? (props.backLabel ?? 'Back') : 'Back'}
+        {(goBack ?? props.onBack) && (
+          <Button variant="default" onClick={goBack ?? props.onBack}>
+            {goBack ? 'Back' : (props.backLabel ?? 'Back')}
+          </Button>
+        )}
+        {mode === 'normal' && !isStaged && props.canRollOut && safeguards && (
+          <Button variant="default" onClick={() => chooseStages(true)} disabled={disabled}>
+            Roll out in stages
           </Button>
         )}
         <Group gap="xs" wrap="nowrap">
           {isImmediate ? (
             <PublishButton {...buttonProps} projectId={projectId} color={isEmergency ? 'red' : props.color}>
-              {isEmergency ? `${label} without approval` : label}
+              {isEmergency ? `${label} ${needsApproval ? 'without approval' : 'immediately'}` : label}
             </PublishButton>
           ) : (
             <ChangeButton {...buttonProps}>
-              {needsApproval ? 'Request approval' : requiredTime ? label : 'Schedule'}
+              {needsApproval ? 'Request approval' : startsRollout ? 'Start rollout' : requiredTime ? label : 'Schedule'}
             </ChangeButton>
           )}
           {mode === 'normal' && props.scheduling === undefined && (
             <ScheduleMenu
               onChoose={switchMode}
+              isStaged={isStaged}
               isFocused={hasReturned}
               isDisabled={disabled || disabledReason !== undefined}
             />
@@ -211,18 +291,19 @@ const validateSchedule = (times: ScheduleTimes): string | undefined =>
 
 interface ScheduleMenuProps {
   readonly onChoose: (mode: PublishMode) => void;
+  readonly isStaged: boolean;
   readonly isFocused: boolean;
   readonly isDisabled: boolean;
 }
 
-const ScheduleMenu = ({ onChoose, isFocused, isDisabled }: ScheduleMenuProps) => (
+const ScheduleMenu = ({ onChoose, isStaged, isFocused, isDisabled }: ScheduleMenuProps) => (
   <Menu position="top-end" returnFocus={false}>
     <Menu.Target>
       <ActionIcon
         variant="default"
         size={36}
         aria-label="Scheduling options"
-        title="Schedule this change or set an expiry"
+        title={isStaged ? 'Schedule this rollout' : 'Schedule this change or set an expiry'}
         autoFocus={isFocused}
         disabled={isDisabled}
       >
@@ -230,8 +311,8 @@ const ScheduleMenu = ({ onChoose, isFocused, isDisabled }: ScheduleMenuProps) =>
       </ActionIcon>
     </Menu.Target>
     <Menu.Dropdown>
-      <Menu.Item onClick={() => onChoose('publishAt')}>Publish later…</Menu.Item>
-      <Menu.Item onClick={() => onChoose('until')}>Set an expiry…</Menu.Item>
+      <Menu.Item onClick={() => onChoose('publishAt')}>{isStaged ? 'Start later…' : 'Publish later…'}</Menu.Item>
+      {!isStaged && <Menu.Item onClick={() => onChoose('until')}>Set an expiry…</Menu.Item>}
     </Menu.Dropdown>
   </Menu>
 );

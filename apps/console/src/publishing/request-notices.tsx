@@ -22,6 +22,7 @@ function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
     </>
   );
   if (state === 'published') return <>Published{expiryText}.</>;
+  if (request.rollout) return <>The rollout has started.</>;
   const missingApprovals = approvalsNeeded - approvals.length;
   return (
     <>
@@ -43,7 +44,6 @@ const noticeDurationMs = 15_000;
 
 /** Reports the state of a newly opened change request, with a link to it. */
 function notifyRequestOpened(request: ChangeRequestDetail): void {
-  cacheRequest(request);
   const message = (
     <>
       <RequestStatusText request={request} />{' '}
@@ -63,10 +63,11 @@ function notifyRequestOpened(request: ChangeRequestDetail): void {
 /** One change request, or several if the changes do not fit in one. */
 export type RequestInputs = ChangeRequestInput | readonly ChangeRequestInput[];
 
-/** Opens the change requests in order, and reports each. Rejects only if none was opened. */
+/** Opens the change requests in order, and reports each unless `isSilent`. Rejects only if none was opened. */
 export async function openRequests(
   inputs: RequestInputs,
   options: Partial<ChangeRequestInput>,
+  isSilent?: (request: ChangeRequestDetail) => boolean,
 ): Promise<readonly ChangeRequestDetail[]> {
   const bodies = [inputs].flat();
   const opened: ChangeRequestDetail[] = [];
@@ -74,7 +75,8 @@ export async function openRequests(
     for (const body of bodies) {
       const request = await retryWrite((header) => openRequest({ ...body, ...options }, header));
       opened.push(request);
-      notifyRequestOpened(request);
+      cacheRequest(request);
+      if (!isSilent?.(request)) notifyRequestOpened(request);
     }
   } catch (error) {
     if (opened.length === 0) throw error;

@@ -53,13 +53,14 @@ interface ScheduleFieldsProps {
 }
 
 interface PublishOnApprovalProps {
+  readonly isStaged: boolean;
   readonly isChecked: boolean;
   readonly onChange: (isChecked: boolean) => void;
 }
 
-export const PublishOnApproval = ({ isChecked, onChange }: PublishOnApprovalProps) => (
+export const PublishOnApproval = ({ isStaged, isChecked, onChange }: PublishOnApprovalProps) => (
   <Checkbox
-    label="Publish as soon as it is approved"
+    label={`${isStaged ? 'Start the rollout' : 'Publish'} as soon as it is approved`}
     checked={isChecked}
     onChange={({ currentTarget }) => onChange(currentTarget.checked)}
   />

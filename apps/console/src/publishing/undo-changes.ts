@@ -114,6 +114,8 @@ async function applyUndos(
     const needsApproval = hasCode(error, 'approval-required');
     if (undoneCount > 0)
       notifyWarning(`Partly undone: ${undoneCount} of its configs. ${needsApproval ? '' : messageOf(error)}`);
+    else if (hasCode(error, 'stages-required'))
+      notifyWarning('This undo requires a rollout. To start one, choose Undo under Activity.');
     else if (!needsApproval) notifyError(error);
     if (!needsApproval) return;
     if (remaining.some(({ plan }) => plan.hasMore))

@@ -1,12 +1,17 @@
-import { Button, Group, Paper, Stack, TextInput, Title } from '@mantine/core';
+import { Button, Checkbox, Group, Paper, Stack, TextInput, Title } from '@mantine/core';
 import { useNavigate } from '@tanstack/react-router';
 import { useCallback, useState } from 'react';
 import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
 import { editRequest, cacheRequest } from '../../api/change-requests';
+import { hasCode } from '../../api/problem';
 import { useChange } from '../../api/use-change';
 import { editPatch, patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
 import { PublishOnApproval, ScheduleFields, validateTimes, toScheduleFields } from '../../publishing/schedule-fields';
+import { useProtection } from '../../publishing/use-protection';
+import { CheckFields, StageFields } from '../../rollouts/plan-fields';
+import { fromPlan, toPlan, validatePlan } from '../../rollouts/rollout-plan';
+import { isExplained, SafeguardNotices, StagesRequired, useSafeguardErrors } from '../../rollouts/safeguard-notices';
 import { ChangeButton } from '../../ui/change-button';
 import { toDateTimeField } from '../../ui/local-time';
 import { NoteInput } from '../../ui/note-input';
@@ -14,6 +19,7 @@ import { Screen } from '../../ui/screen';
 import { ErrorAlert } from '../../ui/error-alert';
 import { useDeferredAction } from '../../ui/use-deferred-action';
 import { UserText } from '../../ui/user-text';
+import { canRollOut } from '../promotion/config-preview';
 import type { EditedItem } from './edit-item';
 import { EditItem } from './edit-item';
 import { RequestProject } from './request-project';
@@ -67,6 +73,9 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   });
   const [publishOnApproval, setPublishOnApproval] = useState(request.publishOnApproval || request.publishAt !== null);
   const waitsOnlyForApproval = approvalsNeeded > 0 && times.publishAt === '';
+  const [projectId = ''] = request.projectIds;
+  const { safeguards } = useProtection(projectId);
+  const [plan, setPlan] = useState(request.stages && toPlan(request.stages, request.checks));
   const [editedItems, setEditedItems] = useState<ReadonlyMap<string, EditedItem>>(new Map());
   const onEdited = useCallback(
     (item: Item, next: EditedItem) => setEditedItems((previous) => new Map(previous).set(idOf(item), next)),
@@ -77,14 +86,17 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
     items.length <= maxOpenEditors || item.expectedVersion !== item.currentVersion || openedItemIds.has(idOf(item));
   const close = (): void => void navigate({ to: '.', search: {} });
   const save = useChange(
-    (_input: undefined, header) => {
+    (isConfirmed: boolean, header) => {
       const changeItems = items.map((item) => toChangeItem(item, editedItems.get(idOf(item))));
       // With other content it is no longer the server's undo plan, but an ordinary change.
-      const reverts = items.some((item) => isEdited(item, editedItems.get(idOf(item)))) ? null : request.reverts;
+      const hasEdits = items.some((item) => isEdited(item, editedItems.get(idOf(item))));
+      const reverts = hasEdits ? null : request.reverts;
       const options = {
         ...toScheduleFields(times, request),
         ...(waitsOnlyForApproval && publishOnApproval && { publishOnApproval }),
         ...(reverts && { reverts }),
+        ...(plan && fromPlan(plan)),
+        ...((isConfirmed || (request.confirm && !hasEdits)) && { confirm: true }),
       };
       return editRequest(id, { title, note: note || null, items: changeItems, ...options }, header);
     },
@@ -99,13 +111,14 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
       },
     },
   );
+  const safeguardErrors = useSafeguardErrors(save.error);
   const edits = [...editedItems.values()];
   const itemError = edits.find(({ disabledReason }) => disabledReason !== undefined)?.disabledReason;
-  const disabledReason = title.trim() === '' ? 'Enter a title' : (validateTimes(times, request) ?? itemError);
+  const disabledReason = title.trim() === '' ? 'Enter a title' : (validateTimes(times, request) ?? (plan && validatePlan(plan)) ?? itemError ?? safeguardErrors.disabledReason);
   const isValidated = edits.every((edit) => edit.isValidated);
   const { trigger, isWaiting } = useDeferredAction(
     isValidated,
-    () => void (disabledReason === undefined && save.mutate(undefined)),
+    () => void (disabledReason === undefined && save.mutate(safeguardErrors.isConfirmed)),
   );
   return (
     <Screen title={`Edit ${request.title}`} isUserText>
@@ -117,7 +130,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
       />
       <NoteInput value={note} onChange={setNote} />
       <ScheduleFields times={times} saved={request} onChange={setTimes} needsApproval={approvalsNeeded > 0} />
-      {waitsOnlyForApproval && <PublishOnApproval isChecked={publishOnApproval} onChange={setPublishOnApproval} />}
+      {waitsOnlyForApproval && <PublishOnApproval isStaged={plan !== undefined} isChecked={publishOnApproval} onChange={setPublishOnApproval} />}
       {items.map((item) => (
         <Paper key={idOf(item)} withBorder p="md">
           <Stack>
@@ -144,8 +157,25 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
           </Stack>
         </Paper>
       ))}
+      {safeguards && canRollOut(items) && (
+        <Checkbox
+          label="Roll out in stages"
+          checked={plan !== undefined}
+          onChange={({ currentTarget }) =>
+            setPlan(currentTarget.checked ? toPlan(request.stages ?? safeguards.defaultStages, request.checks) : undefined)
+          }
+        />
+      )}
+      {plan && (
+        <>
+          <StageFields plan={plan} onChange={setPlan} error={save.error} />
+          <CheckFields plan={plan} onChange={setPlan} error={save.error} required={safeguards?.checks} />
+        </>
+      )}
       <div className="below">
-        {save.error && <ErrorAlert error={save.error} />}
+        {hasCode(save.error, 'stages-required') && <StagesRequired projectId={projectId} isRejected />}
+        <SafeguardNotices state={safeguardErrors} />
+        {save.error && !isExplained(save.error) && <ErrorAlert error={save.error} />}
         <div className="edit-bar">
           <Button variant="default" onClick={close}>
             Back

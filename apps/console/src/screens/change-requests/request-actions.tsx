@@ -8,11 +8,12 @@ import { changesetQuery, projectPermissionsQuery, queryClient } from '../../api/
 import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
 import { decideRequest, changeRequestQuery as requestQuery, cacheRequest } from '../../api/change-requests';
 import { useChange } from '../../api/use-change';
+import { WriteErrorAlert } from '../../rollouts/safeguard-notices';
+import { StartButton } from '../../rollouts/start-rollout';
 import { PublishTarget } from '../../shell/connected-instances';
 import { PublishButton } from '../../shell/publish-button';
 import { ChangeButton } from '../../ui/change-button';
 import { ConfirmButton } from '../../ui/confirm-button';
-import { ErrorAlert } from '../../ui/error-alert';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { UndoDialog } from '../drafts/undo-dialog';
 import { RejectRequest } from './reject-request';
@@ -32,6 +33,7 @@ const successMessages: Readonly<Record<Decision, string>> = {
 function reportDecision(decision: Decision, request: ChangeRequestDetail): void {
   if (decision !== 'approve') return notifySuccess(successMessages[decision]);
   if (request.state === 'published') return notifySuccess('Change request approved and published.');
+  if (request.rollout?.state === 'running') return notifySuccess('Change request approved. Its rollout has started.');
   if (request.state === 'failed')
     return notifyWarning(`Approved, but publishing failed. ${blockingReasonOf(request) ?? ''}`);
   notifySuccess(isAwaitingPublication(request) ? 'Approved, not live yet.' : successMessages.approve);
@@ -106,10 +108,10 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
     );
   return (
     <div className="below">
-      {error && !hasCode(error, 'request-changed') && <ErrorAlert error={error} />}
+      {error && !hasCode(error, 'request-changed') && <WriteErrorAlert error={error} />}
       {(actions.length > 0 || request.state === 'published') && (
         <div className="edit-bar">
-          {(can('publish') || (can('approve') && approvalPublishes)) && <PublishTarget projectId={projectId} />}
+          {(can('publish') || can('start') || (can('approve') && approvalPublishes)) && <PublishTarget projectId={projectId} />}
           {can('withdraw') && (
             <ConfirmButton
               label="Withdraw"
@@ -131,7 +133,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
           )}
           {can('approve') && approvalPublishes && (
             <PublishButton {...buttonProps} projectId={projectId} onClick={handlerFor('approve')}>
-              Approve and publish
+              {request.stages ? 'Approve and start rollout' : 'Approve and publish'}
             </PublishButton>
           )}
           {can('approve') && !approvalPublishes && (
@@ -149,6 +151,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
               Publish
             </PublishButton>
           )}
+          {can('start') && <StartButton request={request} />}
           {can('seen') && (
             <ChangeButton {...buttonProps} onClick={handlerFor('seen')}>
               Acknowledge

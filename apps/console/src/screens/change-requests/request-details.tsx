@@ -1,11 +1,13 @@
 import { Alert } from '@mantine/core';
 import type { ChangeRequestDetail } from '../../api/change-requests';
+import { isActive } from '../../api/rollouts';
 import { Icon } from '../../ui/icons';
 import { ScheduledTime, localizeTimestamps } from '../../ui/scheduled-time';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
 import { blockingReasonOf, isAwaitingPublication } from './request-problem';
+import { RolloutFacts } from './request-rollout';
 
 const eventLabels: Readonly<Record<ChangeRequestDetail['events'][number]['type'], string>> = {
   opened: 'Opened',
@@ -24,10 +26,11 @@ const eventLabels: Readonly<Record<ChangeRequestDetail['events'][number]['type']
 export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
   const { state, isBehind } = request;
   const problem = blockingReasonOf(request);
+  if (request.rollout && (problem === null || isActive(request.rollout))) return null;
   if (problem === null && isAwaitingPublication(request))
     return (
       <Alert color="orange" icon={<Icon name="alert" />} role="status" title="Approved, not live yet">
-        Services get this change only when it is published.
+        Services get this change only when {request.stages ? 'its rollout is started' : 'it is published'}.
       </Alert>
     );
   if (problem === null) return null;
@@ -78,9 +81,10 @@ export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
           </dd>
         </>
       )}
+      <RolloutFacts request={request} />
       {publishAt !== null && (
         <>
-          <dt>Publish at</dt>
+          <dt>{request.stages ? 'Start at' : 'Publish at'}</dt>
           <dd>
             <ScheduledTime time={publishAt} timeZone={timeZone} />
           </dd>
@@ -88,7 +92,7 @@ export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
       )}
       {publishAt === null && request.state === 'open' && (
         <>
-          <dt>Publish</dt>
+          <dt>{request.stages ? 'Start' : 'Publish'}</dt>
           <dd>{request.publishOnApproval ? 'As soon as it is approved' : 'Manually, after approval'}</dd>
         </>
       )}

@@ -77,7 +77,8 @@ function Row({ request, projectId }: RowProps) {
   );
 }
 
-function describeState({ state, publishAt, isLive }: ChangeRequest): string {
+function describeState({ state, publishAt, isLive, rollout }: ChangeRequest): string {
+  if (rollout && state === 'approved') return `rollout ${rollout.state}`;
   if (isLive) return state === 'failed' ? 'failed to expire' : 'live, temporary';
   if (state === 'approved') return publishAt === null ? 'approved, not live yet' : 'scheduled';
   return stateNames[state];

@@ -17,6 +17,7 @@ import { ProjectApprovals } from './project-approvals';
 import { ReopenRequest } from './reopen-request';
 import { RequestActions } from './request-actions';
 import { RequestProblem, RequestEvents, RequestDetails } from './request-details';
+import { RequestRollout } from './request-rollout';
 import { RequestState } from './request-rows';
 import { RequestedItem } from './requested-item';
 import type { RequestSearch } from './requests-search';
@@ -70,6 +71,7 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
         </>
       }
     >
+      <RequestRollout request={request} />
       <RequestProblem request={request} />
       {request.actions.includes('reopen') && <ReopenRequest request={request} />}
       <RequestDetails request={request} />

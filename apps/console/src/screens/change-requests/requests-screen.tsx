@@ -3,10 +3,14 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import type { ChangeRequestState } from '../../api/change-requests';
 import { activeChangeRequestsQuery, changeRequestsQuery, waitingChangeRequestsQuery } from '../../api/change-requests';
+import { activeRolloutsQuery } from '../../api/rollouts';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
+import { Icon } from '../../ui/icons';
+import { ButtonLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
+import { RolloutRows } from '../rollouts/rollout-rows';
 import { RequestRows } from './request-rows';
 import type { RequestsSearch } from './requests-search';
 import { stateNames } from './requests-search';
@@ -29,12 +33,31 @@ export function RequestsScreen() {
   const running = isFiltered
     ? []
     : active.filter(({ id, isLive }) => isLive && !actionable.some((other) => other.id === id));
+  const { data: activeRollouts = [] } = useQuery(activeRolloutsQuery(projectId));
+  const rollouts = isFiltered ? [] : activeRollouts;
   const listedIds = new Set([...actionable, ...running].map(({ id }) => id));
+  for (const { requestId } of rollouts) listedIds.add(requestId);
   return (
     <Screen
       title={projectId === undefined ? 'All change requests' : 'Change requests'}
       subtitle="Changes that are waiting for approval, scheduled for later, or temporary."
+      actions={
+        <ButtonLink
+          to={projectId === undefined ? '/requests/rollouts' : '/projects/$projectId/requests/rollouts'}
+          params={{ projectId: projectId ?? '' }}
+          variant="default"
+          leftSection={<Icon name="rollouts" size={16} />}
+        >
+          Rollouts
+        </ButtonLink>
+      }
     >
+      {rollouts.length > 0 && (
+        <>
+          <Title order={2}>Rollouts in progress</Title>
+          <RolloutRows rollouts={rollouts} showsProject={projectId === undefined} />
+        </>
+      )}
       {actionable.length > 0 && (
         <>
           <Title order={2}>Needs your attention</Title>

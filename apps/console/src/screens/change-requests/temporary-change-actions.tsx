@@ -8,6 +8,7 @@ import { configQuery, queryClient } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { repeatPatch } from '../../json/json-patches';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
 import { fetchUndoPlan, toUndoBody } from '../../publishing/undo-changes';
 import { NoteInput } from '../../ui/note-input';
@@ -106,8 +107,8 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
     else if (successMessage !== undefined) notifySuccess(successMessage);
   };
   const keep = useChange(
-    async (emergency: string | undefined, header) => {
-      const body = { ...buildChangeset(), ...(emergency && { emergency }) };
+    async (intent: WriteIntent, header) => {
+      const body = { ...buildChangeset(), ...intent };
       await dataOf(api.POST('/v1/changesets', { params: { header }, body }));
       await checkResult(`“${request.title}” is now permanent.`);
     },
@@ -156,7 +157,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
         projectId={items[0]?.projectId ?? request.projectIds[0] ?? ''}
         label={labels[isExtension ? 'extend' : 'keep']}
         scheduling={isExtension ? 'until' : 'none'}
-        onPublish={(emergency) => keep.mutate(emergency)}
+        onPublish={keep.mutate}
         isPublishing={keep.isPending}
         error={keep.error}
         disabled={items.length === 0}
@@ -175,8 +176,8 @@ function Expire({ request, onClose }: DialogProps) {
   const { id: requestId, title, projectIds, items, events } = request;
   const [note, setNote] = useState('');
   const expire = useChange(
-    (emergency: string | undefined, header) => {
-      const body = { ...(note && { note }), ...(emergency && { emergency }) };
+    (intent: WriteIntent, header) => {
+      const body = { ...(note && { note }), ...intent };
       return dataOf(api.POST('/v1/requests/{requestId}/expire', { params: { path: { requestId }, header }, body }));
     },
     {
@@ -214,7 +215,7 @@ function Expire({ request, onClose }: DialogProps) {
         scheduling="none"
         // Within the undo window it needs no approval, which only the server can tell.
         needsApproval={false}
-        onPublish={(emergency) => expire.mutate(emergency)}
+        onPublish={expire.mutate}
         isPublishing={expire.isPending}
         error={expire.error}
         buildRequest={buildRequest}

@@ -9,6 +9,7 @@ import type { EditSession } from '../../document/edit-session';
 import { toBaseVersion } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { QueryView } from '../../ui/query-view';
 import { formatPointer } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
@@ -49,7 +50,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
   });
   const publication = { text, note, ...(schemaId !== null && { schemaId }) };
   const publish = useMutation({
-    mutationFn: (emergency?: string) => publishText(current, base.version, { ...publication, emergency }),
+    mutationFn: (intent: WriteIntent) => publishText(current, base.version, { ...publication, ...intent }),
     onSuccess: (published) => {
       editSession.markPublished(toBaseVersion(published));
       onClose();
@@ -98,7 +99,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
         <PublishActions
           projectId={projectId}
           label="Publish"
-          onPublish={(emergency) => publish.mutate(emergency)}
+          onPublish={publish.mutate}
           isPublishing={publish.isPending}
           error={publish.error}
           disabledReason={disabledReason}

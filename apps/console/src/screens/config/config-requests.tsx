@@ -2,6 +2,8 @@ import { Alert, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { activeChangeRequestsQuery, changeRequestQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
+import { isActive } from '../../api/rollouts';
+import { RolloutLink } from '../../rollouts/rollout-link';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
@@ -16,9 +18,19 @@ const maxPending = 5;
 export function ConfigRequests({ current: { projectId, key, until, untilBy } }: { current: ApiSchemas['ConfigDto'] }) {
   const { data: requests = [] } = useQuery(activeChangeRequestsQuery(projectId, key));
   const runningIds = requests.filter(({ isLive }) => isLive).map(({ id }) => id);
-  const pending = requests.filter(({ isLive, state }) => !isLive && state !== 'published');
+  const rollingOut = requests.find(({ rollout }) => rollout && isActive(rollout));
+  const pending = requests.filter(({ id, isLive, state }) => !isLive && state !== 'published' && id !== rollingOut?.id);
   return (
     <>
+      {rollingOut && (
+        <Alert icon={<Icon name="rollouts" />} role="status" title="This config is in a rollout">
+          Some instances use the values of{' '}
+          <RolloutLink rollout={{ projectId, requestId: rollingOut.id }}>
+            <UserText>{rollingOut.title}</UserText>
+          </RolloutLink>{' '}
+          instead of those below. Other changes have to wait until it finishes or is halted.
+        </Alert>
+      )}
       {until !== undefined &&
         untilBy !== undefined &&
         [...new Set([untilBy, ...runningIds])].map((id) => (

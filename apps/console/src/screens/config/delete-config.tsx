@@ -72,7 +72,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
                 projectId={projectId}
                 label="Delete"
                 color="red"
-                onPublish={(emergency) => remove.mutate(emergency)}
+                onPublish={({ emergency }) => remove.mutate(emergency)}
                 isPublishing={remove.isPending}
                 error={remove.error}
                 disabled={!isConfirmed}

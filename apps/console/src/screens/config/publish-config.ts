@@ -6,19 +6,18 @@ import type { ChangeRequestInput } from '../../api/change-requests';
 import type { BaseVersion } from '../../document/edit-session';
 import type { DraftKey } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
 
 type Config = ApiSchemas['ConfigDto'];
 /** A version that the user has seen. */
 export type SeenVersion = Pick<BaseVersion, 'version' | 'text'>;
 
-export interface Publication {
+export interface Publication extends WriteIntent {
   readonly text: string;
   readonly note: string;
   /** If absent, the config keeps its schema. */
   readonly schemaId?: string;
-  /** The reason for bypassing approval. */
-  readonly emergency?: string | undefined;
 }
 
 /** Builds a change request that makes the same change as `publishText`. */
@@ -61,10 +60,10 @@ export const reloadConfig = async ({ projectId, key }: DraftKey): Promise<Config
 export async function publishText(
   { projectId, key }: DraftKey,
   expectedVersion: number,
-  { text, note, schemaId, emergency }: Publication,
+  { text, note, schemaId, ...intent }: Publication,
   onRetry?: (reason: string) => void,
 ): Promise<Config> {
-  const optionalFields = { ...(schemaId && { schemaId }), ...(note && { note }), ...(emergency && { emergency }) };
+  const optionalFields = { ...(schemaId && { schemaId }), ...(note && { note }), ...intent };
   const body = { content: new JsonText(text), expectedVersion, ...optionalFields };
   const write = (header: { readonly 'Idempotency-Key': string }) =>
     dataOf(api.PUT('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key }, header }, body }));
@@ -78,7 +77,7 @@ export async function rollBack(
   current: Config,
   { version, text }: SeenVersion,
   note: string,
-  emergency?: string,
+  intent: WriteIntent = {},
 ): Promise<Config> {
   const { projectId, key, version: expectedVersion } = current;
   const access = await queryClient.fetchQuery(projectPermissionsQuery(projectId));
@@ -86,9 +85,9 @@ export async function rollBack(
     return publishText(current, expectedVersion, {
       text,
       note: note || `Rolled back to version ${version}`,
-      emergency,
+      ...intent,
     });
-  const optionalFields = { ...(note && { note }), ...(emergency && { emergency }) };
+  const optionalFields = { ...(note && { note }), ...intent };
   const body = { targetVersion: version, expectedVersion, withSchema: true, ...optionalFields };
   return cacheConfig(
     await retryWrite((header) =>

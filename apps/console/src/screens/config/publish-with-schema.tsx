@@ -11,6 +11,7 @@ import { toBaseVersion } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { JsonText } from '../../json/json-text';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { UserText } from '../../ui/user-text';
 import type { GeneratedSchema } from '../new-config/schema-generator';
 import { toOwnerField } from '../schemas/owners';
@@ -62,8 +63,8 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
     return { text, note: '', schemaId: saved.id };
   };
   const publish = useMutation({
-    mutationFn: async (emergency?: string) =>
-      publishText(current, base.version, { ...(await preparePublication()), emergency }),
+    mutationFn: async (intent: WriteIntent) =>
+      publishText(current, base.version, { ...(await preparePublication()), ...intent }),
     onSuccess: (result) => {
       editSession.markPublished(toBaseVersion(result));
       onClose();
@@ -91,7 +92,7 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
       <PublishActions
         projectId={projectId}
         label="Publish with this schema"
-        onPublish={(emergency) => publish.mutate(emergency)}
+        onPublish={publish.mutate}
         isPublishing={publish.isPending}
         error={
           isConflict ? new Error('A newer version has been published. Go back and review it first.') : publish.error

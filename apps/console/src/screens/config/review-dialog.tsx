@@ -97,7 +97,8 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
           label="Publish"
           ref={publishButtonRef}
           title="Ctrl+Enter"
-          onPublish={(emergency) => publish.mutate({ text, note, emergency })}
+          canRollOut
+          onPublish={(intent) => publish.mutate({ text, note, ...intent })}
           isPublishing={publish.isPending}
           error={
             isConflict

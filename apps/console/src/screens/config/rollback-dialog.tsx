@@ -11,6 +11,7 @@ import { changesBetween } from '../../json/json-changes';
 import { JsonText } from '../../json/json-text';
 import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { ChangeList, isSchemaChanged, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
 import { QueryView } from '../../ui/query-view';
@@ -59,7 +60,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   const schemaId = includesSchema && currentSchema.id !== pastSchema.id ? pastSchema.id : null;
   const publication = { text: after.text, note, ...(schemaId !== null && { schemaId }) };
   const publish = useMutation({
-    mutationFn: (emergency?: string) => rollBack(current, after, note, emergency),
+    mutationFn: (intent: WriteIntent) => rollBack(current, after, note, intent),
     onSuccess: (published) => {
       onClose();
       notifyPublished(published, before);
@@ -104,7 +105,10 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
       <PublishActions
         projectId={projectId}
         label="Roll back"
-        onPublish={(emergency) => publish.mutate(emergency)}
+        canRollOut
+        // Within the undo window it needs no stages, which only the server can tell.
+        previewErrors={[]}
+        onPublish={publish.mutate}
         isPublishing={publish.isPending}
         error={publish.error}
         disabled={isIdentical || access === undefined}

@@ -14,6 +14,7 @@ import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
 import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { useProjectFamily } from '../../shell/project-family';
 import { ChangeList } from '../../ui/change-list';
 import { ConfirmButton } from '../../ui/confirm-button';
@@ -29,7 +30,7 @@ interface PublishDraftsProps {
 
 interface PublishInput {
   readonly submittedDrafts: readonly Draft[];
-  readonly emergency: string | undefined;
+  readonly intent: WriteIntent;
 }
 
 /** Deletes the published drafts, except those that were edited again in the meantime. */
@@ -74,8 +75,8 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
     return { ...changeset, items: await Promise.all(items) };
   };
   const publish = useChange(
-    ({ submittedDrafts, emergency }: PublishInput, header) => {
-      const body = { ...buildChangeset(submittedDrafts), ...(emergency && { emergency }) };
+    ({ submittedDrafts, intent }: PublishInput, header) => {
+      const body = { ...buildChangeset(submittedDrafts), ...intent };
       return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
     },
     {
@@ -93,6 +94,7 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
     const next = new Set(excludedKeys);
     if (!next.delete(key)) next.add(key);
     setExcludedKeys(next);
+    publish.reset();
   };
   return (
     <Paper withBorder p="md" component="form" onSubmit={(event: FormEvent) => event.preventDefault()}>
@@ -154,9 +156,12 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
           />
         </Group>
         <PublishActions
+          // A confirmation of the size guard must not carry over to other drafts.
+          key={[...excludedKeys].join()}
           projectId={projectId}
           label={`Publish ${selectedDrafts.length > 1 ? `all ${selectedDrafts.length}` : 'draft'}`}
-          onPublish={(emergency) => publish.mutate({ submittedDrafts: selectedDrafts, emergency })}
+          canRollOut
+          onPublish={(intent) => publish.mutate({ submittedDrafts: selectedDrafts, intent })}
           isPublishing={publish.isPending}
           error={
             hasCode(publish.error, 'version-conflict')

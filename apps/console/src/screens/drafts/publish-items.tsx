@@ -12,6 +12,7 @@ import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { AffectedRequestsWarning, PartialUndoWarning, useDryRun } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
 import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../publishing/undo-changes';
 import type { LeftAlone, PastChange } from '../../publishing/undo-changes';
@@ -22,7 +23,7 @@ import { NoteInput } from '../../ui/note-input';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
-import { wouldBeRejected, needsApproval, ConfigPreview } from '../promotion/config-preview';
+import { canRollOut, wouldBeRejected, needsApproval, ConfigPreview } from '../promotion/config-preview';
 import { DeletionWarning } from '../promotion/deletion-warning';
 
 type Item = ApiSchemas['DryRunItemDto'];
@@ -228,8 +229,8 @@ function ItemSelection({
     );
   };
   const publish = useMutation({
-    mutationFn: (emergency: string | undefined) =>
-      publishInOrder(buildChangesets().map((body) => ({ ...body, ...(emergency && { emergency }) }))),
+    mutationFn: (intent: WriteIntent) =>
+      publishInOrder(buildChangesets().map((body) => ({ ...body, ...intent }))),
     onSuccess: (outcome) => {
       for (const queryKey of [...affectedQueryKeys, ['changeset'], ['request']])
         void queryClient.invalidateQueries({ queryKey });
@@ -302,7 +303,7 @@ function ItemSelection({
       <PublishActions
         projectId={strictestProjectId}
         label={hasCheckboxes ? `${submitLabel} ${selectedItems.length}` : submitLabel}
-        onPublish={(emergency) => publish.mutate(emergency)}
+        onPublish={publish.mutate}
         isPublishing={publish.isPending}
         error={
           isOutdated
@@ -312,6 +313,8 @@ function ItemSelection({
             : publish.error
         }
         needsApproval={selectedItems.some(needsApproval)}
+        canRollOut={selectedBatches.length <= 1 && canRollOut(selectedItems)}
+        previewErrors={selectedItems.flatMap(({ errors }) => errors)}
         disabledReason={
           selectableItems.length === 0
             ? 'None of these configs can be changed'

@@ -11,6 +11,7 @@ import { deleteDraft, saveDraft, useDraftText } from '../../document/drafts';
 import { JsonText } from '../../json/json-text';
 import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { SecretsProvider } from '../../secrets/secrets-provider';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import { TextLink } from '../../ui/links';
@@ -36,8 +37,8 @@ export function NewConfigScreen() {
   const navigate = useNavigate();
   const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession?.document.text ?? '') });
   const create = useMutation({
-    mutationFn: (emergency?: string) => {
-      const body = { ...buildConfig(), ...(emergency && { emergency }) };
+    mutationFn: (intent: WriteIntent) => {
+      const body = { ...buildConfig(), ...intent };
       return retryWrite((header) =>
         dataOf(api.POST('/v1/projects/{projectId}/configs', { params: { path: { projectId }, header }, body })),
       );
@@ -142,7 +143,7 @@ export function NewConfigScreen() {
           <PublishActions
             projectId={projectId}
             label="Create config"
-            onPublish={(emergency) => create.mutate(emergency, { onSuccess })}
+            onPublish={(intent) => create.mutate(intent, { onSuccess })}
             isPublishing={create.isPending}
             error={create.error}
             disabled={disabledReason !== undefined}

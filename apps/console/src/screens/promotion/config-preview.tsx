@@ -3,6 +3,7 @@ import type { ApiSchemas } from '../../api/client';
 import { formatContentError, formatErrorWithPath } from '../../form/format-error';
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
+import { isSafeguardError } from '../../rollouts/safeguard-notices';
 import { ChangeList, toChanges } from '../../ui/change-list';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
@@ -12,7 +13,14 @@ type Item = ApiSchemas['ChangesetDryRunDto']['items'][number];
 /** A dry run of a change that requires approval reports this as an error on each item. */
 const isApprovalError = ({ keyword }: { readonly keyword?: string }): boolean => keyword === 'approval-required';
 export const needsApproval = ({ errors }: Pick<Item, 'errors'>): boolean => errors.some(isApprovalError);
-export const wouldBeRejected = ({ errors }: Pick<Item, 'errors'>): boolean => !errors.every(isApprovalError);
+/** The dialog's footer offers a remedy for these errors. */
+const hasRemedy = (error: Item['errors'][number]): boolean => isApprovalError(error) || isSafeguardError(error);
+export const wouldBeRejected = ({ errors }: Pick<Item, 'errors'>): boolean => !errors.every(hasRemedy);
+
+export const canRollOut = (items: readonly Pick<Item, 'projectId' | 'operation'>[]): boolean =>
+  items.every(
+    ({ projectId, operation }) => projectId === items[0]?.projectId && operation !== 'create' && operation !== 'delete',
+  );
 
 const contentPrefix = /^.*?\/content(?=\/|$)/;
 
@@ -20,7 +28,7 @@ const contentPrefix = /^.*?\/content(?=\/|$)/;
 const rejectionReasons = ({ errors }: Pick<Item, 'errors'>): readonly string[] => [
   ...new Set(
     errors
-      .filter((error) => !isApprovalError(error))
+      .filter((error) => !hasRemedy(error))
       .map(({ pointer = '', ...error }) =>
         contentPrefix.test(pointer)
           ? formatErrorWithPath({ ...error, pointer: pointer.replace(contentPrefix, '') })

@@ -8,6 +8,7 @@ import { useChange } from '../../api/use-change';
 import { useDrafts } from '../../document/drafts';
 import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
+import type { WriteIntent } from '../../publishing/publish-actions';
 import { undoChangesets } from '../../publishing/undo-changes';
 import type { ProjectFamily, Project } from '../../shell/project-family';
 import { environmentNameOf } from '../../ui/environment';
@@ -15,7 +16,7 @@ import { NoteInput } from '../../ui/note-input';
 import { notifySuccess } from '../../ui/notices';
 import { ErrorAlert } from '../../ui/error-alert';
 import { DeletionWarning } from './deletion-warning';
-import { needsApproval, wouldBeRejected, ConfigPreview } from './config-preview';
+import { canRollOut, needsApproval, wouldBeRejected, ConfigPreview } from './config-preview';
 import type { OverridePath } from './not-promoted';
 import { KeptOverrides, SkippedConfigs, SourceOverrides } from './not-promoted';
 import { defaultSourceFor } from './promotion-source';
@@ -81,7 +82,17 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
   });
   // This preview lists all overrides of the source, including the selected ones.
   const plainPreview = useQuery(previewQuery(scope));
-  const preview = useQuery(previewQuery(included.length > 0 ? { ...scope, include: [...included] } : scope));
+  const suspiciousItems = (plainPreview.data?.changesets.filter(isDryRun) ?? [])
+    .flatMap((changeset) => changeset.items)
+    .filter(({ errors }) => errors.some(({ keyword }) => keyword === 'suspicious-change'));
+  const preview = useQuery(
+    previewQuery({
+      ...scope,
+      ...(included.length > 0 && { include: [...included] }),
+      // The server shows the diff of a suspicious change only with a confirmation.
+      ...(suspiciousItems.length > 0 && { confirm: true }),
+    }),
+  );
   const allItems = preview.data?.changesets.filter(isDryRun).flatMap((changeset) => changeset.items) ?? [];
   const items = allItems.filter(({ projectId }) => projectId === targetId);
   /** Including an override also changes the base project and the source. */
@@ -101,14 +112,14 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
   // too.
   const affectedQueryKeys = accessible.map(({ id }) => ['project', id]);
   const promotion = useChange(
-    (emergency: string | undefined, header) => {
+    (intent: WriteIntent, header) => {
       // Makes the promotion fail if a config has changed since the preview.
       const expected = selectedItems.map(({ key, baseVersion, previousVersion }) => ({
         key,
         baseVersion: Number(baseVersion),
         previousVersion,
       }));
-      const body = { ...selection, expected, ...(note && { note }), ...(emergency && { emergency }) };
+      const body = { ...selection, expected, ...(note && { note }), ...intent };
       return promote(targetId, body, header);
     },
     {
@@ -225,8 +236,13 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           key={targetId}
           projectId={[...selectedItems, ...otherItems].find(needsApproval)?.projectId ?? targetId}
           label={`${!keys && selectedItems.length > 0 ? `Promote ${selectedItems.length}` : 'Promote'} to ${target?.environment}`}
-          onPublish={(emergency) => promotion.mutate(emergency)}
+          onPublish={promotion.mutate}
           isPublishing={promotion.isPending}
+          canRollOut={canRollOut([...selectedItems, ...otherItems])}
+          previewErrors={[
+            ...[...selectedItems, ...otherItems].flatMap(({ errors }) => errors),
+            ...suspiciousItems.filter(({ key }) => isKeySelected(key)).flatMap(({ errors }) => errors),
+          ]}
           error={
             isOutdated
               ? new Error(

@@ -8,6 +8,7 @@ import { useEnvironments } from '../../shell/use-environments';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { ProtectionForm, emergencyOptions, approvalOptions } from './protection-form';
+import { SafeguardsSection } from './safeguards-section';
 
 /** A read-only view for users who cannot change protection. Disabled inputs would have poor contrast. */
 function ProtectionSummary({
@@ -38,7 +39,7 @@ function ProtectionSummary({
   );
 }
 
-/** Configures how many approvals a config change requires. */
+/** Configures how many approvals a config change requires, and the project's safeguards. */
 export function ProtectionScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/protection' });
   const protectionQuery = useQuery(projectProtectionQuery(projectId));
@@ -68,6 +69,7 @@ export function ProtectionScreen() {
           </QueryView>
         )}
       </QueryView>
+      <SafeguardsSection projectId={projectId} environments={environments} />
     </Screen>
   );
 }

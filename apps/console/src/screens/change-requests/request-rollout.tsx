@@ -1,0 +1,57 @@
+import { Alert } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import type { ChangeRequestDetail } from '../../api/change-requests';
+import { isActive, rolloutQuery } from '../../api/rollouts';
+import { CheckList } from '../../rollouts/plan-fields';
+import { RolloutLink } from '../../rollouts/rollout-link';
+import { formatStages } from '../../rollouts/rollout-plan';
+import { BlockedRequest } from '../../rollouts/safeguard-notices';
+import { StartFailure } from '../../rollouts/start-rollout';
+import { Icon } from '../../ui/icons';
+import { UserText } from '../../ui/user-text';
+
+/** The state of a change request's rollout, and the safeguards that block the change request. */
+export function RequestRollout({ request }: { readonly request: ChangeRequestDetail }) {
+  const { id: requestId, projectIds, stages, state, events, items } = request;
+  // An edit removes the rollout from the change request, but the reason for its halt still matters.
+  const { data: lastAttempt } = useQuery({
+    ...rolloutQuery(requestId),
+    enabled: Boolean(stages) && !request.rollout && events.some(({ type }) => type === 'edited'),
+  });
+  const rollout = request.rollout ?? (lastAttempt?.state === 'halted' ? lastAttempt : undefined);
+  const link = <RolloutLink rollout={{ projectId: projectIds[0] ?? '', requestId }}>View rollout</RolloutLink>;
+  if (state === 'published') return stages && <p>Published by a rollout. {link}</p>;
+  return (
+    <>
+      <StartFailure request={request} />
+      <BlockedRequest errors={items.flatMap(({ errors }) => errors)} />
+      {rollout && isActive(rollout) && (
+        <Alert icon={<Icon name="rollouts" />} role="status">
+          Its rollout is {rollout.state}. Editing or withdrawing the change request halts it. {link}
+        </Alert>
+      )}
+      {rollout?.state === 'halted' && (
+        <Alert color="orange" icon={<Icon name="alert" />} role="status" title="Its last rollout was halted">
+          <UserText>{rollout.reason}</UserText> {link}
+        </Alert>
+      )}
+    </>
+  );
+}
+
+/** Entries for the list of a change request's facts. */
+export const RolloutFacts = ({ request: { stages, checks = [] } }: { readonly request: ChangeRequestDetail }) =>
+  stages && (
+    <>
+      <dt>Stages</dt>
+      <dd>{formatStages(stages)}</dd>
+      {checks.length > 0 && (
+        <>
+          <dt>Checks</dt>
+          <dd>
+            <CheckList checks={checks} />
+          </dd>
+        </>
+      )}
+    </>
+  );

@@ -1,0 +1,163 @@
+import { Checkbox, Group, Stack, Text, Title } from '@mantine/core';
+import { useQueries, useQuery } from '@tanstack/react-query';
+import type { FormEvent } from 'react';
+import { useState } from 'react';
+import { api, dataOf } from '../../api/client';
+import { projectPermissionsQuery } from '../../api/queries';
+import { retryWrite } from '../../api/retry-write';
+import { safeguardsQuery } from '../../api/rollouts';
+import type { Safeguards } from '../../api/rollouts';
+import { useChange } from '../../api/use-change';
+import { CheckFields, CheckList, StageFields } from '../../rollouts/plan-fields';
+import { formatStages, fromPlan, planErrorsOf, toPlan, validatePlan } from '../../rollouts/rollout-plan';
+import { CurrentEnvironment } from '../../shell/current-environment';
+import type { Project } from '../../shell/project-family';
+import { changeEach } from '../../shell/use-environments';
+import { ChangeButton } from '../../ui/change-button';
+import { ErrorAlert } from '../../ui/error-alert';
+import { TextLink } from '../../ui/links';
+import { QueryView } from '../../ui/query-view';
+import { UserText } from '../../ui/user-text';
+
+type Settings = Omit<Safeguards, 'defaultStages'>;
+
+interface SafeguardsProps {
+  readonly projectId: string;
+  readonly environments: readonly Project[];
+}
+
+/** The required stages, the checks of all rollouts, and the size guard. */
+export function SafeguardsSection({ projectId, environments }: SafeguardsProps) {
+  const query = useQuery(safeguardsQuery(projectId));
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  return (
+    <Stack component="section" aria-label="Safeguards" maw="36rem" mt="lg">
+      <div>
+        <Title order={2}>Safeguards</Title>
+        <Text size="sm" c="dimmed">
+          Safeguards limit the damage of a bad change, with or without approvals. Project admins can add them. Only
+          system administrators can weaken or remove them.
+        </Text>
+      </div>
+      <QueryView query={query}>
+        {(current) =>
+          access?.isAdmin || access?.role === 'admin' ? (
+            <SafeguardsForm key={`${projectId} ${JSON.stringify(current)}`} {...{ projectId, environments, current }} />
+          ) : (
+            <SafeguardsSummary current={current} />
+          )
+        }
+      </QueryView>
+    </Stack>
+  );
+}
+
+const SafeguardsSummary = ({ current: { stages, checks, sizeGuard } }: { readonly current: Settings }) => (
+  <dl className="facts">
+    <dt>Required stages</dt>
+    <dd>{stages ? formatStages(stages) : 'None'}</dd>
+    <dt>Checks</dt>
+    <dd>{checks.length > 0 ? <CheckList checks={checks} /> : 'None'}</dd>
+    <dt>Size guard</dt>
+    <dd>{sizeGuard ? 'On' : 'Off'}</dd>
+  </dl>
+);
+
+const saveSafeguards = (projectId: string, body: Settings): Promise<unknown> =>
+  retryWrite((header) =>
+    dataOf(api.PUT('/v1/projects/{projectId}/safeguards', { params: { path: { projectId }, header }, body })),
+  );
+
+function SafeguardsForm({ projectId, environments, current }: SafeguardsProps & { readonly current: Safeguards }) {
+  const savedPlan = toPlan(current.defaultStages, current.checks);
+  const [plan, setPlan] = useState(savedPlan);
+  const [requiresStages, setRequiresStages] = useState(current.stages !== null);
+  const [sizeGuard, setSizeGuard] = useState(current.sizeGuard);
+  const [includesEnvironments, setIncludesEnvironments] = useState(false);
+  const save = useChange(
+    async (requested: Settings) => {
+      await saveSafeguards(projectId, requested);
+      if (includesEnvironments) await changeEach(environments, ({ id }) => saveSafeguards(id, requested));
+    },
+    {
+      invalidates: [['project'], ['requests']],
+      successMessage: () => 'Safeguards updated.',
+      showsErrorsInline: true,
+    },
+  );
+  const usedPlan = requiresStages ? plan : { ...plan, stages: savedPlan.stages };
+  const isUnchanged =
+    JSON.stringify([usedPlan, requiresStages, sizeGuard]) ===
+    JSON.stringify([savedPlan, current.stages !== null, current.sizeGuard]);
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const { stages, checks } = fromPlan(usedPlan);
+    save.mutate({ stages: requiresStages ? stages : null, checks, sizeGuard });
+  };
+  return (
+    <form onSubmit={submit}>
+      <Stack gap="lg">
+        <Checkbox
+          label="Require rollouts"
+          description="Updates need stages that are at least as cautious as these. Emergency changes, and undo within the undo window, are still published immediately."
+          checked={requiresStages}
+          onChange={({ currentTarget }) => setRequiresStages(currentTarget.checked)}
+        />
+        {requiresStages && <StageFields plan={plan} onChange={setPlan} error={save.error} />}
+        <CheckFields plan={plan} onChange={setPlan} error={save.error} />
+        <Checkbox
+          label="Size guard"
+          description="Asks for confirmation if a list or object of ten or more entries loses over half of them, or doubles."
+          checked={sizeGuard}
+          onChange={({ currentTarget }) => setSizeGuard(currentTarget.checked)}
+        />
+        {environments.length > 0 && (
+          <div>
+            <Checkbox
+              label="Also replace the safeguards of all environments"
+              description="Otherwise each environment keeps its own:"
+              checked={includesEnvironments}
+              onChange={({ currentTarget }) => setIncludesEnvironments(currentTarget.checked)}
+            />
+            <EnvironmentSafeguards environments={environments} />
+          </div>
+        )}
+        {save.error && planErrorsOf(save.error).size === 0 && <ErrorAlert error={save.error} />}
+        <Group>
+          <ChangeButton
+            type="submit"
+            loading={save.isPending}
+            disabledReason={isUnchanged && !includesEnvironments ? 'Nothing to update' : validatePlan(usedPlan)}
+          >
+            Update safeguards
+          </ChangeButton>
+          <CurrentEnvironment projectId={projectId} />
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+function summarize({ stages, checks, sizeGuard }: Settings): string {
+  const parts = [stages && 'required rollouts', checks.length > 0 && 'checks', sizeGuard && 'size guard'];
+  return parts.filter(Boolean).join(', ') || 'no safeguards';
+}
+
+function EnvironmentSafeguards({ environments }: Pick<SafeguardsProps, 'environments'>) {
+  const queries = useQueries({ queries: environments.map(({ id }) => safeguardsQuery(id)) });
+  return (
+    <ul className="changes hint" style={{ paddingInlineStart: '2rem' }}>
+      {environments.map(({ id, name }, index) => {
+        const { data, isError } = queries[index] ?? {};
+        return (
+          <li key={id}>
+            <TextLink to="/projects/$projectId/protection" params={{ projectId: id }} underline="always" inherit>
+              <UserText>{name}</UserText>
+            </TextLink>
+            : {data ? summarize(data) : isError ? 'unknown' : '…'}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,116 @@
+import { Title } from '@mantine/core';
+import { useState } from 'react';
+import { isActive } from '../../api/rollouts';
+import type { Rollout } from '../../api/rollouts';
+import { revealBidiControls, UserText } from '../../ui/user-text';
+
+type App = Rollout['apps'][number];
+type InstanceState = App['instances'][number]['state'];
+
+/** Each state has its own shape, so that it does not depend on color. The paths are on a 16-pixel grid. */
+const states: Readonly<Record<InstanceState, { label: string; meaning: string; path: string }>> = {
+  rejected: { label: 'rejected', meaning: 'rejected the change', path: 'M5 5l6 6M11 5l-6 6' },
+  silent: { label: 'silent', meaning: 'has crashed, hangs or is cut off', path: 'M8 4v5M8 12h.01' },
+  candidate: { label: 'candidate', meaning: 'has the change, but has not reported yet', path: 'M4.5 8h.01M8 8h.01M11.5 8h.01' },
+  healthy: { label: 'healthy', meaning: 'has the change and is healthy', path: 'm4.5 8.5 2.5 2.5 4.5-6' },
+  former: { label: 'had the change', meaning: 'had the change', path: 'M5 8h6' },
+  value: { label: 'on the published value', meaning: 'uses the published value', path: '' },
+};
+
+const Mark = ({ state }: { readonly state: InstanceState }) => (
+  <svg className="instance-mark" data-state={state} viewBox="0 0 16 16" aria-hidden="true">
+    <path d={states[state].path} />
+  </svg>
+);
+
+/** Larger apps are shown as marks only, until the user asks for the names. */
+const maxNamed = 40;
+
+const InstanceList = ({ instances, isCompact = false }: Pick<App, 'instances'> & { readonly isCompact?: boolean }) => (
+  <ul className="instances" data-compact={isCompact || undefined} aria-hidden={isCompact || undefined}>
+    {instances.map(({ instance, state }) => (
+      <li key={instance} data-state={state} title={`${revealBidiControls(instance)} ${states[state].meaning}`}>
+        <Mark state={state} />
+        {!isCompact && (
+          <>
+            <UserText>{instance}</UserText>
+            <span className="sr-only"> {states[state].meaning}</span>
+          </>
+        )}
+      </li>
+    ))}
+  </ul>
+);
+
+function AppGrid({ app: { app, total, holders, instances }, isLive }: { readonly app: App; readonly isLive: boolean }) {
+  const [showsNames, setShowsNames] = useState(false);
+  const isLarge = instances.length > maxNamed;
+  const isCompact = isLarge && !showsNames;
+  const inTrouble = instances.filter(({ state }) => state === 'rejected' || state === 'silent');
+  const counts = (Object.keys(states) as InstanceState[])
+    .map((state) => ({ state, count: instances.filter((instance) => instance.state === state).length }))
+    .filter(({ count }) => count > 0);
+  return (
+    <section className="rollout-card" aria-label={`Instances of ${app}`}>
+      <header>
+        <h3>
+          <UserText>{app}</UserText>
+        </h3>
+        {isLive && (
+          <span className="hint">
+            {holders} of {total} picked
+          </span>
+        )}
+        <ul className="legend">
+          {counts.map(({ state, count }) => (
+            <li key={state} title={`An instance that ${states[state].meaning}`}>
+              <Mark state={state} /> {count} {states[state].label}
+            </li>
+          ))}
+          {total > instances.length && <li>{total - instances.length} not shown</li>}
+        </ul>
+      </header>
+      <InstanceList instances={instances} isCompact={isCompact} />
+      {isCompact && inTrouble.length > 0 && <InstanceList instances={inTrouble.slice(0, maxNamed)} />}
+      {isLarge && (
+        <button type="button" className="link" onClick={() => setShowsNames(!showsNames)}>
+          {showsNames ? 'Hide names' : 'Show all names'}
+        </button>
+      )}
+    </section>
+  );
+}
+
+/** The instances of each app. After a halt, these are the former holders. */
+export function InstanceGrids({ rollout }: { readonly rollout: Rollout }) {
+  const { state, apps, bystanders, bystanderCount } = rollout;
+  if (state === 'finished' || (state === 'halted' && apps.length === 0)) return null;
+  return (
+    <>
+      <Title order={2}>{state === 'halted' ? 'Instances that had the change' : 'Instances'}</Title>
+      {state === 'halted' && (
+        <p>
+          They return to the published values by themselves. <b>Restart those that read these configs only at startup</b>
+          , or that hang.
+        </p>
+      )}
+      {apps.map((app) => (
+        <AppGrid key={app.app} app={app} isLive={isActive(rollout)} />
+      ))}
+      {apps.length === 0 && <p>No connected instance takes part at the moment.</p>}
+      {bystanderCount > 0 && (
+        <details className="bystanders">
+          <summary>{bystanderCount === 1 ? '1 instance' : `${bystanderCount} instances`} cannot take part</summary>
+          <p className="hint">
+            Older clients, clients that poll, and agents without a child process or a health check keep the published
+            values. They switch together when the rollout finishes.
+          </p>
+          <InstanceList
+            instances={bystanders.map(({ app, instance }) => ({ instance: `${app}/${instance}`, state: 'value' }))}
+          />
+          {bystanderCount > bystanders.length && <p className="hint">and {bystanderCount - bystanders.length} more</p>}
+        </details>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { useParams } from '@tanstack/react-router';
+import { rolloutsQuery } from '../../api/rollouts';
+import { Empty } from '../../ui/empty';
+import { TextLink } from '../../ui/links';
+import { LoadMore } from '../../ui/load-more';
+import { QueryView } from '../../ui/query-view';
+import { Screen } from '../../ui/screen';
+import { RolloutRows } from './rollout-rows';
+
+/** Lists the rollouts of one project, or of all projects that the user can access. */
+export function RolloutsScreen() {
+  const { projectId } = useParams({ strict: false });
+  const list = useInfiniteQuery(rolloutsQuery(projectId));
+  const isGlobal = projectId === undefined;
+  return (
+    <Screen
+      title={isGlobal ? 'All rollouts' : 'Rollouts'}
+      subtitle="Changes that reach the instances in stages, and halt if those become unhealthy."
+      back={
+        <TextLink
+          to={isGlobal ? '/requests' : '/projects/$projectId/requests'}
+          params={{ projectId: projectId ?? '' }}
+          inherit
+        >
+          {isGlobal ? 'All change requests' : 'Change requests'}
+        </TextLink>
+      }
+    >
+      <QueryView query={list} height={240}>
+        {(rollouts) =>
+          rollouts.length > 0 ? (
+            <RolloutRows rollouts={rollouts} showsProject={isGlobal} />
+          ) : (
+            <Empty icon="rollouts" title="No rollouts yet">
+              When you publish a config, choose “Roll out in stages” to try the change on a few instances first.
+            </Empty>
+          )
+        }
+      </QueryView>
+      <LoadMore {...list} />
+    </Screen>
+  );
+}
