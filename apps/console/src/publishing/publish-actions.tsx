@@ -216,7 +216,9 @@ export function PublishActions({
       ) : (
         isScheduled && <ScheduleFields {...{ times, needsApproval }} focus={mode} onChange={setTimes} />
       )}
-      {waitsOnlyForApproval && <PublishOnApproval isStaged={isStaged} isChecked={publishOnApproval} onChange={setPublishOnApproval} />}
+      {waitsOnlyForApproval && (
+        <PublishOnApproval isStaged={isStaged} isChecked={publishOnApproval} onChange={setPublishOnApproval} />
+      )}
       {isEmergency && (
         <TextInput
           label={needsApproval ? 'Reason for bypassing approval' : 'Reason for the emergency'}

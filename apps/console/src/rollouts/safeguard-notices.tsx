@@ -118,7 +118,11 @@ interface StagesRequiredProps {
 export function StagesRequired({ projectId, isRejected }: StagesRequiredProps) {
   const stages = useQuery(safeguardsQuery(projectId)).data?.stages;
   return (
-    <Alert color={isRejected ? 'orange' : undefined} icon={<Icon name="protection" />} role={isRejected ? 'alert' : 'status'}>
+    <Alert
+      color={isRejected ? 'orange' : undefined}
+      icon={<Icon name="protection" />}
+      role={isRejected ? 'alert' : 'status'}
+    >
       This project requires a rollout for updates.
       {stages && ` Its stages must be at least as cautious as ${formatStages(stages)}.`}
     </Alert>

@@ -14,7 +14,9 @@ import { toRollout } from './rollout-link';
 import { withoutApiHint, WriteErrorAlert } from './safeguard-notices';
 
 /** Why the last start failed. It outlives the dialog that tried it, because the change request's page shows it. */
-const lastFailure = new Subject<(Pick<ChangeRequest, 'id' | 'hash'> & { readonly error: Error }) | undefined>(undefined);
+const lastFailure = new Subject<(Pick<ChangeRequest, 'id' | 'hash'> & { readonly error: Error }) | undefined>(
+  undefined,
+);
 
 /** Starts a change request's rollout, and opens its page. If that fails, `StartFailure` shows why. */
 export function useStartRollout() {

@@ -114,7 +114,10 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const safeguardErrors = useSafeguardErrors(save.error);
   const edits = [...editedItems.values()];
   const itemError = edits.find(({ disabledReason }) => disabledReason !== undefined)?.disabledReason;
-  const disabledReason = title.trim() === '' ? 'Enter a title' : (validateTimes(times, request) ?? (plan && validatePlan(plan)) ?? itemError ?? safeguardErrors.disabledReason);
+  const disabledReason =
+    title.trim() === ''
+      ? 'Enter a title'
+      : (validateTimes(times, request) ?? (plan && validatePlan(plan)) ?? itemError ?? safeguardErrors.disabledReason);
   const isValidated = edits.every((edit) => edit.isValidated);
   const { trigger, isWaiting } = useDeferredAction(
     isValidated,
@@ -130,7 +133,13 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
       />
       <NoteInput value={note} onChange={setNote} />
       <ScheduleFields times={times} saved={request} onChange={setTimes} needsApproval={approvalsNeeded > 0} />
-      {waitsOnlyForApproval && <PublishOnApproval isStaged={plan !== undefined} isChecked={publishOnApproval} onChange={setPublishOnApproval} />}
+      {waitsOnlyForApproval && (
+        <PublishOnApproval
+          isStaged={plan !== undefined}
+          isChecked={publishOnApproval}
+          onChange={setPublishOnApproval}
+        />
+      )}
       {items.map((item) => (
         <Paper key={idOf(item)} withBorder p="md">
           <Stack>
@@ -162,7 +171,9 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
           label="Roll out in stages"
           checked={plan !== undefined}
           onChange={({ currentTarget }) =>
-            setPlan(currentTarget.checked ? toPlan(request.stages ?? safeguards.defaultStages, request.checks) : undefined)
+            setPlan(
+              currentTarget.checked ? toPlan(request.stages ?? safeguards.defaultStages, request.checks) : undefined,
+            )
           }
         />
       )}

@@ -111,7 +111,9 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
       {error && !hasCode(error, 'request-changed') && <WriteErrorAlert error={error} />}
       {(actions.length > 0 || request.state === 'published') && (
         <div className="edit-bar">
-          {(can('publish') || can('start') || (can('approve') && approvalPublishes)) && <PublishTarget projectId={projectId} />}
+          {(can('publish') || can('start') || (can('approve') && approvalPublishes)) && (
+            <PublishTarget projectId={projectId} />
+          )}
           {can('withdraw') && (
             <ConfirmButton
               label="Withdraw"

@@ -229,8 +229,7 @@ function ItemSelection({
     );
   };
   const publish = useMutation({
-    mutationFn: (intent: WriteIntent) =>
-      publishInOrder(buildChangesets().map((body) => ({ ...body, ...intent }))),
+    mutationFn: (intent: WriteIntent) => publishInOrder(buildChangesets().map((body) => ({ ...body, ...intent }))),
     onSuccess: (outcome) => {
       for (const queryKey of [...affectedQueryKeys, ['changeset'], ['request']])
         void queryClient.invalidateQueries({ queryKey });

@@ -16,7 +16,8 @@ function Chart({ check: { name, min, max, results } }: { readonly check: Check }
   const bounds = [min, max].filter((bound) => bound !== undefined);
   const values = [0, ...bounds, ...results.flatMap(({ value }) => value ?? [])];
   const [low, high] = [Math.min(...values), Math.max(...values)];
-  const xOf = (index: number): number => margin + (index * (width - 2 * margin)) / (Math.max(results.length, minSlots) - 1);
+  const xOf = (index: number): number =>
+    margin + (index * (width - 2 * margin)) / (Math.max(results.length, minSlots) - 1);
   const yOf = (value: number): number => height - margin - ((value - low) / (high - low || 1)) * (height - 3 * margin);
   const line = results
     .map(({ value }, index) =>

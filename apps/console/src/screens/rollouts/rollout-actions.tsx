@@ -75,7 +75,11 @@ export function RolloutActions({ rollout, request }: RolloutActionsProps) {
         )}
         {canRestart && <StartButton request={request} variant={canEdit ? 'default' : 'filled'} />}
         {canEdit && (
-          <ButtonLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }} search={{ edit: true }}>
+          <ButtonLink
+            to="/projects/$projectId/requests/$requestId"
+            params={{ projectId, requestId }}
+            search={{ edit: true }}
+          >
             Fix the change
           </ButtonLink>
         )}

@@ -63,7 +63,12 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
         <>
           <RolloutState rollout={rollout} /> Started by <Person id={startedBy} name={startedByName} />,{' '}
           <RelativeTime time={startedAt} /> ·{' '}
-          <TextLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }} underline="always" inherit>
+          <TextLink
+            to="/projects/$projectId/requests/$requestId"
+            params={{ projectId, requestId }}
+            underline="always"
+            inherit
+          >
             View change request
           </TextLink>
         </>

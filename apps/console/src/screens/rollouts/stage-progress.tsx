@@ -33,7 +33,11 @@ export function StageProgress({ rollout }: { readonly rollout: Rollout }) {
         const remaining = Math.min(seconds, (Date.parse(rollout.stageEndsAt) - end) / 1_000);
         const share = status === 'passed' ? 1 : isCurrent ? Math.min(1, 1 - remaining / seconds) : 0;
         return (
-          <li key={percent} data-status={status} aria-current={isCurrent && rollout.endedAt === null ? 'step' : undefined}>
+          <li
+            key={percent}
+            data-status={status}
+            aria-current={isCurrent && rollout.endedAt === null ? 'step' : undefined}
+          >
             <span>
               <b>{percent}%</b> <span className="hint">for {formatDuration(seconds)}</span>
             </span>

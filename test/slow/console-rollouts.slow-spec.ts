@@ -1,0 +1,237 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Browser } from 'playwright-core';
+import { ConsoleUser, field } from '../support/console-page';
+import { describeConsole } from '../support/console-suite';
+import { launchChromium } from '../support/documentation-page';
+import { longStages, Rollouts } from '../support/rollouts';
+import { aWorld } from '../support/world';
+import type { TestProject, World } from '../support/world';
+
+const key = 'checkout';
+const hosts = Array.from({ length: 12 }, (_, n) => `host-${n}`);
+const schema = {
+  type: 'object',
+  properties: { port: { type: 'integer' }, hosts: { type: 'array', items: { type: 'string' } } },
+};
+
+describeConsole('rollouts in the console', () => {
+  const prometheus = createServer((_request, response) => {
+    const data = { resultType: 'vector', result: [{ metric: {}, value: [0, '0.01'] }] };
+    response.setHeader('Content-Type', 'application/json').end(JSON.stringify({ status: 'success', data }));
+  });
+  let world: World;
+  let browser: Browser;
+  let project: TestProject;
+  let rollouts: Rollouts;
+  let user: ConsoleUser;
+
+  beforeAll(async () => {
+    await once(prometheus.listen(0, '127.0.0.1'), 'listening');
+    const url = `http://127.0.0.1:${(prometheus.address() as AddressInfo).port}`;
+    [world, browser] = await Promise.all([aWorld({ PROMETHEUS_URL: url }), launchChromium()]);
+  });
+  afterAll(async () => {
+    await browser.close();
+    await world.close();
+    prometheus.close();
+  });
+  beforeEach(async () => {
+    project = await world.aProject();
+    await world.aConfig(project, await world.aSchema(schema), key, { port: 8080, hosts });
+    rollouts = new Rollouts(world, project);
+  });
+  afterEach(async () => {
+    await user.close();
+    await rollouts.close();
+  });
+
+  const configPath = () => `/projects/${project.id}/configs/${key}`;
+  const published = async () => (await world.asAdmin('get', `/v1${configPath()}`).expect(200)).body.content;
+  const signIn = async (role: 'editor' | 'admin', path: string, width = 1400) => {
+    user = await ConsoleUser.with(browser, world.url, { width });
+    await user.signIn(await world.aMember(project, role), path);
+    return user.page;
+  };
+  const press = (name: string) => user.page.getByRole('button', { name, exact: true, disabled: false }).click();
+  const see = (text: string | RegExp) => user.page.getByText(text).first().waitFor();
+  const review = async (port: number): Promise<void> => {
+    await field(user.page, 'port').fill(String(port));
+    await press('Review');
+  };
+  const rolloutId = async (): Promise<string> => {
+    await user.page.waitForURL(/\/rollout$/);
+    return user.page.url().split('/').at(-2) ?? '';
+  };
+  const expectAccessible = async () => expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
+
+  it.each([1400, 390])('halts by itself, is fixed, and finishes, at a width of %i pixels', async (width) => {
+    await rollouts.connectMany(4, { status: 'starting' });
+    await rollouts.connect({ app: 'billing', instance: 'old-0', supportsRollouts: false });
+    const page = await signIn('editor', configPath(), width);
+    await review(1);
+    await press('Roll out in stages');
+    expect(await field(page, 'Stage 2 percentage').inputValue()).toBe('50');
+    await press('Remove stage 2');
+    for (const stage of [1, 2]) {
+      await field(page, `Stage ${stage} duration`).fill('1');
+      await page.getByLabel(`Stage ${stage} unit`).first().click();
+      await page.getByRole('option', { name: 'seconds' }).click();
+      await page.getByRole('option', { name: 'seconds' }).waitFor({ state: 'hidden' });
+    }
+    await press('Start rollout');
+    const id = await rolloutId();
+    await see('1 of 4 picked');
+    await see('1 instance cannot take part');
+    await see('have not proved healthy yet');
+
+    const [holder] = await rollouts.holdersOf(id);
+    await holder?.reject('<b>Port 1</b> is reserved.');
+    await page.getByRole('alert').getByText('<b>Port 1</b> is reserved.').waitFor();
+    await see(`${holder?.identity.instance} rejected the change`);
+    await see('Restart those that read these configs only at startup');
+    expect((await published()).port).toBe(8080);
+    if (width > 390) await expectAccessible();
+
+    await page.getByRole('link', { name: 'Fix the change' }).press('Enter');
+    await field(page, 'port').fill('8081');
+    await press('Save');
+    await see('Its last rollout was halted');
+    await see('10% for 1 second, then 100% for 1 second');
+    if (width > 390) await expectAccessible();
+    for (const instance of rollouts.instances) instance.status = 'healthy';
+    await press('Start rollout');
+    await see('All stages passed.');
+    expect((await published()).port).toBe(8081);
+
+    await page.getByRole('link', { name: 'Rollouts' }).click();
+    await page
+      .getByRole('row', { name: `${key}: port` })
+      .getByText('finished')
+      .waitFor();
+    await user.navigate(configPath());
+    await see('No changes');
+    expect(user.browserErrors).toEqual([]);
+  });
+
+  it('shows checks, blocks other changes, and can be paused, halted, started again and finished', async () => {
+    await rollouts.connectMany(2);
+    const page = await signIn('editor', configPath());
+    await review(8081);
+    await press('Roll out in stages');
+    await field(page, 'Stage 1 percentage').fill('60');
+    await press('Add check');
+    await field(page, 'Name').fill('error rate');
+    await field(page, 'Query').fill('errors{pod=~"$holders"}');
+    await field(page, 'Maximum').fill('0.05');
+    await press('Start rollout');
+    await see('The percentage must be higher than in the stage before.');
+    await expectAccessible();
+    await field(page, 'Stage 1 percentage').fill('10');
+    await press('Start rollout');
+    await rolloutId();
+    await see(/errors\{pod=~"\(?pod.+\d\)?"\}/);
+    await page.getByRole('img', { name: /^Results of error rate: \d+ good, 0 bad/ }).waitFor();
+    await press('Pause');
+    await see('The rollout is paused.');
+    await page.keyboard.press('Enter');
+    await see(/\d min left/);
+    await expectAccessible();
+
+    await user.navigate(configPath());
+    await see('This config is in a rollout');
+    await review(8082);
+    await press('Publish');
+    await see('A rollout is in progress');
+    await page.getByRole('button', { name: 'Emergency…' }).waitFor();
+    await expectAccessible();
+    await page
+      .getByRole('dialog')
+      .getByRole('link', { name: `${key}: port` })
+      .click();
+    await press('Halt…');
+    await field(page, 'Reason').fill('Not before lunch.');
+    await page.keyboard.press('Enter');
+    await page.getByRole('alert').getByText('Not before lunch.').waitFor();
+    await press('Start again');
+    await see('The previous attempt was halted: Not before lunch.');
+    await press('Finish now…');
+    await press('Publish to all instances');
+    await see('The remaining stages were skipped');
+    expect((await published()).port).toBe(8081);
+  });
+
+  it('enforces the safeguards that an admin sets, with a remedy for each', async () => {
+    await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' }).expect(201);
+    const page = await signIn('admin', `/projects/${project.id}/protection`);
+    await see('production: no safeguards');
+    await page.getByLabel('Size guard').check();
+    await press('Update safeguards');
+    await see('Safeguards updated.');
+
+    await user.navigate(`${configPath()}?tab=json`);
+    await page.getByLabel(`${key} as JSON`).fill('{"port":8080,"hosts":[]}');
+    await press('Review');
+    await press('Publish');
+    await see(/would go from 12 to 0 entries\.$/);
+    expect((await published()).hosts).toEqual(hosts);
+    await expectAccessible();
+    await page.getByLabel('This is intended').check();
+    await press('Publish');
+    await see('Version 2 published');
+
+    await user.navigate(`/projects/${project.id}/protection`);
+    await page.getByLabel('Require rollouts').check();
+    await expectAccessible();
+    await press('Update safeguards');
+    await see('Nothing to update');
+    await user.navigate(configPath());
+    await review(8081);
+    await see('This project requires a rollout for updates.');
+    await page.getByRole('button', { name: 'Emergency…' }).waitFor();
+    expect(await page.getByRole('button', { name: 'Publish' }).count()).toBe(0);
+    await field(page, 'Stage 1 duration').fill('1');
+    await press('Start rollout');
+    await page.getByRole('alert').getByText('at least as cautious as 10% for 10 minutes').waitFor();
+    await expectAccessible();
+    await field(page, 'Stage 1 duration').fill('10');
+    await press('Start rollout');
+    await see('No instance can try this change first');
+    await expectAccessible();
+    await press('Publish immediately');
+    await see('it was published without stages');
+    expect(await published()).toEqual({ port: 8081, hosts: [] });
+  });
+
+  it('rolls out a promotion once it is approved', async () => {
+    const environments = `/v1/projects/${project.id}/environments`;
+    const production = (await world.asAdmin('post', environments).send({ name: 'production' }).expect(201)).body;
+    await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({});
+    await world.asAdmin('put', `/v1/projects/${production.id}/protection`).send({ approvals: 1 }).expect(200);
+    rollouts = new Rollouts(world, production);
+    await rollouts.setSafeguards({ stages: longStages, sizeGuard: true }).expect(200);
+    await rollouts.connectMany(2);
+    const update = { content: { port: 8080, hosts: [] }, expectedVersion: 1 };
+    await world.asAdmin('put', `/v1${configPath()}`).send(update).expect(200);
+    user = await ConsoleUser.signedIn(browser, world);
+    await user.navigate(configPath());
+    await user.page.getByRole('button', { name: /^Promote/ }).click();
+    await user.page.getByLabel('This is intended').check();
+    await user.page.getByLabel('Start the rollout as soon as it is approved').waitFor();
+    await press('Request approval');
+    await see('Your change request is waiting for 1 approval');
+
+    await user.close();
+    project = production;
+    const phone = await signIn('editor', `/projects/${project.id}/requests`, 390);
+    await phone.getByRole('link', { name: `Promote ${key} to production` }).click();
+    await see('10% for 1 hour, then 100% for 1 hour');
+    await press('Approve and start rollout');
+    await phone.getByRole('link', { name: 'View rollout' }).click();
+    await see('1 of 2 picked');
+    // Editors may halt, but only admins may skip the required stages.
+    await phone.getByRole('button', { name: 'Halt…' }).waitFor();
+    expect(await phone.getByRole('button', { name: 'Finish now…' }).count()).toBe(0);
+  });
+});
