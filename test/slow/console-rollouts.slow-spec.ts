@@ -49,9 +49,9 @@ describeConsole('rollouts in the console', () => {
 
   const configPath = () => `/projects/${project.id}/configs/${key}`;
   const published = async () => (await world.asAdmin('get', `/v1${configPath()}`).expect(200)).body.content;
-  const signIn = async (role: 'editor' | 'admin', path: string, width = 1400) => {
+  const signInAsEditor = async (path: string, width = 1400) => {
     user = await ConsoleUser.with(browser, world.url, { width });
-    await user.signIn(await world.aMember(project, role), path);
+    await user.signIn(await world.aMember(project, 'editor'), path);
     return user.page;
   };
   const press = (name: string) => user.page.getByRole('button', { name, exact: true, disabled: false }).click();
@@ -69,7 +69,7 @@ describeConsole('rollouts in the console', () => {
   it.each([1400, 390])('halts by itself, is fixed, and finishes, at a width of %i pixels', async (width) => {
     await rollouts.connectMany(4, { status: 'starting' });
     await rollouts.connect({ app: 'billing', instance: 'old-0', supportsRollouts: false });
-    const page = await signIn('editor', configPath(), width);
+    const page = await signInAsEditor(configPath(), width);
     await review(1);
     await press('Roll out in stages');
     expect(await field(page, 'Stage 2 percentage').inputValue()).toBe('50');
@@ -89,7 +89,10 @@ describeConsole('rollouts in the console', () => {
     const [holder] = await rollouts.holdersOf(id);
     await holder?.reject('<b>Port 1</b> is reserved.');
     await page.getByRole('alert').getByText('<b>Port 1</b> is reserved.').waitFor();
-    await see(`${holder?.identity.instance} rejected the change`);
+    await page
+      .getByRole('region', { name: 'Instances of shop' })
+      .getByText(`${holder?.identity.instance} rejected`)
+      .waitFor();
     await see('Restart those that read these configs only at startup');
     expect((await published()).port).toBe(8080);
     if (width > 390) await expectAccessible();
@@ -117,7 +120,7 @@ describeConsole('rollouts in the console', () => {
 
   it('shows checks, blocks other changes, and can be paused, halted, started again and finished', async () => {
     await rollouts.connectMany(2);
-    const page = await signIn('editor', configPath());
+    const page = await signInAsEditor(configPath());
     await review(8081);
     await press('Roll out in stages');
     await field(page, 'Stage 1 percentage').fill('60');
@@ -131,8 +134,9 @@ describeConsole('rollouts in the console', () => {
     await field(page, 'Stage 1 percentage').fill('10');
     await press('Start rollout');
     await rolloutId();
-    await see(/errors\{pod=~"\(?pod.+\d\)?"\}/);
+    await see(/errors\{pod=~"\(\?:pod-\d\)"\}/);
     await page.getByRole('img', { name: /^Results of error rate: \d+ good, 0 bad/ }).waitFor();
+    expect(user.browserErrors.filter((error) => !error.includes('status of 400'))).toEqual([]);
     await press('Pause');
     await see('The rollout is paused.');
     await page.keyboard.press('Enter');
@@ -164,7 +168,9 @@ describeConsole('rollouts in the console', () => {
 
   it('enforces the safeguards that an admin sets, with a remedy for each', async () => {
     await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' }).expect(201);
-    const page = await signIn('admin', `/projects/${project.id}/protection`);
+    user = await ConsoleUser.signedIn(browser, world);
+    const { page } = user;
+    await user.navigate(`/projects/${project.id}/protection`);
     await see('production: no safeguards');
     await page.getByLabel('Size guard').check();
     await press('Update safeguards');
@@ -224,7 +230,7 @@ describeConsole('rollouts in the console', () => {
 
     await user.close();
     project = production;
-    const phone = await signIn('editor', `/projects/${project.id}/requests`, 390);
+    const phone = await signInAsEditor(`/projects/${project.id}/requests`, 390);
     await phone.getByRole('link', { name: `Promote ${key} to production` }).click();
     await see('10% for 1 hour, then 100% for 1 hour');
     await press('Approve and start rollout');

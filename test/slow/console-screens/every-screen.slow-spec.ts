@@ -38,6 +38,7 @@ describeConsole('every screen of the console', () => {
     ['change requests', ({ projectId }) => `/projects/${projectId}/requests`, markup],
     ['a change request', ({ projectId, requestId }) => `/projects/${projectId}/requests/${requestId}`, markup],
     ['a change request being edited', ({ requestId }) => `/requests/${requestId}?edit=true`, markup],
+    ['no rollouts', ({ projectId }) => `/projects/${projectId}/requests/rollouts`, 'No rollouts yet'],
     ['all change requests', () => '/requests', markup],
     ['protection', ({ projectId }) => `/projects/${projectId}/protection`, 'Required approvals'],
     ['environments', ({ projectId }) => `/projects/${projectId}/environments`, 'override:'],

@@ -1,7 +1,7 @@
 import { ActionIcon, Button, Group, Menu, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import type { ReactNode, Ref } from 'react';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { projectProtectionQuery } from '../api/change-requests';
 import type { ChangeRequestDetail, ChangeRequestInput } from '../api/change-requests';
 import { hasCode } from '../api/problem';
@@ -137,6 +137,14 @@ export function PublishActions({
     () => void (wereStagesRequired && queryClient.invalidateQueries(safeguardsQuery(projectId))),
     [wereStagesRequired, projectId],
   );
+  // In a long dialog, the explanation of a rejection may be out of view.
+  const footer = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (isExplained(failure))
+      footer.current?.parentElement
+        ?.querySelector('[role="alert"], [aria-invalid="true"]')
+        ?.scrollIntoView({ block: 'center' });
+  }, [failure]);
   const isEmergency = mode === 'emergency';
   const isScheduled = mode === 'publishAt' || mode === 'until';
   const needsStages =
@@ -242,7 +250,7 @@ export function PublishActions({
         Boolean(error) && !isExplained(error) && <ErrorAlert error={error} />
       )}
       {submitRequest.error && !isExplained(submitRequest.error) && <ErrorAlert error={submitRequest.error} />}
-      <Group justify="flex-end" gap="sm" className="foot">
+      <Group justify="flex-end" gap="sm" className="foot" ref={footer}>
         <div className="audience">
           {children}
           {needsApproval && !isEmergency && (

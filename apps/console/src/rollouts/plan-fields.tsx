@@ -52,6 +52,7 @@ export function StageFields({ plan, onChange, error, autoFocus }: PlanFieldsProp
               aria-label={`${name} percentage`}
               inputMode="numeric"
               rightSection="%"
+              rightSectionWidth={26}
               autoFocus={autoFocus && index === 0}
               readOnly={isLast}
               variant={isLast ? 'filled' : 'default'}
@@ -72,6 +73,7 @@ export function StageFields({ plan, onChange, error, autoFocus }: PlanFieldsProp
               data={units}
               allowDeselect={false}
               withCheckIcon={false}
+              rightSectionWidth={26}
               value={stage.unit}
               onChange={(unit) => update({ unit: unit as DurationUnit })}
             />

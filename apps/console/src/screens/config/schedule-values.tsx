@@ -72,6 +72,7 @@ function ScheduleValuesDialog({ current, onClose }: { current: Config; onClose: 
           projectId={projectId}
           label="Schedule"
           scheduling="publishAt"
+          canRollOut
           disabledReason={selected.length === 0 ? 'Select at least one value' : undefined}
           buildRequest={() => ({
             title: truncateTitle(`${key}: ${selected.map(formatPointer).join(', ')}`),

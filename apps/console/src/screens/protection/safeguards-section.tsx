@@ -99,7 +99,7 @@ function SafeguardsForm({ projectId, environments, current }: SafeguardsProps & 
       <Stack gap="lg">
         <Checkbox
           label="Require rollouts"
-          description="Updates need stages that are at least as cautious as these. Emergency changes, and undo within the undo window, are still published immediately."
+          description="Updates need stages that are at least as cautious as the required ones. Emergency changes, and undo within the undo window, are still published immediately."
           checked={requiresStages}
           onChange={({ currentTarget }) => setRequiresStages(currentTarget.checked)}
         />
@@ -148,13 +148,13 @@ function EnvironmentSafeguards({ environments }: Pick<SafeguardsProps, 'environm
   return (
     <ul className="changes hint" style={{ paddingInlineStart: '2rem' }}>
       {environments.map(({ id, name }, index) => {
-        const { data, isError } = queries[index] ?? {};
+        const { data, error } = queries[index] ?? {};
         return (
           <li key={id}>
             <TextLink to="/projects/$projectId/protection" params={{ projectId: id }} underline="always" inherit>
               <UserText>{name}</UserText>
             </TextLink>
-            : {data ? summarize(data) : isError ? 'unknown' : '…'}
+            : {data ? summarize(data) : error ? `unknown. ${error.message}` : '…'}
           </li>
         );
       })}

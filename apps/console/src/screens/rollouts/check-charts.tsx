@@ -1,6 +1,7 @@
 import { Title } from '@mantine/core';
 import { isActive } from '../../api/rollouts';
 import type { Rollout } from '../../api/rollouts';
+import { JsonText } from '../../json/json-text';
 import { formatBounds } from '../../rollouts/rollout-plan';
 import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
@@ -11,8 +12,14 @@ const [width, height, margin] = [360, 84, 8];
 /** A few results are not stretched over the whole width. */
 const minSlots = 12;
 
+/** The API client keeps every response field named `value` as text. */
+const toNumber = (value: unknown): number | null =>
+  (value instanceof JsonText ? JSON.parse(value.text) : value) as number | null;
+
 /** Plots the results over time, and the bounds as dashed lines. A result without a value is drawn along the bottom. */
-function Chart({ check: { name, min, max, results } }: { readonly check: Check }) {
+function Chart({ check }: { readonly check: Check }) {
+  const { name, min, max } = check;
+  const results = check.results.map((result) => ({ ...result, value: toNumber(result.value) }));
   const bounds = [min, max].filter((bound) => bound !== undefined);
   const values = [0, ...bounds, ...results.flatMap(({ value }) => value ?? [])];
   const [low, high] = [Math.min(...values), Math.max(...values)];

@@ -18,7 +18,7 @@ const states: Readonly<Record<InstanceState, { label: string; meaning: string; p
   },
   healthy: { label: 'healthy', meaning: 'has the change and is healthy', path: 'm4.5 8.5 2.5 2.5 4.5-6' },
   former: { label: 'had the change', meaning: 'had the change', path: 'M5 8h6' },
-  value: { label: 'on the published value', meaning: 'uses the published value', path: '' },
+  value: { label: 'on the published value', meaning: 'uses the published value', path: 'M8 8h.01' },
 };
 
 const Mark = ({ state }: { readonly state: InstanceState }) => (
