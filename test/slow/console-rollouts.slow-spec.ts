@@ -210,6 +210,29 @@ describeConsole('rollouts in the console', () => {
     expect(await published()).toEqual({ port: 8081, hosts: [] });
   });
 
+  it('rolls out a draft, and keeps its checks when the change request is edited', async () => {
+    const page = await signInAsEditor(configPath(), 390);
+    await field(page, 'port').fill('8081');
+    await see('1 change');
+    await user.navigate(`/projects/${project.id}/changes`);
+    await field(page, 'Title').fill('Move the port');
+    await press('Roll out in stages');
+    await press('Add check');
+    await field(page, 'Name').fill('orders');
+    await field(page, 'Query').fill('sum(orders)');
+    await field(page, 'Minimum').fill('5');
+    await rollouts.connectMany(1);
+    await press('Start rollout');
+    await see('The check "orders" must be good before the rollout starts.');
+    await press('Edit');
+    await field(page, 'Minimum').fill('0');
+    await press('Save');
+    await see('orders, at least 0');
+    await press('Start rollout');
+    const { stages, checks } = await rollouts.get(await rolloutId());
+    expect([stages.length, checks]).toMatchObject([3, [{ name: 'orders', query: 'sum(orders)', min: 0 }]]);
+  });
+
   it('rolls out a promotion once it is approved', async () => {
     const environments = `/v1/projects/${project.id}/environments`;
     const production = (await world.asAdmin('post', environments).send({ name: 'production' }).expect(201)).body;

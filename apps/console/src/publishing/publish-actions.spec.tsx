@@ -20,17 +20,24 @@ const draft = {
 };
 const noTimes = { publishAt: null, until: null, timeZone: null };
 
+const stages = [10, 100].map((percent) => ({ percent, seconds: 600 }));
+
+interface Options {
+  readonly role?: string;
+  readonly error?: Error;
+  readonly respond?: () => unknown;
+  readonly requiredStages?: typeof stages;
+}
+
 describe('PublishActions', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const renderActions = (
-    approvals: number,
-    { role = 'editor', error, respond }: { role?: string; error?: Error; respond?: () => unknown } = {},
-  ) => {
+  const renderActions = (approvals: number, { role = 'editor', error, respond, requiredStages }: Options = {}) => {
     mockApi({
       [`GET ${path}/protection`]: { approvals, undoHours: 24, emergency: 'admin' },
       [`GET ${path}/permissions`]: { role, isAdmin: false, permissions: [] },
       [`GET ${path}/instances`]: { items: [], unreachableNodes: [] },
+      [`GET ${path}/safeguards`]: { stages: requiredStages ?? null, checks: [], defaultStages: stages },
       'POST /v1/requests': respond ?? request,
     });
     const [onPublish, onRequested] = [jest.fn(), jest.fn()];
@@ -38,6 +45,7 @@ describe('PublishActions', () => {
       <PublishActions
         projectId="p1"
         label="Publish"
+        canRollOut
         onPublish={onPublish}
         isPublishing={false}
         error={error}
@@ -100,6 +108,32 @@ describe('PublishActions', () => {
     expect(onPublish).not.toHaveBeenCalled();
     await user.type(screen.getByLabelText('Reason for bypassing approval'), 'Checkout is down.');
     await user.click(bypass);
+    expect(onPublish).toHaveBeenCalledWith({ emergency: 'Checkout is down.' });
+  });
+
+  it('schedules a rollout without starting it, and offers no expiry', async () => {
+    const { user, onRequested } = renderActions(0);
+    await user.click(await findButton('Roll out in stages'));
+    await user.click(await findButton('Add stage'));
+    await user.click(await findButton('Scheduling options'));
+    expect((await screen.findAllByRole('menuitem')).map((item) => item.textContent)).toEqual(['Start later…']);
+    await user.click(screen.getByRole('menuitem'));
+    await user.type(screen.getByLabelText('Start at'), '2999-01-31T09:00');
+    await user.click(await findButton('Schedule'));
+    await waitFor(() => expect(onRequested).toHaveBeenCalledTimes(1));
+    const publishAt = new Date('2999-01-31T09:00').toISOString();
+    const edited = stages.toSpliced(1, 0, { percent: 55, seconds: 600 });
+    expect(postedBodies('/v1/requests')).toMatchObject([{ publishAt, until: null, stages: edited }]);
+    expect(postedBodies('/v1/rollouts')).toEqual([]);
+  });
+
+  it('skips required stages only in an emergency', async () => {
+    const { user, onPublish } = renderActions(0, { role: 'admin', requiredStages: stages });
+    await findButton('Start rollout');
+    expect(screen.queryByRole('button', { name: /^Publish/ })).toBeNull();
+    await user.click(await findButton('Emergency…'));
+    await user.type(screen.getByLabelText('Reason for the emergency'), 'Checkout is down.');
+    await user.click(await findButton('Publish immediately'));
     expect(onPublish).toHaveBeenCalledWith({ emergency: 'Checkout is down.' });
   });
 

@@ -258,7 +258,14 @@ export function PublishActions({
           )}
         </div>
         {mode === 'normal' && isRestricted && canMakeEmergency && (
-          <Button variant="subtle" color="gray" px="xs" onClick={() => switchMode('emergency')} disabled={disabled}>
+          <Button
+            className="alternative"
+            variant="subtle"
+            color="gray"
+            px="xs"
+            onClick={() => switchMode('emergency')}
+            disabled={disabled}
+          >
             Emergency…
           </Button>
         )}
@@ -268,7 +275,7 @@ export function PublishActions({
           </Button>
         )}
         {mode === 'normal' && !isStaged && props.canRollOut && safeguards && (
-          <Button variant="default" onClick={() => chooseStages(true)} disabled={disabled}>
+          <Button className="alternative" variant="default" onClick={() => chooseStages(true)} disabled={disabled}>
             Roll out in stages
           </Button>
         )}

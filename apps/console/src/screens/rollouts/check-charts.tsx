@@ -42,9 +42,7 @@ function Chart({ check }: { readonly check: Check }) {
       {bounds.map((bound, index) => (
         <g key={index}>
           <path className="bound" d={`M0 ${yOf(bound)}H${width}`} />
-          <text x={width - 4} y={yOf(bound) - 4} textAnchor="end">
-            {bound}
-          </text>
+          <text y={yOf(bound) - 4}>{bound}</text>
         </g>
       ))}
       <path className="line" d={line} />

@@ -31,7 +31,12 @@ const Mark = ({ state }: { readonly state: InstanceState }) => (
 const maxNamed = 40;
 
 const InstanceList = ({ instances, isCompact = false }: Pick<App, 'instances'> & { readonly isCompact?: boolean }) => (
-  <ul className="instances" data-compact={isCompact || undefined} aria-hidden={isCompact || undefined}>
+  <ul
+    className="instances"
+    data-long-names={instances.some(({ instance }) => instance.length > 15) || undefined}
+    data-compact={isCompact || undefined}
+    aria-hidden={isCompact || undefined}
+  >
     {instances.map(({ instance, state }) => (
       <li key={instance} data-state={state} title={`${revealBidiControls(instance)} ${states[state].meaning}`}>
         <Mark state={state} />
