@@ -233,6 +233,27 @@ describeConsole('rollouts in the console', () => {
     expect([stages.length, checks]).toMatchObject([3, [{ name: 'orders', query: 'sum(orders)', min: 0 }]]);
   });
 
+  it('rolls out a replacement, which an emergency change halts', async () => {
+    await rollouts.connectMany(1);
+    const page = await signInAsEditor('/search?q=host-11');
+    await page.getByRole('button', { name: /^Replace/ }).click();
+    await field(page, 'Replace with').fill('spare');
+    await press('Preview changes');
+    await page.getByRole('dialog').getByRole('checkbox', { name: key }).check();
+    await press('Roll out in stages');
+    await press('Start rollout');
+    const id = await rolloutId();
+
+    await user.navigate(configPath());
+    await review(8081);
+    await press('Publish');
+    await press('Emergency…');
+    await field(page, 'Reason for the emergency').fill('The port is taken.');
+    await press('Publish immediately');
+    await see('Version 2 published');
+    expect([await published(), (await rollouts.get(id)).state]).toEqual([{ port: 8081, hosts }, 'halted']);
+  });
+
   it('rolls out a promotion once it is approved', async () => {
     const environments = `/v1/projects/${project.id}/environments`;
     const production = (await world.asAdmin('post', environments).send({ name: 'production' }).expect(201)).body;

@@ -1,6 +1,6 @@
 import { Alert, Group } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { useNavigate } from '@tanstack/react-router';
+import { useRouter } from '@tanstack/react-router';
 import { changeRequestQuery } from '../api/change-requests';
 import type { ChangeRequest } from '../api/change-requests';
 import { hasCode } from '../api/problem';
@@ -20,19 +20,20 @@ const lastFailure = new Subject<(Pick<ChangeRequest, 'id' | 'hash'> & { readonly
 
 /** Starts a change request's rollout, and opens its page. If that fails, `StartFailure` shows why. */
 export function useStartRollout() {
-  const navigate = useNavigate();
+  // Component tests render the publish dialogs without a router.
+  const router = useRouter({ warn: false });
   return useMutation({
     mutationFn: ({ request, unstaged }: { readonly request: ChangeRequest; readonly unstaged?: boolean }) =>
       startRollout(request, { unstaged }),
     onSuccess: (rollout) => {
       lastFailure.set(undefined);
-      void navigate(toRollout(rollout));
+      void router.navigate(toRollout(rollout));
     },
     onError: (error, { request: { id, hash, projectIds } }) => {
       lastFailure.set({ id, hash, error });
       void queryClient.invalidateQueries(changeRequestQuery(id));
       const params = { projectId: projectIds[0] ?? '', requestId: id };
-      void navigate({ to: '/projects/$projectId/requests/$requestId', params });
+      void router.navigate({ to: '/projects/$projectId/requests/$requestId', params });
     },
   });
 }
