@@ -77,8 +77,9 @@ function Row({ request, projectId }: RowProps) {
   );
 }
 
-function describeState({ state, publishAt, isLive, isInvalid }: ChangeRequest): string {
+function describeState({ state, publishAt, isLive, isInvalid, rollout }: ChangeRequest): string {
   if (isInvalid) return 'invalid';
+  if (rollout && state === 'approved') return `rollout ${rollout.state}`;
   if (isLive) return state === 'failed' ? 'failed to expire' : 'live, temporary';
   if (state === 'approved') return publishAt === null ? 'approved, not live yet' : 'scheduled';
   return stateNames[state];
