@@ -30041,6 +30041,9 @@ components:
           type: string
           example: /discount
           description: A path that both changes touch. Empty for the whole config.
+        isRollingOut:
+          type: boolean
+          description: Present if its rollout is in progress. A write that is allowed halts it.
       required:
         - id
         - title

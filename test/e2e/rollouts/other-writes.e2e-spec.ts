@@ -42,6 +42,8 @@ describe('during a rollout', () => {
 
   it('an emergency halts it and goes ahead, also without protection', async () => {
     const id = await suite.roll();
+    const { body } = await suite.menu.patch(title('Lunch'), { dryRun: true, emergency: 'Checkout is down.' });
+    expect(body.items).toMatchObject([{ errors: [], affectedRequests: [{ id, isRollingOut: true }] }]);
     expect(await suite.menu.put({ discount: 0 }, { emergency: 'Checkout is down.' })).toMatchObject({ status: 200 });
     await expectHalted(id, 'menu was changed by an emergency change.');
     expect(await suite.served()).toEqual({ discount: 0 });

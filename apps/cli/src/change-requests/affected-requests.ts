@@ -25,11 +25,13 @@ export function warnAboutAffectedRequests(
   ignoredIds: readonly string[] = [],
 ): void {
   for (const { key, affectedRequests = [] } of items)
-    for (const { id, title, publishAt, pointer } of affectedRequests) {
+    for (const { id, title, publishAt, pointer, isRollingOut } of affectedRequests) {
       if (ignoredIds.includes(id)) continue;
       const status = publishAt === null ? 'is pending' : `is scheduled for ${formatTime(publishAt)}`;
       out.message(
-        `Warning: change request ${shortId({ id })} (${title}) ${status} and also changes ${key}${pointer && `#${pointer}`}.`,
+        isRollingOut
+          ? `Warning: ${key} is in the rollout ${shortId({ id })} (${title}). An emergency change, an undo or a scheduled change halts it.`
+          : `Warning: change request ${shortId({ id })} (${title}) ${status} and also changes ${key}${pointer && `#${pointer}`}.`,
       );
     }
 }

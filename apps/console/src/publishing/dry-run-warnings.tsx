@@ -22,11 +22,13 @@ export function AffectedRequestsWarning({ previews }: { previews: readonly Previ
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status" title="This affects pending change requests">
       <ul className="changes">
-        {affected.slice(0, maxListed).map(({ id, title, publishAt, pointer, projectId, key }) => (
+        {affected.slice(0, maxListed).map(({ id, title, publishAt, pointer, projectId, key, isRollingOut }) => (
           <li key={`${id} ${projectId} ${key}`}>
             “<UserText>{title}</UserText>” also changes{' '}
             <UserText isCode>{pointer === '' ? key : `${key} › ${formatPointer(pointer)}`}</UserText>
-            {publishAt !== null && (
+            {isRollingOut &&
+              '. It is being rolled out, and an emergency change, an undo or a scheduled change halts it.'}
+            {publishAt !== null && !isRollingOut && (
               <>
                 , at <ScheduledTime time={publishAt} timeZone={null} />
               </>

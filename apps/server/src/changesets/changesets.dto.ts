@@ -326,6 +326,9 @@ export class AffectedRequestDto {
 
   @ApiProperty({ example: '/discount', description: 'A path that both changes touch. Empty for the whole config.' })
   readonly pointer: string;
+
+  @ApiPropertyOptional({ description: 'Present if its rollout is in progress. A write that is allowed halts it.' })
+  readonly isRollingOut?: boolean;
 }
 
 export class DryRunItemDto {

@@ -4,6 +4,7 @@ import type { RequestContext } from '../common/http/request-context';
 import type { ConfigName } from '../configs/change-validator';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
+import { activeRolloutOf } from '../rollouts/core/rollout.rules';
 import type { AffectedRequestDto } from './changesets.dto';
 import { ContentWorker } from './content-worker';
 
@@ -40,11 +41,13 @@ export class PendingChanges {
         ? []
         : await this.worker.run('findOverlaps', { before: before ?? '', after: after ?? '', patches });
     const affected = items.flatMap((item) => {
-      // An item that is pinned to a version is affected by any write.
-      const pointer = patchItems.includes(item) ? overlaps[patchItems.indexOf(item)] : '';
       const changeRequest = byIndex.get(Number(item.index));
-      if (typeof pointer !== 'string' || !changeRequest) return [];
-      return { id: changeRequest.id, title: changeRequest.title, publishAt: changeRequest.publishAt, pointer };
+      if (!changeRequest) return [];
+      const { id, title, publishAt } = changeRequest;
+      // A rollout is affected by any write, and so is an item that is pinned to a version.
+      if (activeRolloutOf(this.consensus.state, id)) return { id, title, publishAt, pointer: '', isRollingOut: true };
+      const pointer = patchItems.includes(item) ? overlaps[patchItems.indexOf(item)] : '';
+      return typeof pointer === 'string' ? { id, title, publishAt, pointer } : [];
     });
     return affected.length === 0 ? {} : { affectedRequests: affected.slice(0, maxAffectedRequests) };
   }
