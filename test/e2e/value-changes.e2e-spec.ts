@@ -146,17 +146,6 @@ describe('a temporary change', () => {
     expect((await menu.activity())[0]).toMatchObject({ changesetId: id, isUndone: false });
   });
 
-  it('cannot include an override in a promotion, because the source would lose it after the expiry', async () => {
-    const [staging, production] = [await anEnvironment('staging'), await anEnvironment('production')];
-    await staging.patch(discount(50)).expect(201);
-    const include = [{ key: 'menu', pointer: '/discount' }];
-    const promotion = { projectId: production.project.id, from: staging.project.id, include };
-    const open = (fields: object) =>
-      world.asAdmin('post', '/v1/requests').send({ title: 'Sale', promotion, ...fields });
-    expect((await open({ until: inMinutes(1) }).expect(400)).body.errors).toMatchObject([{ pointer: '/until' }]);
-    await open({}).expect(201);
-  });
-
   it('cannot be updated once it is published', async () => {
     const id = await menu.open(discount(10), { until: inMinutes(1) });
     const { hash } = await menu.request(id);
@@ -397,5 +386,112 @@ describe('in a protected project', () => {
     expect((await menu.expire(id, ada).expect(200)).body).toMatchObject({ state: 'ended' });
     expect(await menu.content()).toEqual(initial);
     expectProblem(await menu.expire(id, ada), 409, 'request-closed');
+  });
+});
+
+describe('a temporary change combined with other features', () => {
+  it.each(['cake', 'soup'])('leaves no copy of %s after it was added twice', async (dish) => {
+    await menu.open(addDish(dish), { until: inMinutes(10) });
+    const second = await menu.open(addDish(dish), { until: inMinutes(20) });
+    await menu.patch(addDish('tea')).expect(201);
+    skipMinutes(21);
+    await menu.waitForState(second, 'ended');
+    expect(await menu.content()).toEqual({ ...initial, dishes: ['soup', 'tea'] });
+  });
+
+  it('gives an included override back to its environment', async () => {
+    const [staging, production] = [await anEnvironment('staging'), await anEnvironment('production')];
+    await staging.patch(discount(20)).expect(201);
+    const overrides = await overridesOf(staging);
+    const include = [{ key: 'menu', pointer: '/discount' }];
+    const promotion = { projectId: production.project.id, from: 'staging', include };
+    const body = { title: 'Try', promotion, until: inMinutes(10) };
+    const { id } = (await world.asAdmin('post', '/v1/requests').send(body).expect(201)).body;
+    skipMinutes(11);
+    await menu.waitForState(id, 'ended');
+    const path = `/v1/projects/${production.project.id}/promotions`;
+    await world.asAdmin('post', path).send({ from: 'staging' }).expect(200);
+    await promote(staging);
+    expect(await overridesOf(staging)).toEqual(overrides);
+    expect([await menu.content(), await production.content()]).toEqual([initial, initial]);
+  });
+
+  it('still undoes a promotion whose value was extended', async () => {
+    const staging = await anEnvironment('staging');
+    await menu.patch(discount(20)).expect(201);
+    const body = { title: 'Try', promotion: { projectId: staging.project.id }, until: inMinutes(10) };
+    await world.asAdmin('post', '/v1/requests').send(body).expect(201);
+    await staging.expire(await staging.open(discount(20), { until: inMinutes(20) })).expect(200);
+    expect([await staging.content(), await overridesOf(staging)]).toEqual([initial, []]);
+  });
+
+  it('blocks a switch to a schema that rejects the original value', async () => {
+    const { id: schemaId } = await world.aSchema({ properties: { discount: { maximum: 5 } } });
+    const id = await menu.open(discount(5), { until: inMinutes(10) });
+    const switched = await menu.put({ ...initial, discount: 5 }, { schemaId });
+    expect([switched.status, switched.body.errors]).toMatchObject([422, [{ message: expect.stringContaining(id) }]]);
+    expect((await menu.put({ ...initial, discount: 4 }, { schemaId })).status).toBe(200);
+  });
+
+  const warningsOf = async (item: object) => {
+    const body = { title: 'Preview', dryRun: true, items: [{ projectId: shop.id, key: 'menu', ...item }] };
+    const [preview] = (await world.asAdmin('post', '/v1/changesets').send(body)).body.items;
+    expect(preview.errors).toEqual([]);
+    return preview.expiryWarnings;
+  };
+
+  it('is named by the dry run of a write that ends its expiry', async () => {
+    const requestId = await menu.open(discount(50), { until: inMinutes(10) });
+    const warning = { requestId, kind: 'takes-over', message: expect.stringContaining('menu#/discount') };
+    expect(await warningsOf(menu.item(...discount(50)))).toEqual([warning]);
+    expect(await warningsOf({ operation: 'delete' })).toMatchObject([{ requestId }]);
+    expect(await warningsOf(menu.item(...addDish('tea')))).toBeUndefined();
+    expect(await warningsOf(menu.item(...discount(10)))).toBeUndefined();
+  });
+
+  it('is named by the dry run of a rollback or restore that brings its value back', async () => {
+    const rollBack = (targetVersion: number, expectedVersion: number) =>
+      warningsOf({ operation: 'rollback', targetVersion, expectedVersion });
+    const expired = await menu.open(discount(30), { until: inMinutes(10) });
+    await menu.expire(expired).expect(200);
+    expect(await rollBack(2, 3)).toEqual([{ requestId: expired, kind: 'brings-back', message: expect.any(String) }]);
+
+    const requestId = await menu.open(discount(50), { until: inMinutes(10) });
+    await menu.patch(discount(60)).expect(201);
+    expect(await rollBack(4, 5)).toMatchObject([{ requestId, undoIndex: await menu.lastIndex() }]);
+    expect(await rollBack(1, 5)).toBeUndefined();
+    const undoIndex = await menu.lastIndex();
+    expect((await menu.planUndo(undoIndex)).preview[0].expiryWarnings).toBeUndefined();
+
+    await menu.undo(undoIndex);
+    await world.asAdmin('delete', `${menu.path}?expectedVersion=6`).expect(204);
+    const restore = { operation: 'create', schemaId: anySchema.id, content: { ...initial, discount: 50 } };
+    expect(await warningsOf(restore)).toMatchObject([{ requestId, undoIndex: await menu.lastIndex() }]);
+  });
+
+  it('is named by a replacement if its expiry brings the text back, like a scheduled change', async () => {
+    const temporary = await menu.open([replace('/title', 'Closed')], { until: inMinutes(10) });
+    const scheduled = await menu.open(addDish('Menu of the day'), { publishAt: inMinutes(10) });
+    const search = async (find: string) =>
+      (await world.asAdmin('post', '/v1/replacements').send({ find, replace: 'x', projectIds: [shop.id] })).body;
+    expect((await search('Menu')).returningMatches).toMatchObject([
+      { requestId: temporary, kind: 'expiry' },
+      { requestId: scheduled, kind: 'request' },
+    ]);
+    expect(await search('dishes')).not.toHaveProperty('returningMatches');
+  });
+});
+
+describe('the list of change requests', () => {
+  it('shows a scheduled change that a changed schema rejects', async () => {
+    const schema = await world.aSchema({ properties: { discount: { maximum: 100 } } });
+    const sale = new ValueChanges(world, shop, 'sale');
+    await sale.create(initial, schema.id);
+    await sale.open(discount(90), { publishAt: inMinutes(10) });
+    const listed = async () => (await world.asAdmin('get', `/v1/requests?projectId=${shop.id}`)).body.items[0];
+    expect(await listed()).not.toHaveProperty('isInvalid');
+    const body = { content: { properties: { discount: { maximum: 50 } } }, expectedVersion: 1 };
+    await world.asAdmin('put', `/v1/schemas/${schema.id}`).send(body).expect(200);
+    expect(await listed()).toMatchObject({ isInvalid: true, problem: expect.stringContaining('validation') });
   });
 });
