@@ -1,13 +1,13 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Deployment } from './deployment';
-import { formatSeconds, poll, printProgress } from './drill';
+import { poll, printProgress } from './drill';
 import type { Drill } from './drill';
 import { apps } from './supervised-service';
 import type { App, SupervisedService } from './supervised-service';
 
 const allApps = Object.keys(apps) as App[];
-const stageSeconds = 5;
+const stageSeconds = 8;
 const timeoutMs = 240_000;
 
 /** Rolls out a harmless change to all apps while two leaders are killed and a third of the instances are redeployed. */
@@ -17,19 +17,21 @@ export const goodChangeDrill = (runs: number): Drill => ({
   apps: allApps,
   async run(deployment) {
     const failures: string[] = [];
+    let touched = 0;
     for (let run = 1; run <= runs; run++) {
-      const { failure, outcome } = await rollOut(deployment);
-      printProgress(`good, run ${run} of ${runs}: ${outcome}`);
-      if (failure) failures.push(`run ${run}: ${outcome}`);
+      const revision = randomUUID();
+      const failure = await rollOut(deployment, revision);
+      printProgress(`good, run ${run} of ${runs}: ${failure ?? 'finished'}`);
+      if (failure) failures.push(`run ${run}: ${failure}`);
       await deployment.untilSettled(allApps);
+      touched = deployment.servicesOf(allApps).filter((service) => service.hasLoaded(revision)).length;
     }
-    const summary = `finished in ${runs - failures.length} of ${runs} runs`;
-    return { touched: deployment.servicesOf(allApps).length, summary, failures };
+    return { touched, summary: `finished in ${runs - failures.length} of ${runs} runs`, failures };
   },
 });
 
-async function rollOut(deployment: Deployment): Promise<{ readonly failure: boolean; readonly outcome: string }> {
-  const revision = randomUUID();
+/** Returns the failure, if any. */
+async function rollOut(deployment: Deployment, revision: string): Promise<string | undefined> {
   const id = await deployment.startRollout({ apps: allApps, revision }, stageSeconds);
   const untilStage = (stage: number) =>
     poll(
@@ -43,30 +45,33 @@ async function rollOut(deployment: Deployment): Promise<{ readonly failure: bool
   );
   await disrupt(deployment, victims.slice(0, 4));
   await untilStage(randomInt(2, 4));
-  await disrupt(deployment, victims.slice(4));
-  const { state, stage, reason, waitingFor, startedAt, endedAt } = await untilStage(Infinity);
+  const lastFaultAt = await disrupt(deployment, victims.slice(4));
+  const { state, stage, reason, waitingFor, endedAt } = await untilStage(Infinity);
   if (endedAt === null) await deployment.cluster.admin.do('POST', `/v1/rollouts/${id}/halt`, {});
-  if (state !== 'finished') return { failure: true, outcome: `${state} in stage ${stage}: ${reason ?? waitingFor}` };
+  if (state !== 'finished') return `${state} in stage ${stage}: ${reason ?? waitingFor}`;
   for (const app of allApps)
-    if ((await deployment.config(app)).content.revision !== revision)
-      return { failure: true, outcome: `finished without publishing ${app}` };
-  return { failure: false, outcome: `finished after ${formatSeconds(Date.parse(endedAt ?? '') - Date.parse(startedAt))}` };
+    if ((await deployment.config(app)).content.revision !== revision) return `finished without publishing ${app}`;
+  return Date.parse(endedAt ?? '') < lastFaultAt ? 'finished before the last fault, so it proves nothing' : undefined;
 }
 
-/** Kills and restarts the leader, and meanwhile redeploys the instances, each at a random time. */
-async function disrupt(deployment: Deployment, services: readonly SupervisedService[]): Promise<void> {
+/** Kills and restarts the leader, and redeploys the instances, each at a random time. Returns when the last began. */
+async function disrupt(deployment: Deployment, services: readonly SupervisedService[]): Promise<number> {
+  let lastFaultAt = 0;
   const killLeader = async (): Promise<void> => {
-    await wait(randomInt(3_000));
+    await wait(randomInt(2_000));
     const leader = await deployment.cluster.leader();
+    lastFaultAt = Date.now();
     await leader.kill();
     await leader.start();
   };
   const redeploy = async (service: SupervisedService): Promise<void> => {
     await wait(randomInt(8_000));
+    lastFaultAt = Date.now();
     // A third of the Node services leave without a goodbye, and return under the same name.
     if (apps[service.options.app].runtime !== 'node' || randomInt(3) > 0) return deployment.replace(service);
     await service.kill();
     return service.untilResponding();
   };
   await Promise.all([killLeader(), ...services.map(redeploy)]);
+  return lastFaultAt;
 }
