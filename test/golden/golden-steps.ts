@@ -36,6 +36,7 @@ import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
 import { secretSteps } from './golden-secret-steps';
+import { rolloutSteps } from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
@@ -372,4 +373,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...suspensionSteps,
   ...valueChangeSteps,
   ...sharedRequestSteps,
+  ...rolloutSteps,
 ];

@@ -13,6 +13,7 @@ const seeded = {
   environmentId: 'environment-0',
   changesetId: 'changeset-0',
   requestId: 'request-0',
+  rolloutId: 'request-1',
 };
 
 describe('the growth benchmark', () => {

@@ -11,7 +11,13 @@ import { deleteConfig } from '../../apps/server/src/configs/commands/delete-conf
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
 import { hashApiKey } from '../../apps/server/src/projects/api-key';
-import { openChangeRequest } from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import {
+  openChangeRequest,
+  openChangeRequestV2,
+} from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import { controlRollout } from '../../apps/server/src/rollouts/commands/control-rollout.command';
+import { startRollout } from '../../apps/server/src/rollouts/commands/start-rollout.command';
+import { defaultStages } from '../../apps/server/src/rollouts/core/stages.rules';
 import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
 import { users } from '../../apps/server/src/users/users.table';
@@ -53,6 +59,8 @@ export interface SeededData {
   readonly changesetId: string;
   /** An open change request. */
   readonly requestId: string;
+  /** A halted rollout. */
+  readonly rolloutId: string;
 }
 
 const smallProjects = 49;
@@ -211,6 +219,22 @@ export async function seedDatabase(
     { ...request, authors: [], source: null, items: [removal] },
     asUser(admin.id),
   );
+  const rolloutId = 'request-1';
+  const update = { ...fields, ...removal, operation: 'update', namesSchema: false } as const;
+  const staged = { title: 'In stages', note: null, items: [update] };
+  const options = { authors: [], source: null, stages: JSON.stringify(defaultStages) };
+  await consensus.execute(
+    openChangeRequestV2,
+    { ...request, ...staged, ...options, requestId: rolloutId },
+    asUser(admin.id),
+  );
+  const apps = [{ app: 'shop', cut: 0, reportCut: null, picked: [] }];
+  await consensus.execute(
+    startRollout,
+    { ...staged, changesetId: rolloutId, reverts: null, request: 'now', apps },
+    asUser(admin.id),
+  );
+  await consensus.execute(controlRollout, { requestId: rolloutId, action: 'halt', note: null }, asUser(admin.id));
   const sent = { index, type: 'config.changed', attempts: 1, lastResult: '204', nextAttemptAt: null };
   const deliveries = [{ ...sent, lastAttemptAt: new Date().toISOString() }];
   const progress = { webhookId, position: index, failingSince: null, deliveries };
@@ -233,6 +257,7 @@ export async function seedDatabase(
     environmentId,
     changesetId,
     requestId,
+    rolloutId,
   };
 }
 

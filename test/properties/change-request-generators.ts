@@ -46,7 +46,7 @@ interface ConfigRef {
 /** Only two values, so that a change often restores the previous value, as an undo must. */
 const values = ['1', '2'];
 
-function pickProtectedConfig(context: GeneratorContext): ConfigRef {
+export function pickProtectedConfig(context: GeneratorContext): ConfigRef {
   const existing = [...context.state.of(configs).all()].filter(({ projectId }) =>
     context.state.of(protections).get(projectId),
   );
@@ -54,7 +54,7 @@ function pickProtectedConfig(context: GeneratorContext): ConfigRef {
 }
 
 /** Updates or deletes the config, or creates it if it does not exist. */
-function randomChange(context: GeneratorContext, { projectId, key }: ConfigRef): ChangesetItem {
+export function randomChange(context: GeneratorContext, { projectId, key }: ConfigRef): ChangesetItem {
   const existing = context.state.of(configs).get(projectId, key);
   const configRef = { projectId, key };
   const schemaId = existing && context.pick.chance(0.95) ? existing.schemaId : context.schemaId();
@@ -86,7 +86,11 @@ function randomChanges(context: GeneratorContext): readonly ChangesetItem[] {
 const futureTime = (context: GeneratorContext): string =>
   new Date(context.atMs + context.pick.of([30_000, 600_000, 3_600_000])).toISOString();
 
-function randomChangeRequest(context: GeneratorContext, requestId: string): ChangeRequestInput {
+export function randomChangeRequest(
+  context: GeneratorContext,
+  requestId: string,
+  overrides: Partial<ChangeRequestInput> = {},
+): ChangeRequestInput {
   const publishAt = context.pick.chance(0.15) ? futureTime(context) : null;
   const request = {
     requestId,
@@ -98,19 +102,20 @@ function randomChangeRequest(context: GeneratorContext, requestId: string): Chan
     authors: context.pick.chance(0.2) ? [context.userId()] : [],
     source: context.pick.chance(0.1) ? 'main' : null,
     items: randomChanges(context),
+    ...overrides,
   };
   context.remember(`request ${requestId}`, request);
   return request;
 }
 
-interface KnownChangeRequest {
+export interface KnownChangeRequest {
   readonly request: ChangeRequestEntity;
   /** The current content of the change request, or its content before an edit. */
   readonly content: ChangeRequestInput;
 }
 
 /** Picks a change request, usually with its current content. */
-function pickChangeRequest(
+export function pickChangeRequest(
   context: GeneratorContext,
   matches = (_: ChangeRequestEntity): boolean => true,
 ): KnownChangeRequest | undefined {
@@ -152,15 +157,22 @@ const anApproval: ProposalGenerator = (context) => {
   };
 };
 
-const aPublication = generatorFor(applyChangeset, (context) => {
-  const picked = pickChangeRequest(context, ({ approvals }) => approvals !== '') ?? pickChangeRequest(context);
-  const { title = 'nothing', note = null, items: requested } = picked?.content ?? {};
-  const items = requested && context.pick.chance(0.9) ? requested : randomChanges(context);
+/** The changeset that publishes the change request, or one with other items. */
+export function changesetOf(context: GeneratorContext, picked: KnownChangeRequest | undefined, isFaithful: boolean) {
+  const { title = 'nothing', note = null, items: requested, confirm } = picked?.content ?? {};
+  const items = requested && isFaithful ? requested : randomChanges(context);
   const validatedItems = items.map((item) =>
     'schemaId' in item ? { ...item, closure: context.closureOf([item.schemaId]) } : item,
   ) as readonly ChangesetItem[];
-  const changeset = { changesetId: idOf(picked), title, note, reverts: null };
-  return { ...changeset, items: validatedItems, request: context.pick.of(['now', 'now', 'due'] as const) };
+  return { changesetId: idOf(picked), title, note, reverts: null, items: validatedItems, ...(confirm && { confirm }) };
+}
+
+const aPublication = generatorFor(applyChangeset, (context) => {
+  const picked = pickChangeRequest(context, ({ approvals }) => approvals !== '') ?? pickChangeRequest(context);
+  return {
+    ...changesetOf(context, picked, context.pick.chance(0.9)),
+    request: context.pick.of(['now', 'now', 'due'] as const),
+  };
 });
 
 /** Revokes the write access of an approver or the author of a change request. */
@@ -175,7 +187,7 @@ const anAccessRevocation: ProposalGenerator = (context) => {
   return generatorFor(updateUser, () => ({ userId, isAdmin: false, ifMatch: null }))(context);
 };
 
-const emergencyFields = (context: GeneratorContext) => ({
+export const emergencyFields = (context: GeneratorContext) => ({
   emergency: { id: context.newId('emergency'), reason: text(context.pick, 'reason') || 'none' },
 });
 

@@ -51,6 +51,7 @@ import { generatorFor } from './proposal-generator';
 import type { ProposalGenerator, Proposal } from './proposal-generator';
 import { text } from './random-strings';
 import { frequentRemovalGenerators, removalGenerators } from './removal-generators';
+import { frequentRolloutGenerators, rolloutGenerators } from './rollout-generators';
 import { secretReferenceFields, secretGenerators } from './secret-generators';
 import { frequentTokenGenerators, tokenGenerators } from './token-generators';
 import { frequentWebhookGenerators, webhookGenerators } from './webhook-generators';
@@ -329,6 +330,7 @@ export const generators: readonly ProposalGenerator[] = [
   ...tokenGenerators,
   ...accountGenerators,
   ...changeRequestGenerators,
+  ...rolloutGenerators,
   ...secretGenerators,
   ...clusterGenerators,
   ...removalGenerators,
@@ -349,6 +351,7 @@ export const weightedGenerators: readonly ProposalGenerator[] = [
   ...frequentAccountGenerators,
   ...secretGenerators,
   ...Array.from({ length: 4 }, () => frequentChangeRequestGenerators).flat(),
+  ...Array.from({ length: 3 }, () => frequentRolloutGenerators).flat(),
   ...Array.from({ length: 4 }, () => [
     ...userDeletions,
     ...projectRestores,

@@ -32,6 +32,11 @@ const withoutHistory = (applied: readonly AppliedEntry[], table: string, index: 
       : entry,
   );
 
+const rolloutSteps = (applied: readonly AppliedEntry[], type: string): AppliedEntry[] =>
+  applied.filter(({ changes }) =>
+    changes.some(({ table, after }) => table.name === 'rollout_events' && (after as { type: string }).type === type),
+  );
+
 describe('the invariants', () => {
   it('hold for the golden log', () => {
     expect(findViolations(goldenHistory())).toEqual([]);
@@ -101,6 +106,34 @@ describe('the invariants', () => {
       'a partially applied changeset',
       'a changeset is atomic',
       ({ machine, applied }) => ({ machine, applied: withoutHistory(applied, 'config_revisions', 88) }),
+    ],
+    [
+      'a candidate of a halted rollout',
+      'candidates exist',
+      (history) => alter(history, 'rollouts', { state: 'halted' }),
+    ],
+    [
+      'two rollouts of a config',
+      'a config is in at most one',
+      (history) => alter(history, 'rollouts', { requestId: 'twin' }),
+    ],
+    [
+      'a halted rollout that was published',
+      'a halted candidate',
+      ({ machine, applied }) => ({
+        machine,
+        applied: [...rolloutSteps(applied, 'halted').slice(0, 1), ...rolloutSteps(applied, 'finished')],
+      }),
+    ],
+    [
+      'a rollout that finished twice',
+      'a rollout finishes once',
+      ({ machine, applied }) => ({ machine, applied: [...applied, ...rolloutSteps(applied, 'finished')] }),
+    ],
+    [
+      'a rollout of a closed change request',
+      'every rollout has',
+      ({ machine }) => void machine.state.table('change_requests').remove('fleet-last'),
     ],
     [
       'a row change that bypassed the hash',

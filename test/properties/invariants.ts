@@ -11,6 +11,7 @@ import { hasNull, keyOf } from '../../apps/server/src/consensus/state/table-defi
 import { schemas } from '../../apps/server/src/schemas/schemas.table';
 import { users } from '../../apps/server/src/users/users.table';
 import { environments, projects } from '../../apps/server/src/projects/projects.table';
+import { rolloutInvariants } from './rollout-invariants';
 
 /** A state machine and the result of every entry applied to it. */
 export interface MachineHistory {
@@ -200,6 +201,8 @@ const bookkeepingTables = new Set<string>([
   'tokens',
   'provider_sessions',
   'accounts',
+  'rollouts',
+  'rollout_events',
 ]);
 
 function checkExactlyOnce({ applied }: MachineHistory): string[] {
@@ -221,7 +224,9 @@ function checkExactlyOnce({ applied }: MachineHistory): string[] {
     const isBookkeeping = changes.every(({ table }) => bookkeepingTables.has(table.name));
     // A deleted project is purged in batches, and only the final step is audited.
     const isPurgeBatch = changes.every(({ table, after }) => table.name === 'command_outcomes' || after === undefined);
-    const isUnaudited = outcome.status === 'applied' && (isBookkeeping || isPurgeBatch);
+    // `rollout.update` is the only unaudited command that can be rejected.
+    const isOvertakenStep = outcome.status === 'rejected' && outcome.code === 'rollout-not-ready' && isBookkeeping;
+    const isUnaudited = isOvertakenStep || (outcome.status === 'applied' && (isBookkeeping || isPurgeBatch));
     return recordCount === (isUnaudited ? 1 : 2) && (outcome.status === 'applied' ? rejectedRows : others) === 0
       ? []
       : [`${index}: ${recordCount} traces, ${others} rows`];
@@ -260,6 +265,7 @@ export const invariants: Readonly<Record<string, (history: MachineHistory) => re
   'the audit chain is intact and ends at the head': checkAuditChain,
   'each command has one outcome and one audit record, and changes no rows if rejected': checkExactlyOnce,
   'a changeset is atomic': checkAtomicChangesets,
+  ...rolloutInvariants,
   'the running hash is the hash of the rows': checkStateHash,
   'every row names the entry that last changed it': checkModIndexes,
 };

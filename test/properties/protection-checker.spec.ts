@@ -12,9 +12,9 @@ const missingReasons = (reasons: Readonly<Record<Reason, number>>): readonly str
   Object.entries(reasons).flatMap(([reason, count]) => (count === 0 ? [reason] : []));
 
 describe('the configs of a protected project', () => {
-  it('change only through an approved change request, an undo, an emergency or an expiry', async () => {
+  it('change only through an approved change request, a rollout, an undo, an emergency or an expiry', async () => {
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
-    const { reasons, fault } = await protectedRuns(cases(40), seed);
+    const { reasons, fault } = await protectedRuns(cases(54), seed);
     expect({ fault, missing: missingReasons(reasons) }).toEqual({ fault: undefined, missing: [] });
   });
 

@@ -6,9 +6,9 @@ import type { RowChange } from '../../apps/server/src/consensus/state/transactio
 
 /**
  * The legitimate reasons for a change to a protected project: an approved change request, an undo, an emergency change
- * (`urgent`), or the expiry of a temporary change (`ended`).
+ * (`urgent`), the expiry of a temporary change (`ended`), or a rollout that was approved when it started.
  */
-export type Reason = 'approved' | 'undone' | 'urgent' | 'ended';
+export type Reason = 'approved' | 'undone' | 'urgent' | 'ended' | 'rolledOut';
 
 type Row = Readonly<Record<string, unknown>>;
 type Item = Row & { readonly projectId: string; readonly key: string; readonly operation: string };
@@ -18,7 +18,7 @@ interface Command extends Omit<Envelope, 'payload'> {
 }
 
 interface ChangeRequest {
-  /** `content` covers the changes. `approvalScope` adds the times, and is what an approval applies to. */
+  /** `content` covers the changes. `approvalScope` adds the times and stages, and is what an approval applies to. */
   content: string;
   approvalScope: string;
   items: readonly Item[];
@@ -26,6 +26,8 @@ interface ChangeRequest {
   until: number | null;
   isRejected: boolean;
   stage: 'waiting' | 'published' | 'ended';
+  /** The result of `#checkPublish` when its rollout started. Undefined again after a halt. */
+  rollout?: string | undefined;
   readonly createdBy: string | null;
   readonly tokenId: string | null;
   readonly authors: Set<string | null>;
@@ -36,7 +38,10 @@ interface ChangeRequest {
   }[];
 }
 
-/** The last change of a config, which can be undone only if a change request or an emergency change made it. */
+/**
+ * The last change of a config, which can be undone only if a change request or an emergency change made it, or if
+ * the project required stages.
+ */
 interface LastChange {
   /** The value that the change overwrote. */
   readonly replaced: string;
@@ -76,7 +81,7 @@ const contentOf = ({ title, note, items = [] }: Command['payload']): string =>
  */
 export class ProtectionChecker {
   /** The number of changes to protected configs, by reason. */
-  readonly reasons: Record<Reason, number> = { approved: 0, undone: 0, urgent: 0, ended: 0 };
+  readonly reasons: Record<Reason, number> = { approved: 0, undone: 0, urgent: 0, ended: 0, rolledOut: 0 };
   readonly faults: string[] = [];
   readonly #rows = new Map<string, Map<string, Row>>();
   readonly #requests = new Map<string, ChangeRequest>();
@@ -111,6 +116,8 @@ export class ProtectionChecker {
         : 'free';
       if (reason in this.reasons) this.reasons[reason as Reason] += 1;
       else if (reason !== 'free') this.faults.push(`${index}: ${command.type} changed ${change.key}: ${reason}`);
+      if (this.#skipsStages(command, change, changes))
+        this.faults.push(`${index}: ${command.type} changed ${change.key} without the required stages`);
       this.#remember(command, change, reason);
     }
     this.#trackChangeRequest(command, changes);
@@ -131,6 +138,7 @@ export class ProtectionChecker {
     const { type, version, payload } = command;
     if (type !== 'changeset.apply') return undefined;
     if (version === 3 || version === 5) return this.#checkExpiry(command, protectedChanges);
+    if (version === 6) return this.#checkFinish(command);
     if (payload['request'] !== undefined) return this.#checkPublish(command);
     return payload['emergency'] === undefined ? undefined : this.#checkEmergency(command, protectedChanges, changes);
   }
@@ -170,6 +178,25 @@ export class ProtectionChecker {
     return 'approved';
   }
 
+  #checkFinish({ payload }: Command): string {
+    const request = this.#requests.get(String(payload['changesetId']));
+    if (request?.rollout === undefined || request.stage !== 'waiting') return 'its rollout was not running';
+    if (contentOf(payload) !== request.content) return 'the changes differ from the change request';
+    return request.rollout === 'approved' ? 'rolledOut' : request.rollout;
+  }
+
+  #requiresStages({ before, after }: RowChange): boolean {
+    return Boolean(this.#find('safeguards', (after ?? before) as Row)?.['stages']);
+  }
+
+  /** If stages are required, only an expiry, an emergency or an undo may update a config without a rollout. */
+  #skipsStages({ type, version }: Command, change: RowChange, changes: readonly RowChange[]): boolean {
+    const [before, after] = [change.before as Row | undefined, change.after as Row | undefined];
+    if (!before || !after || before['content'] === after['content'] || !this.#requiresStages(change)) return false;
+    if (type === 'changeset.apply' && [3, 5, 6].includes(version)) return false;
+    return !recordsEmergency(changes) && this.#lastChanges.get(change.key)?.replaced !== valueOf(after);
+  }
+
   /** Returns the projects in which the user could make all of the items' changes. */
   #changeableProjects(userId: string | null, items: readonly Item[]): readonly string[] {
     return items
@@ -207,9 +234,13 @@ export class ProtectionChecker {
     return isAllowed ? 'urgent' : 'the actor may not make emergency changes';
   }
 
-  #remember({ at }: Command, { key, before }: RowChange, reason: string): void {
-    const undoableSince = reason === 'approved' || reason === 'urgent' ? at : -Infinity;
-    this.#lastChanges.set(key, { replaced: valueOf(before as Row | undefined), undoableSince });
+  #remember({ at }: Command, change: RowChange, reason: string): void {
+    const isUndoable =
+      ['approved', 'rolledOut', 'urgent'].includes(reason) || (reason === 'free' && this.#requiresStages(change));
+    this.#lastChanges.set(change.key, {
+      replaced: valueOf(change.before as Row | undefined),
+      undoableSince: isUndoable ? at : -Infinity,
+    });
   }
 
   #trackChangeRequest(command: Command, changes: readonly RowChange[]): void {
@@ -219,7 +250,10 @@ export class ProtectionChecker {
     if (type === 'request.open' || type === 'request.edit') {
       const next = {
         content: contentOf(payload),
-        approvalScope: json([contentOf(payload), payload['publishAt'], payload['until']]),
+        approvalScope: json([
+          contentOf(payload),
+          ...['publishAt', 'until', 'stages', 'checks', 'confirm'].map((name) => payload[name]),
+        ]),
       };
       const times = { publishAt: parseTime(payload['publishAt']), until: parseTime(payload['until']) };
       const authors = new Set([...(request?.authors ?? []), actor, ...(payload['authors'] as readonly string[])]);
@@ -236,6 +270,7 @@ export class ProtectionChecker {
         authors,
         items: payload.items ?? [],
         isRejected: false,
+        rollout: undefined,
       });
       this.#learnHash(id, next.approvalScope, changes);
     }
@@ -247,6 +282,9 @@ export class ProtectionChecker {
         projectIds: this.#changeableProjects(actor, request.items),
       });
     if (type === 'request.reject') request.isRejected = true;
+    if (type === 'rollout.start') request.rollout = this.#checkPublish(command);
+    if (type === 'request.reject' || type === 'rollout.halt' || payload['action'] === 'halt')
+      request.rollout = undefined;
     if (type === 'changeset.apply') request.stage = payload['ends'] === undefined ? 'published' : 'ended';
   }
 

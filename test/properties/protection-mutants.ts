@@ -66,8 +66,8 @@ const mutants: readonly Mutant[] = [
   {
     name: 'allows an undo after the undo window',
     file: policyRules,
-    find: 'isUndoInWindow(state, protection, write, circumstances.atMs)',
-    replace: 'isUndoInWindow(state, protection, write, 0)',
+    find: 'isUndoInWindow(state, rules, write, circumstances.atMs)',
+    replace: 'isUndoInWindow(state, rules, write, 0)',
   },
   {
     name: 'uses the undo window of earlier protection settings',
@@ -86,6 +86,24 @@ const mutants: readonly Mutant[] = [
     file: publicationRules,
     find: ' || changeRequest.until > at)',
     replace: ')',
+  },
+  {
+    name: 'starts a rollout without approval',
+    file: 'apps/server/src/rollouts/commands/start-rollout.command.ts',
+    find: 'requirePublishable(state, changeset, context);',
+    replace: "state.of(changeRequests).get(changeset.changesetId) ?? reject('request-not-found');",
+  },
+  {
+    name: 'finishes a halted rollout',
+    file: 'apps/server/src/rollouts/core/rollout.rules.ts',
+    find: 'return rollout && isActive(rollout) ? rollout : undefined;',
+    replace: 'return rollout;',
+  },
+  {
+    name: 'allows an update without the required rollout',
+    file: policyRules,
+    find: 'return stagesRequiredError(safeguards);',
+    replace: 'return authorization ?? approvalRequiredError(rules);',
   },
 ];
 

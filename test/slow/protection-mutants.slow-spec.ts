@@ -19,6 +19,6 @@ describe('project protection', () => {
       .split('\n')
       .map((line) => JSON.parse(line) as MutantResult);
     expect(lines.filter(({ fault }) => fault === undefined).map(({ name }) => name)).toEqual([null]);
-    expect(lines).toHaveLength(14);
+    expect(lines).toHaveLength(17);
   }, 1_800_000);
 });

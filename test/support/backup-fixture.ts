@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Response } from 'supertest';
-import type { Session, World } from './world';
+import type { RemoteWorld, Session } from './remote-world';
 
 export interface Backup {
   readonly bytes: Buffer;
@@ -16,7 +16,7 @@ export const binaryParser = (response: Response, done: (error: Error | null, bod
   stream.on('end', () => done(null, Buffer.concat(chunks)));
 };
 
-export async function takeBackup(world: World, session: Session = world.admin): Promise<Backup> {
+export async function takeBackup(world: RemoteWorld, session: Session = world.admin): Promise<Backup> {
   const response = await world.as(session, 'get', '/v1/cluster/backup').buffer(true).parse(binaryParser).expect(200);
   expect(response.headers['content-disposition']).toMatch(/^attachment; filename="config-guardian-.*\.backup\.gz"$/);
   const { 'x-config-index': index, 'x-state-hash': stateHash } = response.headers as Record<string, string>;

@@ -6,6 +6,9 @@ import type { Envelope } from '../../apps/server/src/consensus/envelope';
 import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
 import { projects } from '../../apps/server/src/projects/projects.table';
 import { roles } from '../../apps/server/src/roles/roles.table';
+import type { Rollout } from '../../apps/server/src/rollouts/core/rollout.entity';
+import { rolloutChanged } from '../../apps/server/src/rollouts/core/rollout.events';
+import { candidates, rollouts } from '../../apps/server/src/rollouts/core/rollouts.table';
 import { refreshFamilies } from '../../apps/server/src/users/refresh-families.table';
 import { users } from '../../apps/server/src/users/users.table';
 
@@ -32,8 +35,8 @@ const endedSessions = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, after }) => table.name === refreshFamilies.name && after === undefined).length;
 
 /**
- * Nothing on a node reacts to these commands: the cluster version and tokens are looked up on demand, and the leader
- * polls the webhooks.
+ * Unless they halt a rollout, nothing on a node reacts to these commands: the cluster version and tokens are looked
+ * up on demand, and the leader polls the webhooks.
  */
 export const commandsWithoutEvents: readonly string[] = [
   'cluster.raise-version',
@@ -58,6 +61,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'request.confirm',
   'protection.set',
   'protection.lift',
+  'safeguards.set',
   'secret.delete',
   'secret.reseal',
   // Permissions are looked up on demand.
@@ -136,6 +140,11 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
       ),
       () => 'configs.changed',
     ),
+  // These emit only `rollout.changed`.
+  'rollout.start': [],
+  'rollout.control': [],
+  'rollout.update': [],
+  'rollout.halt': [],
   'webhook.test': ['webhook.delivery-asked'],
   'webhook.restore': ['webhook.restored'],
   'webhook.redeliver': ['webhook.delivery-asked'],
@@ -156,9 +165,28 @@ function expectedEvents({ type, actor }: Envelope, applied: AppliedEntry): reado
   return types.map((event) => ({ type: event, index, actorId: actor }));
 }
 
+/**
+ * Many commands can halt a rollout, so `rollout.changed` has one rule for all of them: it is emitted for each project
+ * in which a candidate or an active rollout changed, unless the project is being purged.
+ */
+function expectedRolloutProjects({ type, version }: Envelope, { changes }: AppliedEntry): readonly string[] {
+  if (type.startsWith('project.remove') || (type === 'project.delete' && version === 1)) return [];
+  return changes
+    .filter(({ table }) => table.name === rollouts.name || table.name === candidates.name)
+    .filter(({ before, after }) => after ?? (before as Partial<Rollout>).state !== 'halted')
+    .map(({ before, after }) => projectOf(after ?? before));
+}
+
 /** Returns the events that are missing, unexpected, or have the wrong index or actor. */
 export function eventDifferences(envelope: Envelope, applied: AppliedEntry): readonly string[] {
-  const actual = JSON.stringify(applied.events.map(({ type, index, actorId }) => ({ type, index, actorId })));
-  const expected = JSON.stringify(expectedEvents(envelope, applied));
+  const format = (events: readonly object[], rolloutProjects: readonly string[]): string =>
+    JSON.stringify({ events, [rolloutChanged.type]: [...new Set(rolloutProjects)].sort() });
+  const rolloutEvents = applied.events.filter(({ type }) => type === rolloutChanged.type);
+  const otherEvents = applied.events.filter(({ type }) => type !== rolloutChanged.type);
+  const actual = format(
+    otherEvents.map(({ type, index, actorId }) => ({ type, index, actorId })),
+    rolloutEvents.map(({ payload }) => projectOf(payload as object)),
+  );
+  const expected = format(expectedEvents(envelope, applied), expectedRolloutProjects(envelope, applied));
   return actual === expected ? [] : [`${envelope.type} at ${applied.index}: ${actual} instead of ${expected}`];
 }

@@ -19,8 +19,8 @@ export const protectionMutations: readonly (BuildMutation & { readonly expectedF
   {
     name: 'approvals-without-a-role',
     file: 'apps/server/src/change-requests/core/change-request.rules.js',
-    original: '!authors.has(actorId) && hasRequiredRoles(',
-    mutated: '!authors.has(actorId) || hasRequiredRoles(',
+    original: 'return hasRequiredRoles(',
+    mutated: 'return true || hasRequiredRoles(',
     expectedFault: 'no longer had a role',
   },
 ];

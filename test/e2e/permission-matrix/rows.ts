@@ -4,6 +4,7 @@ import { activityRows } from './activity-rows';
 import type { MatrixFixture } from './actors';
 import type { Call, Row } from './row';
 import { changeRequestRows, changeRequestRowsForApiTokens } from './change-request-rows';
+import { rolloutRows, rolloutRowsForApiTokens } from './rollout-rows';
 import { row } from './row';
 import * as may from './rules';
 import { schemaRows } from './schema-rows';
@@ -281,6 +282,7 @@ const apiTokenRows: Readonly<Record<string, Row>> = {
   ...changesets,
   ...activityRows,
   ...changeRequestRowsForApiTokens,
+  ...rolloutRowsForApiTokens,
   ...pick(projects, 'listProjects', 'getProject', 'getProjectPermissions', 'listInstances', 'watchProject'),
   ...pick(users, 'getMe'),
 };
@@ -297,6 +299,7 @@ export const rows: Readonly<Record<string, Row>> = {
   ...ssoRows,
   ...webhookRows,
   ...changeRequestRows,
+  ...rolloutRows,
   ...cluster,
   ...others,
   ...Object.fromEntries(

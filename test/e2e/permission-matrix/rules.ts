@@ -10,6 +10,8 @@ export type Verdict =
   | 'hidden changeset'
   /** 404: the change request affects no project that the caller can see. */
   | 'hidden request'
+  /** 404: the rollout is in a project that the caller cannot see. */
+  | 'hidden rollout'
   | 'unauthenticated'
   | 'token-expired';
 export type Rule = Readonly<Record<Actor, Verdict>>;
@@ -52,6 +54,8 @@ export const editorsOfRequest = verdicts('allowed', 'allowed', 'allowed', 'forbi
 export const adminsOfRequest = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'hidden request');
 /** The system administrator opened the change request. */
 export const authorOfRequest = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'hidden request');
+export const membersOfRollout = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden rollout');
+export const editorsOfRollout = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden rollout');
 export const editors = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden');
 export const projectAdmins = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'hidden');
 /** Like `systemAdminOfProject`, but for a deleted project, which is hidden from everyone else. */

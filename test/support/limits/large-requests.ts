@@ -109,6 +109,11 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   rejectRequest: withHash,
   withdrawRequest: withHash,
   promote: (state) => ['{"dryRun":true}', '{}'].map((body) => ({ at: inEnvironment(state), body })),
+  startRollout: ({ stagedRequest: { id, hash } }) => [
+    { body: JSON.stringify({ requestId: id, hash, unstaged: true }) },
+  ],
+  getRollout: ({ stagedRequest }) => [{ at: { requestId: stagedRequest.id } }],
+  listRollouts: queries('limit=200'),
   putSecret: () => [{ body: '{"value":"t"}' }, { body: `{"value":"${'t'.repeat(64 * 1024)}"}` }],
   createConfig: ({ content, strictSchemaId }) => [
     { body: withContent(content(5), `"key":"invalid","schemaId":"${strictSchemaId}",`) },
@@ -137,7 +142,8 @@ export const contentFreeOperations: readonly string[] = `
   getCluster addMember removeMember promoteMember demoteMember transferLeadership
   listWebhooks createWebhook getWebhook updateWebhook deleteWebhook restoreWebhook rotateWebhookSecret testWebhook
   listWebhookDeliveries getWebhookDelivery redeliverWebhook
-  getProtection setProtection liftProtection
+  getProtection setProtection liftProtection getSafeguards setSafeguards
+  pauseRollout resumeRollout haltRollout finishRollout reportHealth
   listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances
   listProjects createProject getProject updateProject restoreProject getProjectPermissions
   listGroupRoles grantGroupRole changeGroupRole revokeGroupRole listRolesOfUser listRoles grantRole changeRole revokeRole

@@ -33,7 +33,8 @@ export async function createProject(client: RawClient): Promise<SecretProject> {
 
 /**
  * The config `large` is at version 2 in the project. The environment is still based on version 1 and overrides every
- * value. A scheduled change request conflicts with version 2 in every value.
+ * value. A scheduled change request conflicts with version 2 in every value. A change request with stages gives the
+ * config `staged` a large content.
  */
 export interface LargeState extends SecretProject {
   readonly userId: string;
@@ -42,6 +43,7 @@ export interface LargeState extends SecretProject {
   readonly index: number;
   readonly requestId: string;
   readonly requestHash: string;
+  readonly stagedRequest: { readonly id: string; readonly hash: string };
   /** A point in time at which the config was at version 1. */
   readonly earlierTime: string;
   readonly dimensions: Dimensions;
@@ -78,8 +80,12 @@ export async function createLargeState(
   const request = await client.ok<{ id: string; hash: string }>('POST', '/v1/requests', scheduled);
   const now = `{"title":"Now",${items(2)}}`;
   const { id: changesetId, index } = await client.ok<{ id: string; index: number }>('POST', '/v1/changesets', now);
+  await client.ok('POST', path, { key: 'staged', schemaId, content: 0 });
+  const stagedItem = `{"projectId":"${projectId}","key":"staged","operation":"update","expectedVersion":1,"content":${storedContent(6)}}`;
+  const staged = `{"title":"In stages","stages":[{"percent":100,"seconds":1}],"items":[${stagedItem}]}`;
+  const stagedRequest = await client.ok<{ id: string; hash: string }>('POST', '/v1/requests', staged);
   const user = { email: `${randomUUID()}@example.com`, password: 'correct horse battery' };
   const { id: userId } = await client.ok('POST', '/v1/users', user);
-  const ids = { userId, changesetId, index, requestId: request.id, requestHash: request.hash };
+  const ids = { userId, changesetId, index, requestId: request.id, requestHash: request.hash, stagedRequest };
   return { ...project, ...ids, earlierTime, dimensions, content };
 }

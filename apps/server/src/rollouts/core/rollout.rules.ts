@@ -1,13 +1,10 @@
 import { Rejected } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../consensus/command';
-import { defineEvent } from '../../consensus/domain-event';
 import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
 import type { Rollout, RolloutEntity, RolloutEventType, RolloutState } from './rollout.entity';
+import { rolloutChanged } from './rollout.events';
 import { candidates, rolloutEvents, rollouts } from './rollouts.table';
-
-/** Emitted for every change to a rollout or its candidates. */
-export const rolloutChanged = defineEvent('rollout.changed')<{ readonly projectId: string }>();
 
 export const isActive = ({ state }: Pick<Rollout, 'state'>): boolean => state !== 'halted' && state !== 'finished';
 

@@ -14,7 +14,7 @@ import type { ApplyContext } from '../../consensus/command';
 import { stampChange, stampCreation } from '../../consensus/stamp';
 import type { WritableState } from '../../consensus/state/transaction';
 import { projectRole } from '../../roles/roles.permissions';
-import { rolloutChanged } from '../../rollouts/core/rollout.rules';
+import { rolloutChanged } from '../../rollouts/core/rollout.events';
 import { candidates } from '../../rollouts/core/rollouts.table';
 import { secretPut } from '../core/secret.events';
 import { secretVersionsOf } from '../core/secret.rules';

@@ -1,0 +1,195 @@
+import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
+import { deleteProjectV3 } from '../../apps/server/src/change-requests/commands/delete-project.command';
+import { editChangeRequestV2 } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
+import { openChangeRequestV2 } from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import { removeProtection } from '../../apps/server/src/change-requests/commands/remove-protection.command';
+import { restoreProjectV2 } from '../../apps/server/src/change-requests/commands/restore-project.command';
+import { setProtection } from '../../apps/server/src/change-requests/commands/set-protection.command';
+import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
+import type { ApplyChangeset } from '../../apps/server/src/changesets/changeset-payload';
+import { applyChangeset } from '../../apps/server/src/changesets/commands/apply-changeset.command';
+import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
+import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
+import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
+import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
+import { grantRole } from '../../apps/server/src/roles/commands/grant-role.command';
+import { revokeRole } from '../../apps/server/src/roles/commands/revoke-role.command';
+import {
+  finishRollout,
+  haltOnEvidence,
+  updateRollout,
+} from '../../apps/server/src/rollouts/commands/conduct-rollout.command';
+import { controlRollout } from '../../apps/server/src/rollouts/commands/control-rollout.command';
+import type { RolloutAction } from '../../apps/server/src/rollouts/commands/control-rollout.command';
+import { setSafeguards } from '../../apps/server/src/rollouts/commands/set-safeguards.command';
+import { startRollout } from '../../apps/server/src/rollouts/commands/start-rollout.command';
+import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
+import { createUser } from '../../apps/server/src/users/commands/create-user.command';
+import { step } from './golden-step';
+import type { GoldenStep } from './golden-step';
+
+const projectId = 'fleet';
+const schemaId = 'fleet-list';
+const validated = { schemaId, closure: [{ schemaId, version: 1 }] };
+const list = (length: number): string => JSON.stringify(Array.from({ length }, (_, n) => n));
+const stages = JSON.stringify([10, 100].map((percent) => ({ percent, seconds: 600 })));
+const checks = JSON.stringify([{ name: 'errors', query: 'errors{pod=~"$holders"}', max: 1 }]);
+const safeguards = { projectId, stages, checks, sizeGuard: true };
+const apps = [{ app: 'shop', cut: 1_000, reportCut: null, picked: [{ instance: 'pod-1', pickedAt: 1 }] }];
+const emergency = (id: string) => ({ emergency: { id, reason: 'Checkout is down.' } });
+
+const update = (length: number, expectedVersion: number) => ({
+  projectId,
+  key: 'hosts',
+  ...validated,
+  content: list(length),
+  expectedVersion,
+  ifMatch: null,
+  namesSchema: false,
+});
+
+const staged = (requestId: string, length: number, expectedVersion: number, overrides = {}): ChangeRequestInput => ({
+  requestId,
+  title: requestId,
+  note: null,
+  publishAt: null,
+  until: null,
+  timeZone: null,
+  authors: [],
+  source: null,
+  items: [{ operation: 'update', ...update(length, expectedVersion) }],
+  stages,
+  ...overrides,
+});
+const changesetOf = ({ requestId, title, note, items, confirm }: ChangeRequestInput): ApplyChangeset => ({
+  changesetId: requestId,
+  title,
+  note,
+  reverts: null,
+  items: items as ApplyChangeset['items'],
+  ...(confirm && { confirm }),
+});
+const start = (name: string, request: ChangeRequestInput, actor = 'eli', cuts = apps): GoldenStep =>
+  step(name, startRollout, { ...changesetOf(request), request: 'now', apps: cuts }, actor);
+const approve = (name: string, request: ChangeRequestInput): GoldenStep =>
+  step(
+    name,
+    approveChangeRequest,
+    { requestId: request.requestId, hash: hashChangeRequest(request), note: null },
+    'root',
+  );
+const control = (name: string, { requestId }: ChangeRequestInput, action: RolloutAction, actor = 'eli', fields = {}) =>
+  step(name, controlRollout, { requestId, action, note: null, ...fields }, actor);
+
+const first = staged('fleet-first', 11, 1, { checks: checks.replace('"max":1', '"max":0.5') });
+const early = staged('fleet-early', 2, 2, { confirm: true });
+const overtaken = staged('fleet-overtaken', 3, 3);
+const edited = staged('fleet-overtaken', 5, 4);
+const reopened = staged('fleet-reopened', 5, 4);
+const last = staged('fleet-last', 6, 5);
+
+/** The commands of the leader name the log index of an earlier step. */
+const firstIndex = 409;
+const steps: GoldenStep[] = [];
+const indexOf = (name: string): number => firstIndex + steps.findIndex((earlier) => earlier.name === name);
+const judged = ({ requestId }: ChangeRequestInput, name: string) => ({ requestId, modIndex: indexOf(name) });
+const finish = (name: string, request: ChangeRequestInput, judgedAt: string): GoldenStep =>
+  step(name, finishRollout, { ...changesetOf(request), judged: judged(request, judgedAt) });
+
+steps.push(
+  step(
+    'fleet',
+    createProject,
+    { projectId, name: projectId, description: null, apiKeyHash: 'key of fleet', apiKeyHint: 'Hint' },
+    'root',
+  ),
+  ...(['eli', 'fay'] as const).flatMap((userId) => [
+    step(
+      `fleet-${userId}`,
+      createUser,
+      { userId, email: `${userId}@fleet.example`, name: null, passwordHash: '-', isAdmin: false },
+      'root',
+    ),
+    step(`fleet-${userId}-role`, grantRole, { projectId, userId, role: userId === 'fay' ? 'admin' : 'editor' }, 'root'),
+  ]),
+  step(
+    'fleet-schema',
+    createSchema,
+    {
+      schemaId,
+      name: schemaId,
+      description: null,
+      schemaUri: null,
+      content: '{}',
+      draft: '2020-12',
+      references: [],
+      closure: [],
+    },
+    'root',
+  ),
+  step('fleet-hosts', createConfig, { projectId, key: 'hosts', ...validated, content: list(10) }, 'root'),
+  step('safeguards-set', setSafeguards, safeguards, 'fay'),
+  step('safeguards-weaken', setSafeguards, { ...safeguards, sizeGuard: false }, 'fay'),
+  step('safeguards-no-stages', updateConfig, update(11, 1), 'eli'),
+  step('safeguards-suspicious', openChangeRequestV2, staged('fleet-suspicious', 2, 1), 'eli'),
+  step('rollout-open', openChangeRequestV2, first, 'eli'),
+  step('rollout-publish', applyChangeset, { ...changesetOf(first), request: 'now' }, 'eli'),
+  start('rollout-start', first),
+  start('rollout-start-twice', first),
+  step('rollout-other-write', updateConfig, update(12, 1), 'eli'),
+  control('rollout-pause', first, 'pause'),
+  control('rollout-resume', first, 'resume'),
+);
+
+// A halt wins against a finish that was judged before it.
+const rejection = { requestId: first.requestId, reason: 'Rejected.', rejectedBy: { app: 'shop', instance: 'pod-1' } };
+steps.push(
+  step('rollout-advance-stale', updateRollout, { ...judged(first, 'rollout-start'), apps, step: 'advance' }),
+  step('rollout-halt', haltOnEvidence, { ...rejection, attempt: indexOf('rollout-start') }),
+  finish('rollout-finish-halted', first, 'rollout-resume'),
+  control('rollout-resume-halted', first, 'resume'),
+  start('rollout-restart', first),
+  step('rollout-halt-earlier-attempt', haltOnEvidence, { ...rejection, attempt: indexOf('rollout-start') }),
+);
+steps.push(step('rollout-raise', updateRollout, { ...judged(first, 'rollout-restart'), apps, step: 'raise' }));
+steps.push(step('rollout-advance', updateRollout, { ...judged(first, 'rollout-raise'), apps, step: 'advance' }));
+steps.push(
+  finish('rollout-finish', first, 'rollout-advance'),
+  finish('rollout-finish-twice', first, 'rollout-advance'),
+  step('rollout-early-open', openChangeRequestV2, early, 'eli'),
+  start('rollout-early-start', early),
+  control('rollout-early-no-emergency', early, 'finish', 'fay'),
+  control('rollout-early-emergency', early, 'finish', 'fay', emergency('fleet-emergency-1')),
+);
+
+// An emergency change and an edit each halt the rollout.
+const reopens = { requestId: edited.requestId, hash: hashChangeRequest(edited) };
+steps.push(
+  finish('rollout-early-finish', early, 'rollout-early-emergency'),
+  step('rollout-overtaken-open', openChangeRequestV2, overtaken, 'eli'),
+  start('rollout-overtaken-start', overtaken),
+  step('rollout-overtaken-edit', editChangeRequestV2, overtaken, 'eli'),
+  start('rollout-overtaken-restart', overtaken),
+  step('rollout-overtaken', updateConfig, { ...update(4, 3), ...emergency('fleet-emergency-2') }, 'fay'),
+  step('rollout-overtaken-update', editChangeRequestV2, edited, 'eli'),
+  step('rollout-author-leaves', revokeRole, { projectId, userId: 'eli', ifMatch: null }, 'root'),
+  step('rollout-reopen', openChangeRequestV2, { ...reopened, reopens }, 'fay'),
+  step('fleet-protect', setProtection, { projectId, approvals: 1, undoHours: 24, emergency: 'admin' }, 'fay'),
+  start('rollout-unapproved', reopened, 'fay'),
+  approve('rollout-approve', reopened),
+  start('rollout-unstaged', reopened, 'fay', []),
+);
+
+// Deleting the project halts the rollout. The log ends with one that is running.
+steps.push(
+  finish('rollout-unstaged-finish', reopened, 'rollout-unstaged'),
+  step('rollout-last-open', openChangeRequestV2, last, 'fay'),
+  approve('rollout-last-approve', last),
+  start('rollout-last-start', last, 'fay'),
+  step('fleet-unprotect', removeProtection, { projectId }, 'root'),
+  step('fleet-delete', deleteProjectV3, { projectId, ifMatch: null }, 'root'),
+  step('fleet-restore', restoreProjectV2, { projectId }, 'root'),
+  start('rollout-last-restart', last, 'fay'),
+);
+
+export const rolloutSteps: readonly GoldenStep[] = steps;

@@ -1,0 +1,144 @@
+import { editChangeRequestV2 } from '../../apps/server/src/change-requests/commands/edit-change-request.command';
+import { openChangeRequestV2 } from '../../apps/server/src/change-requests/commands/open-change-request.command';
+import { changeRequests } from '../../apps/server/src/change-requests/core/change-request.table';
+import type { ChangeRequestInput } from '../../apps/server/src/change-requests/write-change-request.rules';
+import { hashChangeRequest } from '../../apps/server/src/changesets/publication.rules';
+import {
+  finishRollout,
+  haltOnEvidence,
+  updateRollout,
+} from '../../apps/server/src/rollouts/commands/conduct-rollout.command';
+import { controlRollout } from '../../apps/server/src/rollouts/commands/control-rollout.command';
+import { setSafeguards } from '../../apps/server/src/rollouts/commands/set-safeguards.command';
+import { startRollout } from '../../apps/server/src/rollouts/commands/start-rollout.command';
+import type { RolloutEntity } from '../../apps/server/src/rollouts/core/rollout.entity';
+import { rollouts } from '../../apps/server/src/rollouts/core/rollouts.table';
+import type { AppProgress } from '../../apps/server/src/rollouts/cuts.rules';
+import {
+  changesetOf,
+  emergencyFields,
+  pickChangeRequest,
+  pickProtectedConfig,
+  randomChange,
+  randomChangeRequest,
+} from './change-request-generators';
+import type { GeneratorContext } from './generator-context';
+import { generatorFor } from './proposal-generator';
+import type { ProposalGenerator } from './proposal-generator';
+import { text } from './random-strings';
+
+const randomStages = ({ pick }: GeneratorContext): string =>
+  JSON.stringify(pick.of([[10, 100], [10, 50, 100], [100]]).map((percent) => ({ percent, seconds: 60 })));
+
+const randomChecks = ({ pick }: GeneratorContext): string | null =>
+  pick.chance(0.3) ? JSON.stringify([{ name: 'errors', query: 'errors', max: pick.below(2) }]) : null;
+
+const randomApps = ({ pick, atMs }: GeneratorContext): readonly AppProgress[] => [
+  { app: 'shop', cut: pick.below(1_000), reportCut: null, picked: [{ instance: 'pod-1', pickedAt: atMs }] },
+];
+
+const randomStagedRequest = (context: GeneratorContext, requestId: string): ChangeRequestInput =>
+  randomChangeRequest(context, requestId, {
+    until: null,
+    stages: randomStages(context),
+    checks: randomChecks(context),
+    ...context.maybe('confirm', () => true),
+    ...(context.pick.chance(0.8) && { items: [randomChange(context, pickProtectedConfig(context))] }),
+  });
+
+/** Includes halted rollouts, because a node may act on one that has just been halted. */
+function pickRollout({ state, pick }: GeneratorContext): RolloutEntity | undefined {
+  const all = [...state.of(rollouts).all()];
+  const active = all.filter((rollout) => rollout.state !== 'halted');
+  return pick.of([...active, ...active, ...all, undefined]);
+}
+
+const judged = ({ pick }: GeneratorContext, rollout: RolloutEntity | undefined) => ({
+  requestId: rollout?.requestId ?? 'nothing',
+  modIndex: (rollout?.modIndex ?? 1) - (pick.chance(0.1) ? 1 : 0),
+});
+
+const aStagedRequest = generatorFor(openChangeRequestV2, (context) => {
+  const original = context.pick.chance(0.1) ? pickChangeRequest(context)?.request : undefined;
+  return {
+    ...randomStagedRequest(context, context.newId('request')),
+    ...(original && { reopens: { requestId: original.id, hash: original.hash } }),
+  };
+});
+
+const aStagedEdit: ProposalGenerator = (context) => {
+  const { id = 'nothing', createdBy } = pickChangeRequest(context, ({ stages }) => Boolean(stages))?.request ?? {};
+  const proposal = generatorFor(editChangeRequestV2, () => randomStagedRequest(context, id))(context);
+  return { ...proposal, ...(createdBy && { actor: createdBy }) };
+};
+
+const aStart = generatorFor(startRollout, (context) => {
+  const picked =
+    pickChangeRequest(context, ({ stages, approvals }) => Boolean(stages) && approvals !== '') ??
+    pickChangeRequest(context, ({ stages }) => Boolean(stages)) ??
+    pickChangeRequest(context);
+  return {
+    ...changesetOf(context, picked, context.pick.chance(0.9)),
+    request: context.pick.of(['now', 'now', 'due'] as const),
+    apps: context.pick.chance(0.1) ? [] : randomApps(context),
+  };
+});
+
+/** The leader publishes exactly the items that the rollout started with. */
+const aFinish = generatorFor(finishRollout, (context) => {
+  const rollout = pickRollout(context);
+  const request = rollout && context.state.of(changeRequests).get(rollout.requestId);
+  const content = context
+    .recall<ChangeRequestInput>(`request ${request?.id}`)
+    .find((input) => hashChangeRequest(input) === request?.hash);
+  return {
+    ...changesetOf(context, request && content && { request, content }, true),
+    judged: judged(context, rollout),
+  };
+});
+
+/** One generator for each rollout and safeguards command. */
+export const rolloutGenerators: readonly ProposalGenerator[] = [
+  aStart,
+  aFinish,
+  generatorFor(controlRollout, (context) => ({
+    requestId: pickRollout(context)?.requestId ?? 'nothing',
+    action: context.pick.of(['pause', 'resume', 'halt', 'finish'] as const),
+    note: context.orNull(() => text(context.pick, 'words')),
+    ...(context.pick.chance(0.5) && emergencyFields(context)),
+  })),
+  generatorFor(updateRollout, (context) => ({
+    ...judged(context, pickRollout(context)),
+    apps: randomApps(context),
+    step: context.pick.of(['advance', 'raise', 'note'] as const),
+  })),
+  generatorFor(haltOnEvidence, (context) => {
+    const { requestId = 'nothing', attempt = 1 } = pickRollout(context) ?? {};
+    return {
+      requestId,
+      attempt: attempt - (context.pick.chance(0.1) ? 1 : 0),
+      reason: text(context.pick, 'reason'),
+      ...context.maybe('apps', () => randomApps(context)),
+      ...context.maybe('rejectedBy', () => ({ app: 'shop', instance: 'pod-1' })),
+    };
+  }),
+  generatorFor(setSafeguards, (context) => ({
+    projectId: pickProtectedConfig(context).projectId,
+    stages: context.pick.chance(0.25) ? randomStages(context) : null,
+    checks: randomChecks(context),
+    sizeGuard: context.pick.chance(0.5),
+  })),
+];
+
+/** Extra weight for the steps that lead to a finished rollout, because each depends on the previous one. */
+export const frequentRolloutGenerators: readonly ProposalGenerator[] = [
+  ...rolloutGenerators,
+  aStagedRequest,
+  aStagedRequest,
+  aStagedRequest,
+  aStagedEdit,
+  aStart,
+  aStart,
+  aStart,
+  aFinish,
+];

@@ -1,0 +1,68 @@
+import { changeRequests } from '../../apps/server/src/change-requests/core/change-request.table';
+import type { AppliedEntry } from '../../apps/server/src/consensus/state-machine';
+import type { Rollout, RolloutEventEntity } from '../../apps/server/src/rollouts/core/rollout.entity';
+import { candidates, rollouts } from '../../apps/server/src/rollouts/core/rollouts.table';
+import type { MachineHistory } from './invariants';
+
+const rowsOf = <Row>({ changes }: AppliedEntry, name: string): readonly Row[] =>
+  changes.flatMap(({ table, after }) => (table.name === name && after ? [after as Row] : []));
+
+/** Lists each config of each active rollout. */
+const activeConfigs = ({ machine: { state } }: MachineHistory) =>
+  [...state.of(rollouts).all()]
+    .filter((rollout) => ['running', 'paused', 'finishing'].includes(rollout.state))
+    .flatMap(({ requestId, projectId, keys }) =>
+      (JSON.parse(keys) as string[]).map((key) => ({ requestId, projectId, key })),
+    );
+
+function checkCandidates(history: MachineHistory): string[] {
+  const [actual, expected] = [[...history.machine.state.of(candidates).all()], activeConfigs(history)].map((rows) =>
+    JSON.stringify(rows.map(({ requestId, projectId, key }) => `${projectId}/${key} of ${requestId}`).sort()),
+  );
+  return actual === expected ? [] : [`${actual} instead of ${expected}`];
+}
+
+const checkOneRolloutPerConfig = (history: MachineHistory): string[] =>
+  activeConfigs(history)
+    .map(({ projectId, key }) => `${projectId}/${key}`)
+    .filter((name, position, names) => names.indexOf(name) !== position);
+
+/** A halted change request is published only after a new start, or after an edit, which removes its rollout. */
+function checkHaltedNeverWritten({ applied }: MachineHistory): string[] {
+  const states = new Map<string, string | undefined>();
+  return applied.flatMap((entry) => {
+    const written = rowsOf<{ id: string }>(entry, 'changesets').filter(({ id }) => states.get(id) === 'halted');
+    for (const { table, key, after } of entry.changes)
+      if (table.name === rollouts.name) states.set(key, (after as Rollout | undefined)?.state);
+    return written.map(({ id }) => `${entry.index}: ${id} was published`);
+  });
+}
+
+function checkFinishedOnce({ applied }: MachineHistory): string[] {
+  const finished = new Set<string>();
+  return applied.flatMap((entry) =>
+    rowsOf<RolloutEventEntity>(entry, 'rollout_events').flatMap(({ requestId, type }) => {
+      if (finished.has(requestId)) return [`${entry.index}: ${requestId} ${type} after it had finished`];
+      if (type !== 'finished') return [];
+      finished.add(requestId);
+      const isPublished = rowsOf<{ id: string }>(entry, 'changesets').some(({ id }) => id === requestId);
+      return isPublished ? [] : [`${entry.index}: ${requestId} finished without a changeset`];
+    }),
+  );
+}
+
+/** The change request of a halted rollout may also have been rejected, or have failed. */
+const checkChangeRequests = ({ machine: { state } }: MachineHistory): string[] =>
+  [...state.of(rollouts).all()].flatMap((rollout) => {
+    const allowed = rollout.state === 'halted' ? ['open', 'rejected', 'failed'] : ['open'];
+    const actual = state.of(changeRequests).get(rollout.requestId)?.state ?? 'closed';
+    return allowed.includes(actual) ? [] : [`${rollout.requestId} is ${rollout.state}, but its request is ${actual}`];
+  });
+
+export const rolloutInvariants = {
+  'candidates exist exactly for the configs of active rollouts': checkCandidates,
+  'a config is in at most one active rollout': checkOneRolloutPerConfig,
+  'a halted candidate is never written': checkHaltedNeverWritten,
+  'a rollout finishes once, with its changeset': checkFinishedOnce,
+  'every rollout has an open change request': checkChangeRequests,
+};
