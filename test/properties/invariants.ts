@@ -102,15 +102,29 @@ function checkVersions(history: MachineHistory): string[] {
   return [...gaps, ...outdated];
 }
 
+/** A deleted project is purged in batches, and only the final step is audited. */
+const isPurgeBatch = (changes: AppliedEntry['changes']): boolean =>
+  changes.every(({ table, after }) => table.name === 'command_outcomes' || after === undefined);
+
+/** Returns the newest revision of each config, except in projects that are purged, even partly. */
+function lastRevisionsOf(history: MachineHistory): readonly (readonly [string, ConfigRevisionEntity])[] {
+  const purgedRows = history.applied.flatMap(({ changes }) => (isPurgeBatch(changes) ? changes : []));
+  const purged = new Set(purgedRows.map(({ before }) => (before as { projectId?: string } | undefined)?.projectId));
+  const { state } = history.machine;
+  return [...revisionsOf(history)].flatMap(([name, rows]) => {
+    const last = rows.at(-1);
+    if (!last || !state.withDeleted(projects).get(last.projectId)) return [];
+    return purged.has(last.projectId) && !state.of(projects).get(last.projectId) ? [] : [[name, last] as const];
+  });
+}
+
 function checkTombstones(history: MachineHistory): string[] {
   const { state } = history.machine;
   const allTombstones = [...state.withDeleted(configTombstones).all()];
   const both = allTombstones
     .filter(({ projectId, key }) => state.withDeleted(configs).get(projectId, key))
     .map(configName);
-  const wrong = [...revisionsOf(history)].flatMap(([name, rows]) => {
-    const last = rows.at(-1);
-    if (!last || !state.withDeleted(projects).get(last.projectId)) return [];
+  const wrong = lastRevisionsOf(history).flatMap(([name, last]) => {
     const actual = state.withDeleted(configTombstones).get(last.projectId, last.key)?.lastVersion;
     const expected = last.operation === 'delete' ? last.version : undefined;
     return actual === expected ? [] : [`${name}: tombstone ${actual} instead of ${expected}`];
@@ -121,9 +135,7 @@ function checkTombstones(history: MachineHistory): string[] {
 /** Every revision records the base version, so the newest one must match the state. */
 function checkBaseVersions(history: MachineHistory): string[] {
   const { state } = history.machine;
-  return [...revisionsOf(history)].flatMap(([name, rows]) => {
-    const last = rows.at(-1);
-    if (!last || !state.withDeleted(projects).get(last.projectId)) return [];
+  return lastRevisionsOf(history).flatMap(([name, last]) => {
     const actual = state.withDeleted(configBases).get(last.projectId, last.key)?.baseVersion;
     return actual === last.baseVersion ? [] : [`${name}: base version ${actual} instead of ${last.baseVersion}`];
   });
@@ -222,11 +234,9 @@ function checkExactlyOnce({ applied }: MachineHistory): string[] {
     const rejectedRows = countRows('refused_changesets');
     const others = changes.length - recordCount - rejectedRows;
     const isBookkeeping = changes.every(({ table }) => bookkeepingTables.has(table.name));
-    // A deleted project is purged in batches, and only the final step is audited.
-    const isPurgeBatch = changes.every(({ table, after }) => table.name === 'command_outcomes' || after === undefined);
     // `rollout.update` is the only unaudited command that can be rejected.
     const isOvertakenStep = outcome.status === 'rejected' && outcome.code === 'rollout-not-ready' && isBookkeeping;
-    const isUnaudited = isOvertakenStep || (outcome.status === 'applied' && (isBookkeeping || isPurgeBatch));
+    const isUnaudited = isOvertakenStep || (outcome.status === 'applied' && (isBookkeeping || isPurgeBatch(changes)));
     return recordCount === (isUnaudited ? 1 : 2) && (outcome.status === 'applied' ? rejectedRows : others) === 0
       ? []
       : [`${index}: ${recordCount} traces, ${others} rows`];
