@@ -1,6 +1,8 @@
+import { get } from 'node:http';
 import { DomainEvents } from '../../../apps/server/src/consensus/domain-events';
 import { ReadAdmission } from '../../../apps/server/src/read/read-admission';
 import { EventStream } from '../../support/event-stream';
+import { eventually } from '../../support/eventually';
 import { allowedOrigin } from '../../support/fast-read-cases';
 import { sharedWorld } from '../../support/shared-node';
 import { WatchFixture } from '../../support/watch-fixture';
@@ -73,6 +75,26 @@ describe('a watch', () => {
     expect(await stream.first(1)).toMatchObject([{ data: { key: 'app' } }]);
     const { body } = await world.http('get', `/v1/watch/${fixture.project.apiKey}`).set(headers).expect(400);
     expect(body.code).toBe('validation-failed');
+  });
+
+  it('leaves no stream behind for a client that disconnects while its request is being admitted', async () => {
+    const outgoing = get(`${world.url}/v1/watch/${fixture.project.apiKey}?consistency=linearizable`, { agent: false });
+    outgoing.on('error', () => undefined);
+    const admitSpy = jest.spyOn(ReadAdmission.prototype, 'admit').mockImplementationOnce(async ({ socket }) => {
+      const closed = new Promise((resolve) => socket.once('close', resolve));
+      outgoing.destroy();
+      await closed;
+    });
+    const addSpy = jest.spyOn(fixture.watchers, 'add');
+    try {
+      await eventually(() => admitSpy.mock.calls.length > 0);
+      await admitSpy.mock.results[0]?.value;
+      await fixture.watch();
+      expect(addSpy).toHaveBeenCalledTimes(1);
+    } finally {
+      admitSpy.mockRestore();
+      addSpy.mockRestore();
+    }
   });
 
   it.each(['path', 'header'])(

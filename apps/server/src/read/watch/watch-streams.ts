@@ -73,6 +73,8 @@ export class WatchStreams {
    * nothing has been sent.
    */
   open(response: ServerResponse, { credential, keys }: StreamRequest, headers: OutgoingHttpHeaders | string[]): void {
+    // The client left while its request was being admitted. No `close` event would ever remove its stream.
+    if (response.destroyed) return;
     const watched = this.#keysOf(keys);
     const scope = scopeOf(credential.projectId, watched);
     const { 'last-event-id': lastEventId, 'x-config-applied': appliedHeader } = response.req.headers;
