@@ -203,7 +203,7 @@ class Agent {
   }
 
   async #write(): Promise<WriteResult> {
-    const { positions } = this.#projects;
+    const { positions, usesCandidate: usedCandidate } = this.#projects;
     const hasUpdates = this.#hasUpdates;
     this.#hasUpdates = false;
     const result = await this.#files.write(this.#projects, this.#validate);
@@ -219,7 +219,8 @@ class Agent {
       if (result.hasChanged) this.#reloads.schedule();
       return result;
     }
-    if (result.hasChanged || hasUpdates) this.#health?.expectChange();
+    // Changes to other configs must not keep postponing the rejection of a candidate that is already in use.
+    if ((result.hasChanged || hasUpdates) && !usedCandidate) this.#health?.expectChange();
     // The service may have read any field from the agent's port when it started.
     if (result.hasChanged || (hasUpdates && this.settings.port)) this.#service?.markOutdated();
     if (result.hasChanged || (hasUpdates && this.settings.restart && this.#service?.isOutdated()))
