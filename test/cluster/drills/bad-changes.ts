@@ -23,6 +23,8 @@ interface BadChange {
 /** Shorter than most halts take, so a stage that passed on time alone would fail the drill. */
 const stageSeconds = 15;
 const maxRecoveryMs = 45_000;
+/** A drill waits this long beyond its limit, to tell a late halt on a busy machine from a missing rule. */
+const graceMs = 15_000;
 const errorRate = 'sum(rate(errors_total{pod=~"$holders"}[10s])) / sum(rate(requests_total{pod=~"$holders"}[10s]))';
 
 const rejected = (cause: string) => (instance: string) => `${instance} rejected the change: ${cause}`;
@@ -140,16 +142,17 @@ async function rollOut(deployment: Deployment, change: BadChange): Promise<Drill
       if (service.hasOnDisk('cache', revision)) failures.add(`${service.name} cached the candidate`);
   };
   const readRollout = () => deployment.rollout(id).finally(checkCaches);
-  const rollout = await poll(readRollout, ({ endedAt }) => endedAt !== null, maxHaltMs);
+  const rollout = await poll(readRollout, ({ endedAt }) => endedAt !== null, maxHaltMs + graceMs);
   const touched = (): readonly SupervisedService[] => services.filter((service) => service.hasLoaded(revision));
   const startedAt = Date.parse(rollout.startedAt);
   const haltMs = Date.parse(rollout.endedAt ?? '') - startedAt;
-  if (rollout.state !== 'halted' || haltMs > maxHaltMs) {
-    const failure = `no halt within ${formatSeconds(maxHaltMs)}: ${rollout.state} in stage ${rollout.stage}`;
+  if (rollout.state !== 'halted') {
+    const failure = `no halt within ${formatSeconds(maxHaltMs + graceMs)}: ${rollout.state} in stage ${rollout.stage}`;
     // Release the config for the next drill.
     if (rollout.endedAt === null) await deployment.cluster.admin.do('POST', `/v1/rollouts/${id}/halt`, {});
     return { touched: touched().length, summary: '', failures: [failure] };
   }
+  if (haltMs > maxHaltMs) failures.add(`took more than ${formatSeconds(maxHaltMs)} to halt`);
   if (rollout.stage !== 1) failures.add(`halted only in stage ${rollout.stage}`);
   if (!rollout.reason?.includes(change.reason(picked.name))) failures.add(`unexpected reason: ${rollout.reason}`);
 
@@ -191,7 +194,9 @@ const sizeGuard: Drill = {
     const failures: string[] = [];
     for (const [label, list] of Object.entries({ doubled: [...hosts, ...hosts], empty: [] })) {
       const items = await deployment.itemsOf({ apps: ['api'], revision, fields: { hosts: list } });
-      const reply = await cluster.admin.send((await cluster.leader()).url, 'POST', '/v1/changesets', { body: { title: 'Drill', items } });
+      const reply = await cluster.admin.send((await cluster.leader()).url, 'POST', '/v1/changesets', {
+        body: { title: 'Drill', items },
+      });
       if (reply.type === 'response' && reply.status < 300) failures.push(`the ${label} list was accepted`);
       else if (!/^409 .*suspicious-change/.test(replyText(reply))) throw new Error(replyText(reply));
     }
@@ -205,13 +210,11 @@ const sizeGuard: Drill = {
 };
 
 export const badChangeDrills: readonly Drill[] = [
-  ...badChanges.map(
-    (change): Drill => ({
-      name: change.name,
-      description: change.description,
-      apps: [change.app],
-      run: (deployment) => rollOut(deployment, change),
-    }),
-  ),
+  ...badChanges.map((change): Drill => ({
+    name: change.name,
+    description: change.description,
+    apps: [change.app],
+    run: (deployment) => rollOut(deployment, change),
+  })),
   sizeGuard,
 ];

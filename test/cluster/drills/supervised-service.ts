@@ -163,6 +163,7 @@ export class SupervisedService {
   #arguments(): readonly string[] {
     const { app, name, port, dist, nodeUrls, apiKeyFile } = this.options;
     const program = (file: string): string => join(__dirname, 'services', file);
+    // Without --keys, an agent also receives the changes of the other drills, as it would in a busy project.
     const agent = [
       [join(dist, 'apps', 'cli', 'cg.js'), 'agent', '--url', nodeUrls.join(), '--api-key-file', apiKeyFile],
       ['--app', app, '--instance', name, '--cache-dir', 'cache', '--safe-env', '--spread', '1s'],
