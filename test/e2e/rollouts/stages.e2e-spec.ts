@@ -8,6 +8,15 @@ const changed = { ...initial, discount: 20 };
 const containing = (text: string): unknown => expect.stringContaining(text);
 
 describe('a good rollout', () => {
+  it('offers its candidates at the index of its start, so that they differ from the change before it', async () => {
+    const { rollouts } = suite;
+    const { stream } = await rollouts.connect({ instance: 'only' });
+    const id = await suite.roll();
+    await rollouts.holdersOf(id);
+    const [started] = (await rollouts.get(id)).events;
+    expect((stream.events.at(-1)?.data as { index: number }).index).toBeGreaterThanOrEqual(started.index);
+  });
+
   it('reaches exact shares of each app, and is then published once as the change of its author', async () => {
     const { world, shop, menu, rollouts } = suite;
     const author = await world.aMember(shop, 'editor');

@@ -14,7 +14,6 @@ interface Offer {
 }
 
 interface ProjectFrames {
-  readonly index: number;
   readonly offers: readonly Offer[];
   /** By the keys that the frame contains. */
   readonly byContent: Map<string, Buffer>;
@@ -46,7 +45,7 @@ export class CandidateFrames {
       rows: rows.filter(({ key }) => keys?.has(key) ?? true),
     }));
     const contentKey = offers.flatMap(({ rows }) => rows.map(({ key }) => key)).join();
-    frame = frames.byContent.get(contentKey) ?? this.#encode(frames.index, offers);
+    frame = frames.byContent.get(contentKey) ?? this.#encode(offers);
     frames.byContent.set(contentKey, frame);
     frames.byWatchedKeys.set(keys ?? wholeProject, frame);
     return frame;
@@ -69,13 +68,12 @@ export class CandidateFrames {
   }
 
   #load(projectId: string): ProjectFrames {
-    const { state, appliedIndex: index } = this.consensus;
+    const { state } = this.consensus;
     const offers = activeRolloutsIn(state, projectId).map((rollout) => ({
       head: JSON.stringify(toHead(rollout)).slice(0, -1),
       rows: [...state.of(candidates).list('byRequest', [rollout.requestId])],
     }));
     const frames = {
-      index,
       offers,
       byContent: new Map<string, Buffer>(),
       byWatchedKeys: new WeakMap<object, Buffer>(),
@@ -84,7 +82,9 @@ export class CandidateFrames {
     return frames;
   }
 
-  #encode(index: number, offers: readonly Offer[]): Buffer {
+  #encode(offers: readonly Offer[]): Buffer {
+    // Not read in `refresh`: while events are published, the applied index does not include their entries yet.
+    const index = this.consensus.appliedIndex;
     const texts = offers.flatMap(({ head, rows }) => {
       const resolved = rows.flatMap((row) => this.secrets.tryResolve(row) ?? []);
       // Without the key for one of its secrets, this node cannot offer the rollout. Its holders here then stay silent.
