@@ -18,6 +18,8 @@ export interface PickedInstance {
   readonly lostAt?: number;
   /** For each restart without a goodbye, the client ID of a process that ended. */
   readonly crashes?: readonly string[];
+  /** Whether it has made up for a loss. */
+  readonly isReplacement?: true;
   readonly hasRejected?: true;
 }
 

@@ -131,10 +131,11 @@ export class RolloutsService implements OnModuleInit {
       { projectId, keys },
       { withPolling: true },
     );
-    const uncertainNodes = participants.length === 0 ? [...startingNodes, ...unreachableNodes] : startingNodes;
+    // Without every node, the cuts would be wrong, and a crash could not be told from a missing report.
+    const uncertainNodes = [...startingNodes, ...unreachableNodes];
     if (uncertainNodes.length > 0)
       reject('not-ready', {
-        detail: `The instances of ${listNames(uncertainNodes)} are not known yet. Try again shortly.`,
+        detail: `A rollout needs every node, but ${listNames(uncertainNodes)} cannot be reached or started moments ago. Try again shortly.`,
         retryAfterSeconds: 2,
       });
     if (participants.length === 0) {

@@ -168,7 +168,40 @@ describe('silence', () => {
   });
 });
 
+describe('a new holder', () => {
+  const others = (time: number) => [...'cdefg'].map((name) => alive(name, -5, time));
+
+  it('makes up for one loss only, also in later verdicts', () => {
+    const at = (time: number) => [alive('new', 20, time), ...others(time)];
+    const rollout = noted(120, noted(50, aRollout([...'abcdefg']), at(50)), at(120));
+    expect(outcomeAt(121, rollout, at(121))).toMatch(/^wait 1 of 7 .*: b\.$/);
+  });
+
+  it('makes up for one that dropped the candidate, but not for one that hangs', () => {
+    const outcomeWith = (report: Partial<HealthReport>): string => {
+      const at = (time: number) => [alive('a', -5, 10, report), alive('new', 20, time), ...others(time)];
+      return outcomeAt(121, noted(120, noted(50, aRollout([...'acdefg']), at(50)), at(120)), at(121));
+    };
+    expect([outcomeWith({ status: 'dropped' }), outcomeWith({})]).toEqual([
+      'pass',
+      expect.stringMatching(/^wait 1 of 7/),
+    ]);
+  });
+});
+
 describe('a restart without a goodbye', () => {
+  it('halts if it hits half of the holders, and more than one', () => {
+    const restarted = (name: string) => [dead(name, -5, 1), alive(name, 2, 3)];
+    const processes = [...restarted('a'), ...restarted('b'), alive('c', -5, 3), alive('d', -5, 3)];
+    expect(outcomeAt(3, aRollout([...'abcd']), processes)).toMatch(/^halt 2 of 4 .* crashed and restarted: a, b\.$/);
+    expect(outcomeAt(3, aRollout(['a']), restarted('a'))).toMatch(/^wait/);
+  });
+
+  it('is not erased by a later goodbye', () => {
+    const rollout = noted(3, aRollout(['a']), [dead('a', -5, 1), alive('a', 2, 3)]);
+    expect(outcomeAt(40, rollout, [dead('a', -5, 1), left('a', 2, 10)])).toMatch(/^halt 1 of 1/);
+  });
+
   it('holds the stage back until the new process has been healthy for a whole stage', () => {
     const rollout = noted(92, aRollout(['a', 'b']), [dead('a', -5, 90), alive('a', 91, 92), alive('b', -5, 92)]);
     const at = (time: number) => [dead('a', -5, 90), alive('a', 91, time), alive('b', -5, time)];

@@ -106,7 +106,8 @@ function withNewHolders(rollout: Rollout, { processes, now }: Evidence): readonl
   for (const process of processes) {
     const { app, instance, hasLeft, isConnected, lastSeenAt } = process;
     // A process that crashed on startup is gone already. An older one may be a loss that no longer counts.
-    const isRecent = !hasLeft && (isConnected || now - lastSeenAt < leaveGraceMs);
+    const isRecent =
+      !hasLeft && process.report?.status !== 'dropped' && (isConnected || now - lastSeenAt < leaveGraceMs);
     if (!isRecent || known.has(keyOf(process)) || known.size >= maxPicked) continue;
     if (!reports(apps.get(app), rankOf(rollout.requestId, process), isLast)) continue;
     if (!apps.has(app) && apps.size < maxApps) apps.set(app, { app, cut: -1, reportCut: null, picked: [] });
@@ -127,21 +128,35 @@ function judgeApp({ app, picked }: AppProgress, stageMs: number, evidence: Evide
   const holders = picked.flatMap(
     (entry) => judgeHolder(app, entry, byInstance.get(entry.instance) ?? [], evidence) ?? [],
   );
-  // Redeployed instances often leave without a goodbye, so a new holder can make up for a loss.
-  const isMadeUpFor = ({ pickedAt, lostAt }: PickedInstance): boolean =>
+  const isHung = ({ instance }: JudgedHolder): boolean =>
+    (byInstance.get(instance) ?? []).some(({ isConnected, report }) => isConnected && report?.status !== 'dropped');
+  return forgiveLosses(holders, stageMs, isHung);
+}
+
+/** Redeployed instances often leave without a goodbye, so each new holder makes up for one loss after a whole stage. */
+function forgiveLosses(
+  holders: readonly JudgedHolder[],
+  stageMs: number,
+  isHung: (holder: JudgedHolder) => boolean,
+): readonly JudgedHolder[] {
+  const makesUpFor = ({ health }: JudgedHolder, { pickedAt, lostAt }: PickedInstance): boolean =>
+    health !== undefined &&
     lostAt !== undefined &&
-    holders.some(
-      ({ health }) =>
-        health && health.processStartedAt > pickedAt && health.at - Math.max(health.healthySince, lostAt) >= stageMs,
+    health.processStartedAt > pickedAt &&
+    health.at - Math.max(health.healthySince, lostAt) >= stageMs;
+  const remaining = new Map(holders.map((holder) => [holder.instance, holder]));
+  const markAsReplacement = ({ picked: { lostAt: _lostAt, ...picked }, ...holder }: JudgedHolder): void =>
+    void remaining.set(holder.instance, { ...holder, picked: { ...picked, isReplacement: true } });
+  for (const holder of holders) if (makesUpFor(holder, holder.picked)) markAsReplacement(holder);
+  for (const lost of holders.filter((holder) => holder.state === 'silent' && !isHung(holder))) {
+    const replacement = [...remaining.values()].find(
+      (holder) => !holder.picked.isReplacement && holder.picked.lostAt === undefined && makesUpFor(holder, lost.picked),
     );
-  return holders.flatMap((holder) => {
-    if (!isMadeUpFor(holder.picked) || holder.state === 'rejected') return holder;
-    const { lostAt: _lostAt, ...recovered } = holder.picked;
-    const isPresent =
-      holder.state !== 'silent' || byInstance.get(holder.instance)?.some(({ isConnected }) => isConnected);
-    if (!isPresent) return [];
-    return holder.state === 'silent' ? holder : { ...holder, picked: recovered };
-  });
+    if (!replacement) continue;
+    markAsReplacement(replacement);
+    remaining.delete(lost.instance);
+  }
+  return [...remaining.values()];
 }
 
 /** Returns undefined if the instance has shut down cleanly. */
@@ -159,7 +174,9 @@ function judgeHolder(
   const lastLeftAt = Math.max(...processes.flatMap(({ hasLeft, lastSeenAt }) => (hasLeft ? lastSeenAt : [])));
   const isGone =
     lastLeftAt > -Infinity && live.every(({ isConnected, lastSeenAt }) => !isConnected && lastSeenAt < lastLeftAt);
-  if (isGone && !rejected && now - lastLeftAt >= leaveGraceMs) return undefined;
+  // A goodbye after a crash does not erase the loss.
+  const isLost = entry.lostAt !== undefined && entry.crashes !== undefined;
+  if (isGone && !rejected && !isLost && now - lastLeftAt >= leaveGraceMs) return undefined;
 
   // One hung process makes the instance silent, even if its other processes report.
   const heardAt = ({ report, firstSeenAt }: HolderProcess): number =>
@@ -183,7 +200,7 @@ function judgeHolder(
   // The same process is back, so it was only cut off for a while.
   else if (health && lostAt !== undefined && health.processStartedAt < lostAt && allCrashes.length === 0)
     lostAt = undefined;
-  const { instance, pickedAt } = entry;
+  const { instance, pickedAt, isReplacement } = entry;
   return {
     app,
     instance,
@@ -192,6 +209,7 @@ function judgeHolder(
       pickedAt,
       ...(lostAt !== undefined && { lostAt }),
       ...(allCrashes.length > 0 && { crashes: allCrashes }),
+      ...(isReplacement && { isReplacement }),
       ...(rejected && { hasRejected: true }),
     },
     state: rejected ? 'rejected' : isSilent ? 'silent' : health ? 'healthy' : 'candidate',
@@ -242,6 +260,12 @@ function findHaltReason(
     const silent = picked.filter(({ state }) => state === 'silent').map(({ instance }) => instance);
     if (silent.length > 0 && silent.length * 2 >= picked.length)
       return `${silent.length} of ${picked.length} picked instances of ${progress.app} crashed, hang or are cut off: ${listNames(silent)}.`;
+    // One restart can be a coincidence.
+    const crashed = picked.flatMap(({ picked: { instance, crashes, lostAt } }) =>
+      crashes && lostAt !== undefined ? instance : [],
+    );
+    if (crashed.length > 1 && crashed.length * 2 >= picked.length)
+      return `${crashed.length} of ${picked.length} picked instances of ${progress.app} crashed and restarted: ${listNames(crashed)}.`;
   }
   for (const { name } of checksOf(rollout)) {
     const bad = checkResults.get(name)?.filter(({ outcome }) => outcome === 'bad') ?? [];
