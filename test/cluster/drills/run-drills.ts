@@ -134,7 +134,8 @@ async function main(): Promise<boolean> {
   return runDrills(select([...badChangeDrills, goodChangeDrill(Number(values.runs))], names));
 }
 
-// Exit explicitly, so that open connections and timers do not delay it.
+// Waiting for a reaper does not keep the event loop alive, so the process could otherwise end before its verdict.
+setInterval(() => undefined, 60_000);
 main().then(
   (hasPassed) => process.exit(hasPassed ? 0 : 1),
   (error: unknown) => {
