@@ -9,7 +9,7 @@ const counts = { requests: 0, errors: 0 };
 let settings;
 let crashTimer;
 
-function use(next) {
+function apply(next) {
   appendFileSync('revisions', `${next.revision}\n`);
   if (next.fault === 'throw') throw new Error('cannot build the connection pool');
   settings = next;
@@ -45,8 +45,8 @@ async function main() {
     waitMs: 30_000,
   });
   process.once('SIGTERM', () => config.close().then(() => process.exit()));
-  use(config.get(APP));
-  config.on(APP, () => use(config.get(APP)));
+  apply(config.get(APP));
+  config.on(APP, () => apply(config.get(APP)));
   createServer(respond).listen(Number(PORT), '127.0.0.1');
 }
 
