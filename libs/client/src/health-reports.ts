@@ -98,6 +98,8 @@ export class HealthReports {
 
   #needsReport(trial: Trial, state: ReportState): boolean {
     if (this.#abort.signal.aborted || this.#states.get(trial) !== state) return false;
+    // The server judges a sample of a large app. Thousands of other holders would all report at the start of a stage.
+    if (trial.offer.reportMs === null && trial.end?.status !== 'rejected') return false;
     return state.isDue || state.delivered !== this.#summarize(trial, state);
   }
 

@@ -8,7 +8,7 @@ export interface RolloutOffer {
   readonly id: string;
   /** Differs when a halted rollout is started again. */
   readonly attempt: number;
-  /** The interval between health reports, or null if this instance only reports changes of its status. */
+  /** The interval between health reports, or null if this instance only reports a rejection. */
   readonly reportMs: number | null;
   /** The JSON text of each candidate, by key. */
   readonly texts: ReadonlyMap<string, string>;

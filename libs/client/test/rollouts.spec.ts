@@ -82,7 +82,7 @@ describe('a candidate', () => {
     expect([seen, config.version('a'), config.isCandidate('a')]).toEqual([expected, version, false]);
   });
 
-  it('is taken only up to the cut of the app, and reported periodically only up to the report cut', async () => {
+  it('is taken only up to the cut of the app, and above the report cut only a rejection is reported', async () => {
     const config = await connect();
     const rank = rankOf('r', { app: 'test', instance: 'one' });
     const valueAt = async (app: string, cut: number): Promise<unknown> => {
@@ -93,8 +93,10 @@ describe('a candidate', () => {
     expect([await valueAt('other', rank), await valueAt('test', rank - 1), await valueAt('test', rank)]).toEqual([
       1, 1, 2,
     ]);
-    await reported({ status: 'healthy' });
     expect(fixture.clock.hasTimer(5_000)).toBe(false);
+    config.reject('a', 'Too high.');
+    await reported({ status: 'rejected' });
+    expect(bodies('health')).toHaveLength(1);
   });
 
   it('is reported as used only after a read or with an active listener', async () => {

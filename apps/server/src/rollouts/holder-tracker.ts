@@ -122,10 +122,10 @@ export class HolderTracker implements OnModuleInit {
     }));
   }
 
-  /** A rejection is final. */
+  /** A rejection is final. Reports of instances that are not judged are ignored, or they would fill every survey. */
   record(rollout: Pick<Rollout, 'projectId' | 'attempt'>, identity: InstanceIdentity, report: HealthReport): void {
     const tracked = this.#find(rollout);
-    const process = tracked && this.#processOf(tracked, identity);
+    const process = tracked && this.#isReporter(tracked, identity) ? this.#processOf(tracked, identity) : undefined;
     if (process && process.report?.status !== 'rejected') Object.assign(process, { report, lastSeenAt: report.at });
   }
 
