@@ -1,0 +1,36 @@
+import type { BuildMutation } from '../builds/build-mutations';
+import type { Scenario } from './scenarios';
+
+interface RolloutMutation extends BuildMutation {
+  /** The scenario that reaches the mutated line. */
+  readonly scenario: Scenario;
+  readonly expectedViolation: string;
+}
+
+/** Mutations that break a guarantee of rollouts, each with the violation that the checker must report. */
+export const rolloutMutations: readonly RolloutMutation[] = [
+  {
+    name: 'candidates-for-everyone',
+    file: 'apps/server/src/rollouts/candidate-frames.js',
+    original: 'everyone: (0, _cutsrules.isLastStage)(rollout),',
+    mutated: 'everyone: true,',
+    scenario: 'good',
+    expectedViolation: 'is above the cut of stage 1',
+  },
+  {
+    name: 'halts-are-not-sent',
+    file: 'apps/server/src/rollouts/candidate-frames.js',
+    original: 'offers.length !== previous.offers.length ||',
+    mutated: '',
+    scenario: 'rejected',
+    expectedViolation: 'does not use the published value after the end',
+  },
+  {
+    name: 'halts-only-note-their-reason',
+    file: 'apps/server/src/rollouts/commands/control-rollout.command.js',
+    original: 'state: target,',
+    mutated: "state: action === 'halt' ? rollout.state : target,",
+    scenario: 'halt-races-finish',
+    expectedViolation: 'it must be halted, but is finished',
+  },
+];

@@ -1,0 +1,91 @@
+import { randomUUID } from 'node:crypto';
+import { eventually } from '../../support/eventually';
+import type { TestedProject } from '../clients/config-client';
+import type { NodeResponse, Reply } from '../clients/request';
+import { isAmbiguous, isRetryable, replyText } from '../clients/request';
+import { createProject } from '../clients/workload';
+import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
+
+/** Each value names its origin, so that a test can tell where it may appear. */
+export interface Value {
+  readonly origin: 'initial' | 'candidate' | 'emergency';
+}
+
+export interface RolloutView {
+  readonly state: 'running' | 'paused' | 'finished' | 'halted';
+  readonly stage: number;
+  readonly stageEndsAt: string;
+  readonly reason: string | null;
+  readonly waitingFor: string | null;
+  readonly apps: readonly { readonly app: string; readonly total: number; readonly holders: number }[];
+  readonly bystanders: readonly { readonly app: string; readonly instance: string }[];
+  readonly events: readonly { readonly index: number; readonly type: string; readonly at: string }[];
+}
+
+export interface Stage {
+  readonly percent: number;
+  readonly seconds: number;
+}
+
+export const hasEnded = ({ state }: RolloutView): boolean => state === 'finished' || state === 'halted';
+
+/** A project whose configs are changed by rollouts. All requests are retried until a node gives a definite response. */
+export class StagedProject {
+  #nextNode = 0;
+
+  private constructor(
+    readonly cluster: ClusterOfProcesses,
+    readonly project: TestedProject,
+  ) {}
+
+  static async create(cluster: ClusterOfProcesses): Promise<StagedProject> {
+    return new StagedProject(cluster, await createProject(cluster.admin, 'staged', []));
+  }
+
+  get configsPath(): string {
+    return `/v1/projects/${this.project.projectId}/configs`;
+  }
+
+  async createConfig(key: string): Promise<void> {
+    const content: Value = { origin: 'initial' };
+    await this.cluster.admin.do('POST', this.configsPath, { key, schemaId: this.project.schemaId, content });
+  }
+
+  /** Returns the body of a change request that replaces the config's first version with the candidate. */
+  toRequest(key: string, stages: readonly Stage[]): object {
+    const content: Value = { origin: 'candidate' };
+    const item = { projectId: this.project.projectId, key, operation: 'update', content, expectedVersion: 1 };
+    return { title: key, items: [item], stages };
+  }
+
+  /** Opens a change request and starts its rollout. Returns its ID. */
+  async start(key: string, stages: readonly Stage[]): Promise<string> {
+    const { admin } = this.cluster;
+    const { id, hash } = await admin.do('POST', '/v1/requests', this.toRequest(key, stages));
+    await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
+    return String(id);
+  }
+
+  async get(id: string): Promise<RolloutView> {
+    return (await this.cluster.admin.do('GET', `/v1/rollouts/${id}`)) as unknown as RolloutView;
+  }
+
+  waitFor(id: string, description: string, condition: (rollout: RolloutView) => boolean): Promise<RolloutView> {
+    return eventually(`rollout ${id} ${description}`, async (seen) => {
+      const rollout = seen(await this.get(id));
+      return condition(rollout) && rollout;
+    });
+  }
+
+  /** Unlike `Administrator.do`, this returns refusals too, and sends concurrent requests to different nodes. */
+  send(method: string, path: string, body: object, headers: Record<string, string> = {}): Promise<NodeResponse> {
+    const request = { body, headers: { 'idempotency-key': randomUUID(), ...headers } };
+    const isDefinite = (reply: Reply): reply is NodeResponse => !isRetryable(reply) && !isAmbiguous(reply);
+    return eventually(`${method} ${path} gets a definite response`, async (seen) => {
+      const { nodes, admin } = this.cluster;
+      const reply = await admin.send(nodes[this.#nextNode++ % nodes.length]!.url, method, path, request);
+      seen(replyText(reply));
+      return isDefinite(reply) && reply;
+    });
+  }
+}
