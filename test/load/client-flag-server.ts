@@ -9,8 +9,21 @@ export function contentOf(n: number): string {
   return JSON.stringify({ name: flagOf(n), endpoints, isBeta: n % 2 === 0, note: `the value ${n}`.repeat(5) });
 }
 
+/** A rollout of one config that has picked every instance. */
+const rollout = {
+  id: 'r',
+  attempt: 10,
+  everyone: true,
+  cuts: [],
+  reportMs: 5_000,
+  candidates: [{ key: flagOf(0), content: {} }],
+};
+
 /** Serves the same values in each library's format. */
-export function flagServer(): RequestListener {
+export function flagServer({ hasRollout = false } = {}): RequestListener {
+  const candidates = hasRollout
+    ? `event: candidates\ndata: ${JSON.stringify({ index: 10, rollouts: [rollout] })}\n\n`
+    : '';
   const all = Array.from({ length: clientConfigCount }, (_, n) => ({ key: flagOf(n), text: contentOf(n) }));
   const items = all.map(({ key, text }) => `{"key":"${key}","version":1,"content":${text}}`);
   const bodies: Readonly<Record<string, string>> = {
@@ -26,7 +39,8 @@ export function flagServer(): RequestListener {
   };
   return ({ url = '' }, response) => {
     const body = bodies[url.replace(/\?.*/, '')];
-    if (url.startsWith('/v1/watch')) return void response.writeHead(200).write('age: 0\nid: 10\n\n');
+    if (url === '/v1/watch/health') return void response.writeHead(204).end();
+    if (url.startsWith('/v1/watch')) return void response.writeHead(200).write(`${candidates}age: 0\nid: 10\n\n`);
     response.writeHead(body === undefined ? 404 : 200, { 'Content-Type': 'application/json', 'X-Config-Index': 10 });
     response.end(body);
   };

@@ -1,4 +1,4 @@
-import { execFileSync, fork } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { clientConfigCount, flagServer } from './client-flag-server';
 import type { ClientFigures, ClientName } from './client-probe';
 import { printTable } from './load-run';
+import { measureClient } from './measure-client';
 
 /**
  * Measures what a client library costs a service: lookup time, startup time, and memory for 10,000 values of 400 bytes.
@@ -27,15 +28,6 @@ const names: Readonly<Record<ClientName, string>> = {
 
 /** `--install-links` installs a copy of the package, as from the registry, instead of a link into this checkout. */
 const install = ['install', '--ignore-scripts', '--install-links', '--no-audit', '--no-fund', '--silent', '--prefix'];
-
-async function measureClient(name: ClientName, url: string, folder: string): Promise<ClientFigures> {
-  const child = fork(join(__dirname, 'client-probe.js'), [name, url, folder], { execArgv: ['--expose-gc'] });
-  const exited = once(child, 'exit').then(([code]) => Promise.reject(new Error(`${names[name]} exited with ${code}`)));
-  const [figures] = (await Promise.race([once(child, 'message'), exited])) as [ClientFigures];
-  exited.catch(() => undefined);
-  child.kill();
-  return figures;
-}
 
 const median = (values: readonly number[]): number =>
   values.toSorted((one, other) => one - other)[values.length >> 1] ?? 0;

@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -6,15 +7,19 @@ import { join } from 'node:path';
 import type { ReleasedBuild } from '../cluster/builds/released-build';
 import { buildRelease, releasedBuilds } from '../cluster/builds/released-build';
 import { NodeProcess } from '../support/node-process';
+import { flagServer } from './client-flag-server';
 import { connections, HttpLoads } from './http-loads';
 import type { Target } from './http-target';
 import { json, password, prepareTarget } from './http-target';
 import type { LoadStats } from './load-run';
 import { printTable, quantilesOf } from './load-run';
+import { measureClient } from './measure-client';
 
 /**
  * Compares the cost of a request in the current build with a release, by default the first. The builds alternate in one
  * run, so that background load affects both equally. `npm run bench -- releases [rounds seconds release load]`
+ *
+ * The load `library` compares `get` of the client library instead (release 0.2.0 or later).
  */
 const [rounds = 7, seconds = 3] = process.argv.slice(2, 4).map(Number);
 const [release = '0.1.0', onlyLoad] = process.argv.slice(4);
@@ -67,13 +72,48 @@ function requireSuccess(stats: LoadStats): LoadStats {
   throw new Error(`${stats.errors} requests failed, and ${stats.refused} were rejected`);
 }
 
+function formatRatios(ratios: readonly number[]): string {
+  const quantile = quantilesOf(ratios);
+  return `${quantile(0.5).toFixed(2)} (${quantile(0.25).toFixed(2)} to ${quantile(0.75).toFixed(2)})`;
+}
+
+async function compareLibraries(directory: string): Promise<void> {
+  buildRelease(release as ReleasedBuild, directory);
+  const [released = '', current = ''] = [join(directory, release), process.cwd()].map((checkout, n) => {
+    const folder = join(directory, `service-${n}`);
+    mkdirSync(join(folder, 'node_modules', '@config-guardian'), { recursive: true });
+    symlinkSync(join(checkout, 'dist', 'libs', 'client'), join(folder, 'node_modules', '@config-guardian', 'client'));
+    return folder;
+  });
+  const rows: string[][] = [];
+  for (const hasRollout of [false, true]) {
+    const server = createServer(flagServer({ hasRollout })).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const [before, after]: [number[], number[]] = [[], []];
+    const sides = [[released, before] as const, [current, after] as const];
+    for (let round = 0; round < rounds; round++)
+      for (const [folder, times] of round % 2 === 0 ? sides : sides.toReversed())
+        times.push((await measureClient('ours', url, folder)).lookUpNs);
+    server.close().closeAllConnections();
+    rows.push([
+      hasRollout ? 'get, while holding a candidate' : 'get',
+      formatRatios(after.map((ns, round) => ns / (before[round] as number))),
+      ...[before, after].map((times) => quantilesOf(times)(0.5).toFixed(0)),
+    ]);
+  }
+  printTable([`current / ${release}: median (quartiles)`, 'CPU', `${release}, ns`, 'current, ns'], rows);
+}
+
 async function main(): Promise<void> {
   if (!(release in releasedBuilds))
     throw new Error(`Unknown release ${release}. Use one of ${Object.keys(releasedBuilds).join(', ')}.`);
-  if (onlyLoad !== undefined && !(onlyLoad in loads))
-    throw new Error(`Unknown load ${onlyLoad}. Use one of: ${Object.keys(loads).join('; ')}.`);
+  const names = [...Object.keys(loads), 'library'];
+  if (onlyLoad !== undefined && !names.includes(onlyLoad))
+    throw new Error(`Unknown load ${onlyLoad}. Use one of: ${names.join('; ')}.`);
   const directory = mkdtempSync(join(tmpdir(), 'config-guardian-bench-'));
   try {
+    if (onlyLoad === 'library') return await compareLibraries(directory);
     const released = await startNode(join(directory, 'released'), buildRelease(release as ReleasedBuild, directory));
     const current = await startNode(join(directory, 'today'));
     const withWebhook = await startNode(join(directory, 'heard'));
@@ -92,10 +132,8 @@ async function main(): Promise<void> {
         for (const side of round % 2 === 0 ? sides : sides.toReversed())
           side.stats.push(requireSuccess(await side.run()));
       const [before = [], after = []] = sides.map(({ stats }) => stats);
-      const medianRatio = (value: (stats: LoadStats) => number): string => {
-        const quantile = quantilesOf(after.map((stats, round) => value(stats) / value(before[round] as LoadStats)));
-        return `${quantile(0.5).toFixed(2)} (${quantile(0.25).toFixed(2)} to ${quantile(0.75).toFixed(2)})`;
-      };
+      const medianRatio = (value: (stats: LoadStats) => number): string =>
+        formatRatios(after.map((stats, round) => value(stats) / value(before[round] as LoadStats)));
       rows.push([
         name,
         medianRatio(({ cpu }) => cpu),

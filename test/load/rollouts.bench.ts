@@ -1,0 +1,193 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { loadavg, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+import { parseOffers } from '../../libs/client/src/rollout-offer';
+import { replyText, send } from '../cluster/clients/request';
+import { eventually } from '../support/eventually';
+import type { NodeProcess } from '../support/node-process';
+import { BenchCluster } from './bench-cluster';
+import { cpuTime } from './cpu-time';
+import type { Target } from './http-target';
+import { prepareTarget, sampleConfig } from './http-target';
+import { printTable, quantilesOf } from './load-run';
+import { RolloutStream } from './rollout-stream';
+
+/**
+ * Measures a rollout in its last stage, in which every stream on three nodes holds the candidate: the CPU time of the
+ * nodes while it runs, and the time from sending a halt until each holder has it. The instances are bare sockets that
+ * report as the library does. `npm run bench -- rollouts [streams apps halts seconds]`
+ *
+ * `npm run bench -- releases` compares the cost of reads and of the library's `get` with a release.
+ */
+const [streamCount = 10_000, appCount = 1, halts = 20, seconds = 30] = process.argv.slice(2).map(Number);
+const stages = [{ percent: 100, seconds: 3_600 }];
+/** The interval at which `cg` follows a rollout. */
+const statusIntervalMs = 1_000;
+const timeoutMs = 60_000;
+
+async function openStreams(urls: readonly string[], apiKey: string): Promise<readonly RolloutStream[]> {
+  const streams: RolloutStream[] = [];
+  while (streams.length < streamCount) {
+    const batch = Array.from({ length: Math.min(100, streamCount - streams.length) }, (_, offset) => {
+      const n = streams.length + offset;
+      const identity = { app: `app-${n % appCount}`, instance: `pod-${n}`, client: n.toString(16).padStart(16, '0') };
+      return RolloutStream.open(urls[n % urls.length] ?? '', apiKey, identity);
+    });
+    streams.push(...(await Promise.all(batch)));
+  }
+  return streams;
+}
+
+async function call(url: string, headers: Record<string, string>, path: string, body?: object) {
+  const reply = await send(url, { method: body ? 'POST' : 'GET', path, body, headers, timeoutMs });
+  if (reply.type !== 'response' || reply.status >= 300) throw new Error(`${path}: ${replyText(reply)}`);
+  return reply.body;
+}
+
+/** Sends the health reports of the instances that the rollout has picked, spread over the report interval. */
+function startReports(streams: readonly RolloutStream[], apiKey: string): { count: number; stop(): Promise<void> } {
+  const startedAt = performance.now();
+  let isStopped = false;
+  const loops = streams.flatMap(({ url, identity, candidates }) => {
+    const [offer] = parseOffers(candidates, identity).offers;
+    if (!offer?.reportMs) return [];
+    const { id: rollout, attempt, reportMs } = offer;
+    return (async () => {
+      for (await wait(Math.random() * reportMs); ; await wait(reportMs)) {
+        if (isStopped) return;
+        const uptimeMs = Math.floor(performance.now() - startedAt);
+        const report = { ...identity, rollout, attempt, status: 'healthy', used: true, uptimeMs, healthyMs: uptimeMs };
+        await call(url, { 'x-api-key': apiKey }, '/v1/watch/health', report);
+      }
+    })();
+  });
+  return {
+    count: loops.length,
+    async stop() {
+      isStopped = true;
+      await Promise.all(loops);
+    },
+  };
+}
+
+/** Returns the cores that the leader and each follower used during `work`, including their databases. */
+async function coresDuring(nodes: readonly NodeProcess[], work: () => Promise<unknown>): Promise<readonly number[]> {
+  const microseconds = () => nodes.map(({ pid }) => cpuTime(pid)).map(({ own, descendants }) => own + descendants);
+  const [before, startedAt] = [microseconds(), performance.now()];
+  await work();
+  const elapsed = (performance.now() - startedAt) * 1_000;
+  return microseconds().map((after, n) => (after - (before[n] ?? 0)) / elapsed);
+}
+
+class Measurement {
+  #change = {};
+  #path = '';
+
+  constructor(
+    private readonly target: Target,
+    /** The leader comes first. */
+    private readonly nodes: readonly NodeProcess[],
+    private readonly streams: readonly RolloutStream[],
+  ) {}
+
+  async openRequest(): Promise<void> {
+    const projectId = this.target.configs.split('/')[3];
+    const item = { projectId, key: 'config-0', operation: 'update', content: sampleConfig(1), expectedVersion: 1 };
+    const { id, hash } = await this.#call('/v1/requests', { title: 'Bench', items: [item], stages });
+    this.#change = { requestId: id, hash };
+    this.#path = `/v1/rollouts/${String(id)}`;
+  }
+
+  async printCpu(): Promise<void> {
+    const idle = () => wait(seconds * 1_000);
+    const follow = async (): Promise<void> => {
+      for (const end = performance.now() + seconds * 1_000; performance.now() < end; await wait(statusIntervalMs))
+        await this.#call(this.#path);
+    };
+    // Lets the nodes collect the garbage of opening the streams, and later compile the code for reports.
+    await wait(10_000);
+    const without = await coresDuring(this.nodes, idle);
+    await this.#start();
+    const reports = startReports(this.streams, this.target.apiKey);
+    await wait(10_000);
+    const running = await coresDuring(this.nodes, idle);
+    const followed = await coresDuring(this.nodes, follow);
+    const { state, reason } = await this.#call(this.#path);
+    if (state !== 'running') throw new Error(`the rollout did not keep running: ${String(reason)}`);
+    await this.#halt();
+    await reports.stop();
+    const sum = (cores: readonly number[]): number => cores.reduce((total, value) => total + value);
+    const row = (name: string, cores: readonly number[]): readonly string[] => [
+      name,
+      ...[...cores, sum(cores), sum(cores) - sum(without)].map((value) => value.toFixed(3)),
+    ];
+    printTable(
+      ['cores', 'leader', 'follower', 'follower', 'total', 'added'],
+      [
+        row('no rollout', without),
+        row(`a rollout, ${reports.count} instances report`, running),
+        row('the same, and its status is read every second', followed),
+      ],
+    );
+  }
+
+  async printHalts(): Promise<void> {
+    const rounds: ((q: number) => number)[] = [];
+    for (let round = 0; round < halts; round++) {
+      await this.#start();
+      await wait(1_000);
+      const sentAt = await this.#halt();
+      rounds.push(quantilesOf(this.streams.map(({ receivedAt }) => receivedAt - sentAt)));
+    }
+    const rows = [0.5, 0.99, 1].map((share) => {
+      const times = quantilesOf(rounds.map((quantile) => quantile(share)));
+      return [`${share * 100}% of the holders`, ...[0, 0.5, 1].map((q) => times(q).toFixed(0))];
+    });
+    printTable([`ms until a halt has reached (${halts} halts)`, 'best', 'median', 'worst'], rows);
+  }
+
+  async #start(): Promise<void> {
+    await this.#call('/v1/rollouts', this.#change);
+    await eventually('all streams have the candidate', () => this.streams.every(({ isOffered }) => isOffered));
+  }
+
+  /** Returns when the halt was sent. */
+  async #halt(): Promise<number> {
+    const sentAt = performance.now();
+    await this.#call(`${this.#path}/halt`, {});
+    await eventually('no stream has the candidate', () => !this.streams.some(({ isOffered }) => isOffered));
+    return sentAt;
+  }
+
+  /** Requests go to a follower, which is the slower case. */
+  #call(path: string, body?: object) {
+    return call(this.nodes[1]?.url ?? '', { authorization: this.target.authorization }, path, body);
+  }
+}
+
+async function main(): Promise<void> {
+  const directory = mkdtempSync(join(tmpdir(), 'config-guardian-bench-'));
+  const cluster = await BenchCluster.start(directory);
+  let streams: readonly RolloutStream[] = [];
+  try {
+    const target = await prepareTarget(cluster.nodes[0] as NodeProcess, 1);
+    streams = await openStreams(cluster.urls, target.apiKey);
+    const leader = await cluster.leader(target.authorization);
+    const measurement = new Measurement(target, [leader, ...cluster.nodes.filter((node) => node !== leader)], streams);
+    await measurement.openRequest();
+    process.stdout.write(`${streamCount} streams of ${appCount} apps on three nodes\n`);
+    await measurement.printCpu();
+    await measurement.printHalts();
+    process.stdout.write(`Load average ${loadavg()[0]?.toFixed(1)}.\n`);
+  } finally {
+    for (const { socket } of streams) socket.destroy();
+    await cluster.stop();
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+main().catch((error: unknown) => {
+  process.stderr.write(`${error instanceof Error ? error.stack : String(error)}\n`);
+  process.exit(1);
+});
