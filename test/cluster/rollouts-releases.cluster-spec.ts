@@ -54,7 +54,17 @@ function startReleasedAgent({ cluster, project }: StagedProject): () => readonly
   const child = ['sh', '-c', 'grep -o "initial\\|candidate" "$0" >> "$1"; exec sleep 600', file, log];
   const agent = spawn(
     process.execPath,
-    [releasedFile('apps/cli/cg.js'), 'agent', ...options, ...identity, '--write', `${key}=${file}`, '--restart', '--', ...child],
+    [
+      releasedFile('apps/cli/cg.js'),
+      'agent',
+      ...options,
+      ...identity,
+      '--write',
+      `${key}=${file}`,
+      '--restart',
+      '--',
+      ...child,
+    ],
     { stdio: ['ignore', 'ignore', 'pipe'] },
   );
   let errors = '';

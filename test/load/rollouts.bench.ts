@@ -71,9 +71,17 @@ function startReports(streams: readonly RolloutStream[], apiKey: string): { coun
   };
 }
 
-/** Returns the cores that the leader and each follower used during `work`, including their databases. */
+/** Includes the node's database. */
+function cpuMicrosecondsOf({ pid }: NodeProcess): number {
+  const { own, descendants } = cpuTime(pid);
+  return own + descendants;
+}
+
+const totalOf = (values: readonly number[]): number => values.reduce((total, value) => total + value);
+
+/** Returns the cores that each node used during `work`. */
 async function coresDuring(nodes: readonly NodeProcess[], work: () => Promise<unknown>): Promise<readonly number[]> {
-  const microseconds = () => nodes.map(({ pid }) => cpuTime(pid)).map(({ own, descendants }) => own + descendants);
+  const microseconds = () => nodes.map(cpuMicrosecondsOf);
   const [before, startedAt] = [microseconds(), performance.now()];
   await work();
   const elapsed = (performance.now() - startedAt) * 1_000;
@@ -101,9 +109,12 @@ class Measurement {
 
   async printCpu(): Promise<void> {
     const idle = () => wait(seconds * 1_000);
+    let statusReads = 0;
     const follow = async (): Promise<void> => {
-      for (const end = performance.now() + seconds * 1_000; performance.now() < end; await wait(statusIntervalMs))
+      for (const end = performance.now() + seconds * 1_000; performance.now() < end; await wait(statusIntervalMs)) {
         await this.#call(this.#path);
+        statusReads += 1;
+      }
     };
     // Lets the nodes collect the garbage of opening the streams, and later compile the code for reports.
     await wait(10_000);
@@ -117,27 +128,29 @@ class Measurement {
     if (state !== 'running') throw new Error(`the rollout did not keep running: ${String(reason)}`);
     await this.#halt();
     await reports.stop();
-    const sum = (cores: readonly number[]): number => cores.reduce((total, value) => total + value);
     const row = (name: string, cores: readonly number[]): readonly string[] => [
       name,
-      ...[...cores, sum(cores), sum(cores) - sum(without)].map((value) => value.toFixed(3)),
+      ...[...cores, totalOf(cores), totalOf(cores) - totalOf(without)].map((value) => value.toFixed(3)),
     ];
     printTable(
       ['cores', 'leader', 'follower', 'follower', 'total', 'added'],
       [
         row('no rollout', without),
         row(`a rollout, ${reports.count} instances report`, running),
-        row('the same, and its status is read every second', followed),
+        row(`the same, with ${statusReads} status reads in ${seconds} s`, followed),
       ],
     );
   }
 
   async printHalts(): Promise<void> {
     const rounds: ((q: number) => number)[] = [];
+    let cpuMs = 0;
     for (let round = 0; round < halts; round++) {
       await this.#start();
       await wait(1_000);
+      const before = totalOf(this.nodes.map(cpuMicrosecondsOf));
       const sentAt = await this.#halt();
+      cpuMs += (totalOf(this.nodes.map(cpuMicrosecondsOf)) - before) / 1_000;
       rounds.push(quantilesOf(this.streams.map(({ receivedAt }) => receivedAt - sentAt)));
     }
     const rows = [0.5, 0.99, 1].map((share) => {
@@ -145,6 +158,7 @@ class Measurement {
       return [`${share * 100}% of the holders`, ...[0, 0.5, 1].map((q) => times(q).toFixed(0))];
     });
     printTable([`ms until a halt has reached (${halts} halts)`, 'best', 'median', 'worst'], rows);
+    process.stdout.write(`A halt takes ${(cpuMs / halts).toFixed(0)} ms of CPU time, in all nodes together.\n`);
   }
 
   async #start(): Promise<void> {
