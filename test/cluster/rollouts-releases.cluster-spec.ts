@@ -71,10 +71,11 @@ function startReleasedAgent({ cluster, project }: StagedProject): () => readonly
   agent.stderr.on('data', (text: Buffer) => (errors += text.toString()));
   const exited = once(agent, 'exit');
   stops.push(() => (agent.kill(), exited));
-  // Returns the origin of the value that the child found at each start.
+  // Returns the values that the child found at its starts, without repeats: a change to any config restarts it.
   return () => {
     if (agent.exitCode !== null) throw new Error(`the agent exited with ${agent.exitCode}: ${errors}`);
-    return existsSync(log) ? readFileSync(log, 'utf8').split('\n').slice(0, -1) : [];
+    const origins = existsSync(log) ? readFileSync(log, 'utf8').split('\n').slice(0, -1) : [];
+    return origins.filter((origin, n) => origin !== origins[n - 1]);
   };
 }
 
