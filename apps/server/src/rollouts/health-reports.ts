@@ -4,9 +4,13 @@ import { reject } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import { ApiKeys } from '../projects/api-keys';
 import { SecretValues } from '../secrets/core/secret-values';
+import type { SecretEntity } from '../secrets/core/secret.entity';
+import { secretVersionsOf } from '../secrets/core/secret.rules';
 import { secrets } from '../secrets/core/secrets.table';
 import { haltOnEvidence } from './commands/conduct-rollout.command';
+import type { Rollout } from './core/rollout.entity';
 import { activeRolloutOf } from './core/rollout.rules';
+import { candidates } from './core/rollouts.table';
 import type { HealthReportDto } from './health-report.dto';
 import { HolderTracker } from './holder-tracker';
 import { sanitizeReason, toPlainText } from './reason.rules';
@@ -47,7 +51,7 @@ export class HealthReports {
     const rollout = activeRolloutOf(this.consensus.state, requestId);
     if (rollout?.projectId !== projectId || rollout.attempt !== attempt) return;
     const at = performance.now();
-    const reason = status === 'rejected' ? sanitizeReason(dto.reason ?? '', this.#secretValuesOf(projectId)) : null;
+    const reason = status === 'rejected' ? this.#sanitize(dto.reason ?? '', rollout) : null;
     const times = { at, processStartedAt: at - uptimeMs, healthySince: at - healthyMs };
     this.tracker.record(rollout, { app, instance, client }, { status, isUsed: used, reason, ...times });
     if (status !== 'rejected') return;
@@ -66,8 +70,14 @@ export class HealthReports {
     });
   }
 
-  #secretValuesOf(projectId: string): readonly string[] {
-    const rows = [...this.consensus.state.of(secrets).list('byProject', [projectId])];
-    return rows.flatMap((row) => (row.sealed === null ? [] : (this.secretValues.tryDecrypt(row) ?? [])));
+  #sanitize(reason: string, { projectId, requestId }: Rollout): string {
+    const { state } = this.consensus;
+    const valuesOf = (rows: readonly SecretEntity[]): readonly string[] =>
+      rows.flatMap((row) => (row.sealed === null ? [] : (this.secretValues.tryDecrypt(row) ?? [])));
+    const all = [...state.of(secrets).list('byProject', [projectId])];
+    const used = new Set(
+      [...state.of(candidates).list('byRequest', [requestId])].flatMap((row) => Object.keys(secretVersionsOf(row))),
+    );
+    return sanitizeReason(reason, valuesOf(all), valuesOf(all.filter(({ name }) => used.has(name))));
   }
 }

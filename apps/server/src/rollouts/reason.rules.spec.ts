@@ -17,6 +17,13 @@ describe("an instance's reason", () => {
     expect(sanitizeReason('abcdefgh!', ['abcde', 'defgh'])).toBe('***!');
   });
 
+  it("does not quote an excerpt of a candidate's secret", () => {
+    const value = '{"user":"shop","password":Zq8vK2mPw9xT}';
+    expect(sanitizeReason('Unexpected token, ...word":Zq8vK2mPw9... is not JSON', [value], [value])).toBe(
+      'Unexpected token, ...***... is not JSON',
+    );
+  });
+
   it('is bounded plain text', () => {
     expect(sanitizeReason('a\0\u001b[2J\u202eb\n', [])).toBe('a [2J b');
     expect(sanitizeReason('😀'.repeat(1_000), [])).toMatch(/^(😀){249} …$/u);

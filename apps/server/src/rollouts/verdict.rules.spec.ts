@@ -240,15 +240,29 @@ describe('a clean shutdown', () => {
   it('of the last holder raises the cut once in a stage', () => {
     expect(outcomeAt(12, aRollout(['a']), [left('a', -5, 10)])).toMatch(/^wait/);
     expect(outcomeAt(15, aRollout(['a']), [left('a', -5, 10)])).toMatch(/^raise/);
-    expect(outcomeAt(200, aRollout(['a'], {}, { raisedInStage: 1 }), [left('a', -5, 10)])).toBe(
-      'wait No instance of shop uses the change.',
+    expect(outcomeAt(200, aRollout(['a'], {}, { raisedInStage: 1 }), [left('a', -5, 10)])).toMatch(
+      /^wait Every instance of shop/,
     );
   });
 
-  it('of every instance passes nothing', () => {
-    expect(outcomeAt(200, aRollout(['a']), [left('a', -5, 10)], { connectedApps: new Set() })).toMatch(
-      /^wait No connected instance/,
-    );
+  it('of a whole app holds the stage back, even if another app is healthy', () => {
+    const apps = ['shop', 'mail'].map((app) => ({
+      app,
+      cut: maxRank,
+      reportCut: null,
+      picked: [{ instance: 'a', pickedAt: 0 }],
+    }));
+    const processes = [left('a', -5, 10), { ...alive('a', -5, 200), app: 'mail' }];
+    const outcomeIn = (stage: number): string =>
+      outcomeAt(200, aRollout([], { stage, apps: JSON.stringify(apps) }), processes, {
+        connectedApps: new Set(['mail']),
+      });
+    expect([outcomeIn(1), outcomeIn(2)]).toEqual([expect.stringMatching(/^wait Every instance of shop/), 'pass']);
+  });
+
+  it('of every instance passes nothing in the last stage', () => {
+    const rollout = aRollout(['a'], { stage: 2 });
+    expect(outcomeAt(200, rollout, [left('a', -5, 10)], { connectedApps: new Set() })).toMatch(/^wait No connected/);
   });
 });
 

@@ -278,11 +278,18 @@ function findHaltReason(
 function findProgress(rollout: Rollout, apps: readonly JudgedApp[], evidence: Evidence): Outcome {
   const { now, gap, connectedApps } = evidence;
   if (rollout.state === 'paused') return { kind: 'wait', waitingFor: 'The rollout is paused.' };
-  const deserted = apps
-    .filter(({ progress, holders }) => progress.cut !== null && holders.length === 0 && connectedApps.has(progress.app))
-    .map(({ progress }) => progress);
-  const raisable = deserted.filter(({ raisedInStage }) => raisedInStage !== rollout.stage).map(({ app }) => app);
-  const noHolder = deserted[0] && `No instance of ${deserted[0].app} uses the change.`;
+  // The candidate may be why an app has shut down entirely. In the last stage, short-lived programs come and go.
+  const mustHaveHolder = ({ app, cut }: AppProgress): boolean =>
+    cut !== null && (connectedApps.has(app) || !isLastStage(rollout));
+  const deserted = apps.flatMap(({ progress, holders }) =>
+    holders.length === 0 && mustHaveHolder(progress) ? progress : [],
+  );
+  const raisable = deserted
+    .filter(({ app, raisedInStage }) => raisedInStage !== rollout.stage && connectedApps.has(app))
+    .map(({ app }) => app);
+  const noHolder =
+    deserted[0] &&
+    `Every instance of ${deserted[0].app} that had the change has shut down. If the change is the cause, halt the rollout.`;
   if (noHolder && raisable.length > 0 && gap === null) return { kind: 'raise', apps: raisable, waitingFor: noHolder };
   const endsAt = stageEndOf(rollout);
   if (now < endsAt)
