@@ -225,6 +225,27 @@ it('warns in a dry run that undoes only part of an approved changeset', async ()
   expect((await dryRun(east, west)).items[0]).not.toHaveProperty('partlyUndoes');
   await west.patch(discount(10)).expect(201);
   expect((await dryRun(east)).items[0]).not.toHaveProperty('partlyUndoes');
+  expect(await east.activity()).toContainEqual(
+    expect.objectContaining({ changesetId: id, isUndone: false, isPartlyUndone: true }),
+  );
+});
+
+it('reports a changeset as undone only while it is', async () => {
+  const items = [east, west].map((config) => ({ ...config.item(...discount(50)) }));
+  const { id, index } = (await requests.post(items).expect(201)).body;
+  const readStatus = async () => {
+    const listed = (await world.asAdmin('get', `/v1/changesets?projectId=${east.project.id}`)).body.items.at(-1);
+    const { isUndone, isPartlyUndone } = (await world.asAdmin('get', `/v1/changesets/${id}`)).body;
+    expect([listed.id, listed.isUndone, listed.isPartlyUndone]).toEqual([id, isUndone, isPartlyUndone]);
+    return { isUndone, isPartlyUndone };
+  };
+  const undo = await east.undo(index);
+  expect(await readStatus()).toEqual({ isUndone: true });
+  await east.undo(undo.body.index);
+  expect(await readStatus()).toEqual({});
+  await west.patch(discount(70)).expect(201);
+  await east.undo(index);
+  expect(await readStatus()).toEqual({ isPartlyUndone: true });
 });
 
 it('lets another editor reopen the approved schedule of a deleted user, for new approval', async () => {
@@ -237,7 +258,10 @@ it('lets another editor reopen the approved schedule of a deleted user, for new 
   expect((await world.asAdmin('get', `/v1/requests?createdBy=${author.userId}`)).body.items).toMatchObject([{ id }]);
   expectProblem(await requests.decide(id, 'reopen', editor), 409, 'request-not-ready');
   await world.asAdmin('delete', `/v1/users/${author.userId}`).expect(204);
-  expect((await requests.get(id, editor)).body.actions).toContain('reopen');
+  expect((await requests.get(id, editor)).body).toMatchObject({
+    needsAuthor: true,
+    actions: expect.arrayContaining(['reopen']),
+  });
 
   const { body: copy } = await requests.decide(id, 'reopen', editor);
   // One log entry withdraws the original and opens the copy, so a crash cannot leave both open.

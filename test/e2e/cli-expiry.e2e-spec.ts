@@ -1,9 +1,9 @@
 import { changeRequests } from '../../apps/server/src/change-requests/core/change-request.table';
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import { LogClock } from '../../apps/server/src/consensus/log-clock';
-import { CommandLine } from '../support/command-line';
+import { CommandLine, like } from '../support/command-line';
 import { eventually } from '../support/eventually';
-import { ValueChanges } from '../support/value-changes';
+import { replace, ValueChanges } from '../support/value-changes';
 import { aWorld } from '../support/world';
 import type { TestSchema, World } from '../support/world';
 
@@ -53,4 +53,84 @@ it('keeps a config that cg set created if a colleague deleted it and created it 
     await config.create({ on: true }, schema.id);
   });
   expect(await config.read()).toMatchObject({ content: { on: true }, version: 3 });
+});
+
+const inMinutes = (minutes: number): string => new Date(nowMs + minutes * 60_000).toISOString();
+
+async function cg(...args: readonly string[]) {
+  const result = await shell.cg(...args);
+  expect(result).toMatchObject({ code: 0, err: expect.any(String) as string });
+  return result;
+}
+
+/** Advances the clock, and returns the content once the config has reached the version. */
+async function contentAfter(minutes: number, version: number): Promise<unknown> {
+  nowMs += minutes * 60_000;
+  await eventually(async (seen) => seen(await config.read()).version === version);
+  return config.content();
+}
+
+it('shows a change that failed to expire, with the reason', async () => {
+  const strictSchema = await world.aSchema({
+    if: { properties: { strict: { const: true } } },
+    then: { properties: { a: { minimum: 2 } } },
+  });
+  await config.create({ a: 1, strict: false }, strictSchema.id);
+  const id = await config.open([replace('/a', 2)], { until: inMinutes(1) });
+  await config.patch([replace('/strict', true)]).expect(201);
+  nowMs += 60_000;
+  await config.waitForState(id, 'failed');
+  expect((await cg('requests')).out).toMatch(new RegExp(`^${id.slice(0, 8)} +failed to expire `, 'm'));
+  expect((await cg('requests', 'show', id)).out).toMatch(/Could not restore .*\/a/);
+});
+
+describe('a scheduled change', () => {
+  it('follows an earlier one of the same value', async () => {
+    await config.create({ pct: 0 }, schema.id);
+    await cg('set', 'app#/pct', '10', '--at', inMinutes(60));
+    await cg('set', 'app#/pct', '50', '--at', inMinutes(70));
+    expect(await contentAfter(60, 2)).toEqual({ pct: 10 });
+    expect(await contentAfter(10, 3)).toEqual({ pct: 50 });
+  });
+
+  it('survives an edit of another value, and is named by an edit of the same value', async () => {
+    await config.create({ on: false, title: 'a', note: 1 }, schema.id);
+    await cg('set', 'app#/note', '2', '--at', inMinutes(120));
+    await cg('set', 'app#/on', 'true', '--at', inMinutes(60));
+    expect((await cg('set', 'app#/title', 'b')).err).not.toContain('Warning');
+    expect(await contentAfter(60, 3)).toEqual({ on: true, title: 'b', note: 1 });
+    const warning = /^Warning: change request \w{8} \(Change app#\/note\) is scheduled for .* also changes app/m;
+    expect((await cg('set', 'app#/note', '3')).err).toMatch(warning);
+    expect(await shell.cg('delete', 'app')).toMatchObject({ code: 2, err: like(warning) });
+  });
+
+  it('can set the value that the config has now', async () => {
+    await config.create({ on: false }, schema.id);
+    await cg('set', 'app#/on', 'true', '--at', inMinutes(60));
+    expect(await cg('set', 'app', '{"on": false}', '--at', inMinutes(70))).toMatchObject({
+      out: '~ app\n    /on is set to false\n',
+      err: like(/\napp has this value now, and is set to it again at the scheduled time\.\n$/),
+    });
+    expect(await contentAfter(60, 2)).toEqual({ on: true });
+    expect(await contentAfter(10, 3)).toEqual({ on: false });
+  });
+
+  it('from cg replace survives an edit of another value', async () => {
+    await config.create({ hosts: ['db.old'], port: 1 }, schema.id);
+    await cg('replace', 'old', 'new', '--at', inMinutes(60));
+    await config.patch([replace('/port', 2)]).expect(201);
+    expect(await contentAfter(60, 3)).toEqual({ hosts: ['db.new'], port: 2 });
+  });
+
+  it('is stopped by an emergency write of the current value, and cg names the schedules that remain', async () => {
+    await config.create({ on: false, title: 'a' }, schema.id);
+    const stopped = await config.open([replace('/on', true)], { title: 'On', publishAt: inMinutes(60) });
+    const other = await config.open([replace('/title', 'b')], { title: 'Title', publishAt: inMinutes(60) });
+    const { out, err } = await cg('set', 'app#/on', 'false', '--emergency', 'Not ready', '-o', 'json');
+    expect(JSON.parse(out)).toMatchObject({ key: 'app', version: 1 });
+    expect(err).toContain('(On) is no longer scheduled.');
+    expect(err).toMatch(new RegExp(`\\(Title\\) is still scheduled .* cg withdraw ${other.slice(0, 8)}`));
+    expect(await contentAfter(60, 2)).toEqual({ on: false, title: 'b' });
+    await config.waitForState(stopped, 'failed');
+  });
 });

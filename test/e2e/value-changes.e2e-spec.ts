@@ -94,6 +94,28 @@ describe('scheduled patches', () => {
     ]);
   });
 
+  it.each([
+    ['a whole document', () => menu.put({ ...initial, discount: 0 }, { emergency: 'Down' })],
+    ['a patch', () => menu.patch(discount(0), { emergency: 'Down' })],
+    ['a patch of the current value', () => menu.patch(discount(10), { emergency: 'Down' })],
+  ])('are stopped in an unprotected project by an emergency write of %s', async (_name, write) => {
+    const stopped = await menu.open(discount(50), { publishAt: inMinutes(1) });
+    const unaffected = await menu.open([replace('/title', 'Lunch')], { publishAt: inMinutes(1) });
+    expect((await write()).ok).toBe(true);
+    skipMinutes(1);
+    await menu.waitForState(stopped, 'failed');
+    await menu.waitForState(unaffected, 'published');
+    expect(await menu.content()).not.toMatchObject({ discount: 50 });
+  });
+
+  it('are outdated by another schema', async () => {
+    const id = await menu.open(discount(50), { publishAt: inMinutes(1) });
+    await menu.put(initial, { schemaId: (await world.aSchema({})).id });
+    skipMinutes(1);
+    await menu.waitForState(id, 'failed');
+    expect(await menu.request(id)).toMatchObject({ problem: expect.stringContaining('another schema') });
+  });
+
   it('are stopped by an emergency write to their path, by a re-creation, and by a long delay', async () => {
     const [stopped, unaffected, recreated] = [
       await menu.open(discount(50), { publishAt: inMinutes(1) }),

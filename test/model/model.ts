@@ -245,6 +245,9 @@ export class Model {
     // A changeset with a reason is an emergency as a whole, even if it would not need approval.
     const isFlagged = bypasses || (isEmergency === true && isProtected && !proposed[0]?.isForced);
     if (isFlagged && roles[by!] !== 'admin') refuse('emergencies need the admin role');
+    for (const { config, after, named = [] } of isEmergency ? proposed : [])
+      for (const pending of this.requests)
+        pending.noteEmergency(config, [...changedCells(config.content, after), ...named]);
     if (writes.length === 0) return undefined;
     const written = writes.map((write) => this.#write(write, request, isFlagged));
     const writeCounts = new Map(proposed.map(({ config }) => [config, config.writes.length]));
@@ -271,8 +274,6 @@ export class Model {
       const owned = { request, originals, baseVersion, promotedVersion: write.baseVersion ?? promotedVersion };
       config.owned = [...config.owned, owned].filter(hasCells);
     }
-    if (isEmergency && config.project.isProtected)
-      for (const pending of this.requests) pending.noteEmergency(config, changedCells(before, after));
     const baseVersion = write.baseVersion === Infinity ? config.base!.version : (write.baseVersion ?? baseBefore);
     config.versions.push({ at: this.now, content: after, baseVersion });
     const isUndoable = config.project.isProtected && (isEmergency || request !== undefined);

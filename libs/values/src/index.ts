@@ -42,6 +42,7 @@ export type { OffsetAt } from './time/wall-clock';
 export { alignItems } from './diff/item-alignment';
 export { diffJson } from './diff/json-diff';
 export type { Change, JsonDiff, PatchOperation } from './diff/json-patch';
+export { patchesForReplacement } from './diff/replacement-patches';
 export { StructuralIds } from './diff/structural-ids';
 export { mergeDocuments, overridesIn } from './merge/merge-documents';
 export type { MaybeJson, Merged, Override } from './merge/merge-documents';

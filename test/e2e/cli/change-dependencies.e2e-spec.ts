@@ -37,6 +37,18 @@ it('shows the approvals of each project, and warns before undoing half of the ap
     code: 0,
     err: like(/undoes only part of the approved change/),
   });
+  expect((await admin.cg('activity')).out).toContain('(partly undone)');
+});
+
+it('exits with 1 if an undo cannot reach a deleted project', async () => {
+  const other = await world.aProject();
+  await world.aConfig(other, schema, 'web', { port: 1 });
+  const { index } = (await requests.post([update(project, 'web', 2), update(other, 'web', 2)]).expect(201)).body;
+  await world.asAdmin('delete', `/v1/projects/${other.id}`).expect(204);
+  expect(await admin.cg('undo', String(index))).toMatchObject({
+    code: 1,
+    err: like(/^Leaving a deleted project alone.*\nChanged 1 config\.\n.*cannot be fully undone/),
+  });
 });
 
 it('names a secret that a rollback cannot restore', async () => {
@@ -49,7 +61,7 @@ it('names a secret that a rollback cannot restore', async () => {
   await admin.cg('get', 'web');
   await setSecret('bad');
   const named = { code: 1, err: like(/cg secret set password/) };
-  expect(await admin.cg('rollback', 'web')).toMatchObject({ err: named.err });
+  expect(await admin.cg('rollback', 'web')).toMatchObject(named);
   expect(await admin.cg('rollback', '--as-of', updatedAt, '--yes')).toMatchObject(named);
   expect(await admin.cg('compare', '--as-of', updatedAt)).toMatchObject({
     code: 1,

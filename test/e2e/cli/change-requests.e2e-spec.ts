@@ -191,7 +191,7 @@ describe('a protected project', () => {
       code: 1,
       out: '~ web\n    /host "db1" → "db0"\n',
       err: like(
-        /^Warning: .* also changes web\.\nOpened change request .*\n~ mail\n    \/port must be .*\n.*--whole.*\n.*\n1 config could not be changed/,
+        /^.*--whole.*\n.*\nWarning: .* also changes web#\/host\.\nOpened change request .*\n~ mail\n    \/port must be .*\n1 config could not be changed/,
       ),
     });
   });

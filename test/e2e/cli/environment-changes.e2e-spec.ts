@@ -150,6 +150,10 @@ describe('replace', () => {
     for (const batch of [items.slice(0, 200), items.slice(200)]) await change(...batch).expect(201);
     const replaced = await shell.cg('replace', 'db.example.com', 'new-db.example.com', '--yes');
     expect(replaced).toMatchObject({ code: 0, err: 'Changed 201 configs.\n' });
+    expect(await shell.cg('replace', 'db.example.com', 'new-db.example.com', '--yes')).toMatchObject({
+      code: 0,
+      err: like(/^No value contains .*, except as part of "new-db/),
+    });
     for (const key of ['k0', 'k98', 'k99'])
       expect(await configOf(project.id, key)).toMatchObject({ content: 'new-db.example.com', version: 2 });
   });
@@ -160,6 +164,7 @@ describe('replace', () => {
     expect((await shell.cg(...command)).err).toMatch(/longer word or number.*--whole.*\n +app: "10.0.0.12"/);
     expect(await shell.cg(...command, '--whole', '--yes')).toMatchObject({ code: 0, err: 'Changed 1 config.\n' });
     expect((await configOf(project.id)).content).toEqual(['10.0.0.9', '10.0.0.12']);
+    expect((await shell.cg(...command, '--yes')).err).toMatch(/longer word or number.*\n.*\nChanged 1 config\.\n$/);
   });
 
   const propose = async (find: string, replace: string): Promise<{ projectId: string }[]> =>

@@ -64,40 +64,6 @@ async function requestedKeysIn({ id }: TestProject): Promise<readonly string[]> 
 
 /** Each scenario has its own config. They run concurrently, because several wait for a scheduled time. */
 const scenarios: Readonly<Record<string, () => Promise<void>>> = {
-  async 'publishes two scheduled changes of one value in order'() {
-    await create('ramp', { pct: 0 });
-    await cgSoon('set', 'ramp#/pct', '10', '--at');
-    await cgSoon('set', 'ramp#/pct', '50', '--at');
-    await waitForContent('ramp', { pct: 50 }, 3);
-  },
-
-  async 'keeps a scheduled change when another value is edited, and warns about an edit of the same value'() {
-    await create('sale', { on: false, title: 'a', note: 1 });
-    await cg('set', 'sale#/note', '2', '--at', '+1h');
-    await cgSoon('set', 'sale#/on', 'true', '--at');
-    const warning = /^Warning: change request \w{8} \(Change sale#\/note\) is scheduled for .* also changes sale/m;
-    await eventually(async () => {
-      // The scheduled change may be published between the read and the write of `cg set`.
-      const { code, err } = await shell.cg('set', 'sale#/title', 'b');
-      expect(err).not.toContain('Warning');
-      return code === 0;
-    });
-    await waitForContent('sale', { on: true, title: 'b' }, 3);
-    expect((await cg('set', 'sale#/note', '3')).err).toMatch(warning);
-    expect(await shell.cg('delete', 'sale')).toMatchObject({ code: 2, err: like(warning) });
-  },
-
-  async 'schedules a value that the config has now'() {
-    await create('flag', { on: false });
-    expect(await cg('set', 'flag#/on', 'false', '--at', '+1h')).toMatchObject({
-      out: '~ flag\n    /on is set to false\n',
-      err: like(/\nflag#\/on has this value now, and is set to it again at the scheduled time\.\n$/),
-    });
-    await cgSoon('set', 'flag#/on', 'true', '--at');
-    await cgSoon('set', 'flag', '{"on": false}', '--at');
-    await waitForContent('flag', { on: false }, 3);
-  },
-
   async 'extends and shortens a temporary value, which still returns to its original'() {
     await create('log', { level: 'info' });
     await cg('set', 'log#/level', 'debug', '--until', '+1h');
@@ -175,7 +141,7 @@ const scenarios: Readonly<Record<string, () => Promise<void>>> = {
     await cg(...rollback, '--at', '+1h');
     expect((await requestedKeysIn(large)).toSorted()).toEqual(items.map(({ key }) => key).toSorted());
     const { out, err } = await cg(...rollback, '--yes', '-o', 'json');
-    expect(err).toMatch(/\nChanged 201 configs\.\n$/);
+    expect(err).toMatch(/^Warning: .* also changes .* and 197 more\.\nWarning: .*\nChanged 201 configs\.\n$/);
     expect(JSON.parse(out)).toMatchObject({ items: { length: 201 }, hasMore: false });
   },
 

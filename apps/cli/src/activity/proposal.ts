@@ -1,4 +1,4 @@
-import { shorten } from '@config-guardian/values';
+import { patchesForReplacement, shorten } from '@config-guardian/values';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
 import { isPolicyError } from '../api/policy-errors';
@@ -8,6 +8,7 @@ import type { ChangeOptions } from '../change-requests/change-options';
 import { describeItems } from '../change-requests/change-request';
 import { confirmRevival, warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
+import type { RequestDraft } from '../change-requests/open-request';
 import type { Context } from '../command-line/command';
 import { abortCommand, exitCodes } from '../command-line/command-error';
 import { formatCount } from '../command-line/output';
@@ -28,8 +29,10 @@ interface ProposalOptions {
   readonly batches?: readonly Proposal[];
   /** Asks the server for the next batch: the one after the given item, or else what is left to do now. */
   readonly proposeRest?: (after?: Proposal['items'][number]) => Promise<Proposal>;
-  /** Printed if only some of the batches were applied. */
-  readonly retryHint?: string;
+  /** The proposal only replaces values, so a change request gets patches instead of whole documents. */
+  readonly isReplacement?: true;
+  /** Printed after the preview, before anything is changed. */
+  readonly warnings?: readonly string[];
   /** The change that the proposal undoes. */
   readonly reverts?: number | undefined;
   /** The change may affect more than the user expects, so it requires `--yes`. */
@@ -87,6 +90,7 @@ export async function applyProposal(
       round = mergeBatches(round, batches);
       rounds.push(round);
       if (!opensRequest && isText(out)) out.differences(round, await describePreview(context, round.preview));
+      if (plan.warnings?.length) out.message(plan.warnings);
       warnAboutAffectedRequests(context, round.preview);
       warnAboutExpiries(context, round.preview, options);
       if (!isConfirmed) {
@@ -108,7 +112,7 @@ export async function applyProposal(
     if (counts.requested > 0)
       out.message(`Incomplete: the change requests cover only ${formatCount(counts.requested, 'config')}.`);
     if (counts.changed > 0)
-      out.message(`Incomplete: changed only ${formatCount(counts.changed, 'config')}. ${plan.retryHint ?? resumeHint}`);
+      out.message(`Incomplete: changed only ${formatCount(counts.changed, 'config')}. ${resumeHint}`);
     throw error;
   } finally {
     // Programs expect one JSON document, however many batches there were.
@@ -157,15 +161,27 @@ async function fetchAllBatches(
 async function submitBatch(
   context: ProposalContext,
   options: ChangeOptions,
-  { title, reverts }: ProposalOptions,
+  { title, reverts, isReplacement }: ProposalOptions,
   batch: Proposal,
 ): Promise<'changed' | 'requested'> {
   const { note, emergency, confirm } = options;
   const items = validItemsOf(batch);
   if (items.length === 0) return 'changed';
   const draft = { title: shorten(title, 200), note, reverts, items };
+  const buildDraft = () => (isReplacement ? { ...draft, patches: toPatchItems(items, batch) } : draft);
   const apply = (): Promise<object> => context.api.change('POST', '/v1/changesets', { ...draft, emergency, confirm });
-  return (await applyOrOpenRequest(context, options, () => draft, apply)) ? 'changed' : 'requested';
+  return (await applyOrOpenRequest(context, options, buildDraft, apply)) ? 'changed' : 'requested';
+}
+
+function toPatchItems(items: Proposal['items'], { preview }: Proposal): RequestDraft['patches'] {
+  const patches = patchesForReplacement(
+    items,
+    preview.filter((item) => !isInvalid(item)),
+  );
+  return items.map(({ projectId, key, expectedVersion }, position) => {
+    const patch = patches[position];
+    return patch && { projectId, key, operation: 'patch', patch, expectedVersion };
+  });
 }
 
 const isText = ({ format }: Context['out']): boolean => format === undefined || format === 'table';

@@ -41,7 +41,8 @@ export const replaceCommand = (): Command =>
         const pages = await fetchPages(context.api, { find, replace, projectIds, whole: options.whole });
         const proposal = mergePages(pages);
         const title = `Replace ${formatShortValue(find)} with ${formatShortValue(replace)}`;
-        const emptyMessage = `No value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}.`;
+        const exception = replace.includes(find) ? `, except as part of ${formatShortValue(replace)}` : '';
+        const emptyMessage = `No value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}${exception}.`;
         try {
           await applyProposal(context, options, {
             title,
@@ -50,10 +51,10 @@ export const replaceCommand = (): Command =>
             needsConfirmation: true,
             previewsByDefault: true,
             emptyMessage,
-            retryHint,
+            isReplacement: true,
+            warnings: describePartialMatches(proposal.partialMatches),
           });
         } finally {
-          if (proposal.partialMatches?.length) context.out.message(describePartialMatches(proposal.partialMatches));
           for (const match of proposal.returningMatches ?? []) context.out.message(describeReturningMatch(match, find));
         }
       }),
@@ -79,13 +80,10 @@ const mergePages = (pages: readonly Page[]): Page => ({
   returningMatches: pages[0]?.returningMatches,
 });
 
-const retryHint =
-  'If the replacement contains the search text, undo these changes before you retry, or they are made twice. To ' +
-  'find them, run: cg activity';
-
 const maxListedMatches = 10;
 
-function describePartialMatches(matches: readonly PartialMatch[]): readonly string[] {
+function describePartialMatches(matches: readonly PartialMatch[] = []): readonly string[] {
+  if (matches.length === 0) return [];
   const lines = matches.slice(0, maxListedMatches).map(({ key, excerpt }) => `${key}: ${formatShortValue(excerpt)}`);
   const more = matches.length - lines.length;
   const heading = `In ${formatCount(matches.length, 'config')}, a match is part of a longer word or number. --whole skips these:`;

@@ -32,12 +32,13 @@ async function undoChange(context: Context, change: number, options: Confirmable
   const propose = (after?: Proposal['items'][number]) =>
     context.api.check<UndoPlan>(`/v1/activity/${change}/undo`, { after: after && `${after.projectId}/${after.key}` });
   const plan = await propose();
-  const { items, hasMore, leftAlone = [] } = plan;
+  const { items, hasMore, leftAlone = [], hasDeletedProject } = plan;
   const projectLabelOf = await loadProjectLabels(context.api, [...items, ...leftAlone]);
   for (const { projectId, key, pointer, reason } of leftAlone) {
     const project = projectLabelOf ? ` in ${projectLabelOf(projectId)}` : '';
     context.out.message(`Leaving ${key}${pointer && `#${pointer}`}${project} alone: ${reasons[reason]}.`);
   }
+  if (hasDeletedProject) context.out.message('Leaving a deleted project alone: it keeps the change if it is restored.');
   await applyProposal(context, options, {
     title: titleOf(plan),
     proposal: plan,
@@ -45,12 +46,20 @@ async function undoChange(context: Context, change: number, options: Confirmable
     // The server treats an undo that expires as an ordinary temporary change.
     reverts: options.until === undefined ? (plan.reverts ?? undefined) : undefined,
     needsConfirmation: hasMore || items.some(({ operation }) => operation === 'delete'),
-    emptyMessage: leftAlone.length > 0 ? 'Nothing was changed.' : 'Nothing to undo: none of this change is left.',
+    emptyMessage:
+      leftAlone.length > 0 || hasDeletedProject
+        ? 'Nothing was changed.'
+        : 'Nothing to undo: none of this change is left.',
   });
   if (leftAlone.length > 0)
     abortCommand(
       'differs',
       `Change ${change} cannot be fully undone. To overwrite later changes, use cg set or cg rollback.`,
+    );
+  if (hasDeletedProject)
+    abortCommand(
+      'differs',
+      `Change ${change} cannot be fully undone. If you restore the deleted project, undo it again.`,
     );
 }
 

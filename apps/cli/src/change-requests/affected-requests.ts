@@ -18,22 +18,59 @@ export interface PendingWrite {
   readonly isRollback?: true;
 }
 
-/** Prints a warning for each pending change request that a dry run or preview reports. */
+const maxNamedTargets = 3;
+
+/** Prints one warning for each pending change request that a dry run or preview reports. */
 export function warnAboutAffectedRequests(
   { out }: Pick<Context, 'out'>,
   items: readonly PreviewedItem[],
   ignoredIds: readonly string[] = [],
 ): void {
-  for (const { key, affectedRequests = [] } of items)
-    for (const { id, title, publishAt, pointer, isRollingOut } of affectedRequests) {
-      if (ignoredIds.includes(id)) continue;
-      const status = publishAt === null ? 'is pending' : `is scheduled for ${formatTime(publishAt)}`;
-      out.message(
-        isRollingOut
-          ? `Warning: ${key} is in the rollout ${shortId({ id })} (${title}). An emergency change, an undo or a scheduled change halts it.`
-          : `Warning: change request ${shortId({ id })} (${title}) ${status} and also changes ${key}${pointer && `#${pointer}`}.`,
-      );
-    }
+  const affected = items
+    .flatMap(({ key, affectedRequests = [] }) => affectedRequests.map((request) => ({ ...request, key })))
+    .filter(({ id }) => !ignoredIds.includes(id));
+  for (const { id, title, publishAt, isRollingOut } of new Map(affected.map((entry) => [entry.id, entry])).values()) {
+    const targets = affected.flatMap(({ key, pointer, ...request }) =>
+      request.id === id ? `${key}${pointer && `#${pointer}`}` : [],
+    );
+    const more = targets.length - maxNamedTargets;
+    const names = `${targets.slice(0, maxNamedTargets).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+    const status = publishAt === null ? 'is pending' : `is scheduled for ${formatTime(publishAt)}`;
+    out.message(
+      isRollingOut
+        ? `Warning: ${names} ${targets.length === 1 ? 'is' : 'are'} in the rollout ${shortId({ id })} (${title}). An emergency change, an undo or a scheduled change halts it.`
+        : `Warning: change request ${shortId({ id })} (${title}) ${status} and also changes ${names}.`,
+    );
+  }
+}
+
+/** Returns the change requests that are still due to change a config at their scheduled time. */
+export async function findSchedules({ api }: Pick<Context, 'api'>, config: Required<Scope>) {
+  const active = await api
+    .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...config, only: 'active' })
+    .catch(ignoreRejection);
+  return (active?.items ?? []).flatMap(({ id, title, state, publishAt, isBehind }) =>
+    publishAt !== null && !isBehind && (state === 'open' || state === 'approved') ? { id, title, publishAt } : [],
+  );
+}
+
+/** Reports for each of the schedules found before an emergency write whether the write has stopped it. */
+export async function reportSchedules(
+  context: WarningContext,
+  config: Required<Scope>,
+  earlier: Awaited<ReturnType<typeof findSchedules>>,
+): Promise<void> {
+  if (earlier.length === 0) return;
+  // The write has succeeded, so a failed lookup must not fail the command.
+  const remaining = await findSchedules(context, config).catch(() => undefined);
+  for (const { id, title, publishAt } of earlier) {
+    const name = `Change request ${shortId({ id })} (${title})`;
+    context.out.message(
+      remaining?.every((schedule) => schedule.id !== id)
+        ? `${name} is no longer scheduled.`
+        : `${name} ${remaining ? 'is still' : 'may still be'} scheduled for ${formatTime(publishAt)}. To withdraw it, run: cg withdraw ${shortId({ id })}${context.targetFlags}`,
+    );
+  }
 }
 
 /** Returns the server's preview of the items, or nothing if it rejects the dry run. */

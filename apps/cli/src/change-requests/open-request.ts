@@ -10,7 +10,7 @@ import { FormatError } from '../files/file-format';
 import { rollOut, toRolloutFields } from '../rollouts/start-rollout';
 import { loadProjectLabels } from '../projects/project-labels';
 import { missingSecretHints } from '../secrets/missing-secrets';
-import { checkPendingRequests } from './affected-requests';
+import { checkPendingRequests, findSchedules, reportSchedules } from './affected-requests';
 import type { PendingWrite } from './affected-requests';
 import type { ChangeOptions, Schedule } from './change-options';
 import { opensChangeRequest, parseSchedule } from './change-options';
@@ -124,7 +124,8 @@ export async function applyOneOrOpenRequest<Result>(
 ): Promise<Result | undefined> {
   await checkPendingRequests(context, options, { config, item, isRollback });
   const buildDraft = async () => ({ ...summary, items: [await item()], patches: [patch] });
-  return applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
+  const schedules = options.emergency === undefined ? [] : await findSchedules(context, config);
+  const result = await applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
     if (!(error instanceof ApiError)) throw error;
     error.advice = missingSecretHints(error.errors, context.targetFlags);
     if (error.errors.some(({ pointer }) => pointer?.startsWith(contentPointer)))
@@ -137,6 +138,8 @@ export async function applyOneOrOpenRequest<Result>(
     if (first?.pointer === '/items/0') error.message = first.message;
     throw error;
   });
+  await reportSchedules(context, config, schedules);
+  return result;
 }
 
 const contentPointer = '/items/0/content';

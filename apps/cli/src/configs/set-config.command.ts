@@ -6,7 +6,7 @@ import { defineCommand, withContext } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { hasTime, withChangeOptions } from '../change-requests/change-options';
-import { previewItems } from '../change-requests/affected-requests';
+import { findSchedules, previewItems } from '../change-requests/affected-requests';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
 import type { ChangesetItem } from '../change-requests/open-request';
 import { formatTime } from '../change-requests/time-arguments';
@@ -147,13 +147,17 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const keepsValue = isEqual && !activatesReferences;
 
   if (keepsValue && !hasTime(options)) {
-    if (!patch || !(await takesOverTemporaryValue(context, current, patch))) return reportUnchanged(context, current);
-    const title = shorten(`Make ${target} permanent`, 200);
+    const isTakeover = patch !== undefined && (await takesOverTemporaryValue(context, current, patch));
+    // An emergency patch stops the schedules of its paths even if it changes nothing.
+    const mayStopSchedule = emergency !== undefined && (await findSchedules(context, config)).length > 0;
+    if (!patch || !(isTakeover || mayStopSchedule)) return reportUnchanged(context, current);
+    const title = shorten(isTakeover ? `Make ${target} permanent` : `Keep ${target}`, 200);
     const isApplied = await applyOneOrOpenRequest(context, options, { ...change, title }, () =>
       api.change<object>('POST', '/v1/changesets', { title, note, emergency, confirm, items: [patch] }),
     );
     if (!isApplied) return;
     const permanent = await requireConfig(api, project, key);
+    if (!isTakeover) return reportUnchanged(context, permanent);
     return out.object(permanent, `Made the temporary value of ${target} permanent (version ${permanent.version}).`);
   }
 

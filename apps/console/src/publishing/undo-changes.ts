@@ -10,8 +10,8 @@ import { notifyError, notifySuccess, notifyWarning } from '../ui/notices';
 import { offerChangeRequest, truncateTitle } from './request-notices';
 import { undoTitle } from './undo-title';
 
-type UndoPlan = ApiSchemas['ProposedUndoDto'];
-export type LeftAlone = ApiSchemas['LeftAloneDto'];
+export type LeftAlone = ApiSchemas['LeftAloneDto'] | { readonly reason: 'project-deleted' };
+export type UndoPlan = Omit<ApiSchemas['ProposedUndoDto'], 'leftAlone'> & { readonly leftAlone: readonly LeftAlone[] };
 
 /** A change in the activity feed. */
 export interface PastChange {
@@ -21,8 +21,9 @@ export interface PastChange {
 
 export async function fetchUndoPlan(index: number): Promise<UndoPlan> {
   const plan = await dataOf(api.POST('/v1/activity/{index}/undo', { params: { path: { index } } }));
+  const inDeletedProject = plan.hasDeletedProject ? [{ reason: 'project-deleted' } as const] : [];
   // A node of the previous release sends neither field.
-  return { ...plan, reverts: plan.reverts ?? null, leftAlone: plan.leftAlone ?? [] };
+  return { ...plan, reverts: plan.reverts ?? null, leftAlone: [...inDeletedProject, ...(plan.leftAlone ?? [])] };
 }
 
 /** The body of the changeset or change request that carries out a plan. */
@@ -33,14 +34,17 @@ export const toUndoBody = (title: string, { items, reverts }: UndoPlan) => ({
   ...(reverts !== null && { reverts }),
 });
 
-const reasons: Readonly<Record<LeftAlone['reason'], string>> = {
+const reasons: Readonly<Record<ApiSchemas['LeftAloneDto']['reason'], string>> = {
   changed: 'was changed later',
   deleted: 'was deleted later',
   'schema-changed': 'got another schema later',
 };
 
-export const describeLeftAlone = ({ key, pointer, reason }: LeftAlone): string =>
-  `${key}${pointer === '' || reason === 'deleted' ? '' : ` › ${formatPointer(pointer)}`} ${reasons[reason]}`;
+export function describeLeftAlone(part: LeftAlone): string {
+  if (part.reason === 'project-deleted') return 'a deleted project keeps the change if it is restored';
+  const { key, pointer, reason } = part;
+  return `${key}${pointer === '' || reason === 'deleted' ? '' : ` › ${formatPointer(pointer)}`} ${reasons[reason]}`;
+}
 
 const maxNamed = 3;
 

@@ -78,6 +78,7 @@ export interface ChangeRequestView {
   readonly problem: string | null;
   readonly isBehind: boolean;
   readonly isInvalid?: true;
+  readonly needsAuthor?: true;
   /** False for an emergency change that has not been acknowledged yet. */
   readonly isSeen: boolean;
   readonly createdAt: string;
@@ -187,6 +188,7 @@ export function toActiveView(
       })),
     ...temporaryStatus(state, changeRequest, projectIds.length === requiredRoles.length),
   };
+  const needsAuthor = changeRequest.state !== 'published' && findAuthorProblem(state, changeRequest) !== undefined;
   const actions = availableActions(state, caller, changeRequest, {
     isBehind,
     isReady: blocker === null,
@@ -197,6 +199,7 @@ export function toActiveView(
     ...status,
     isBehind,
     ...(isInvalid && { isInvalid }),
+    ...(needsAuthor && { needsAuthor }),
     isSeen: changeRequest.emergency === null,
     actions,
   };

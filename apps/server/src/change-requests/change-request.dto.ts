@@ -176,6 +176,12 @@ export class RequestDto {
   })
   readonly isInvalid?: boolean;
 
+  @ApiPropertyOptional({
+    example: true,
+    description: 'Present if its author can no longer make the change. Another editor can reopen it as their own.',
+  })
+  readonly needsAuthor?: boolean;
+
   @ApiProperty({ example: true, description: 'False for an emergency change that has not been acknowledged yet.' })
   readonly isSeen: boolean;
 

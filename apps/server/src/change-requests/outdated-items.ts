@@ -14,14 +14,19 @@ import type { RequestItemEntity } from './core/request-item.entity';
 const deletionSql = `SELECT 1 FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND operation = 'delete' LIMIT 1`;
 
-/** Selects the contents before and after each emergency write to a config since a log index. */
-const emergencyWritesSql = `SELECT previous.content AS before, revision.content AS after FROM request_events AS event
-  JOIN config_revisions AS revision ON revision.project_id = event.project_id AND revision.mod_index = event.index AND revision.key = $2
-  JOIN config_revisions AS previous
-    ON previous.project_id = revision.project_id AND previous.key = revision.key AND previous.version = revision.version - 1
-  WHERE event.project_id = $1 AND event.opened_index > $3 AND event.type = 'emergency'
-    AND previous.content IS NOT NULL AND revision.content IS NOT NULL
-  ORDER BY event.opened_index LIMIT 1 OFFSET $4`;
+/** Selects the emergency writes to a config since a log index. The contents are null if one created no version. */
+const emergencyWritesSql = `SELECT previous.content AS before, revision.content AS after, emergency.paths
+  FROM emergency_writes AS emergency
+  LEFT JOIN config_revisions AS revision ON revision.project_id = $1 AND revision.key = $2 AND revision.mod_index = emergency.index
+  LEFT JOIN config_revisions AS previous ON previous.project_id = $1 AND previous.key = $2 AND previous.version = revision.version - 1
+  WHERE emergency.project_id = $1 AND emergency.key = $2 AND emergency.index > $3
+  ORDER BY emergency.index LIMIT 1 OFFSET $4`;
+
+interface EmergencyWrite {
+  readonly before: string | null;
+  readonly after: string | null;
+  readonly paths: string;
+}
 
 const updateHint = 'Update it before publishing.';
 
@@ -78,16 +83,15 @@ export class OutdatedItems {
     if (current.schemaId !== schemaId) return `${key} has another schema now. ${updateHint}`;
     // One write at a time, because the contents can be large.
     for (let offset = 0; publishAt !== null; offset++) {
-      const [write] = await transaction.query<{ before: string; after: string }[]>(emergencyWritesSql, [
-        projectId,
-        key,
-        index,
-        offset,
-      ]);
+      const [write] = await transaction.query<EmergencyWrite[]>(emergencyWritesSql, [projectId, key, index, offset]);
       if (!write) break;
-      const [path] = await this.worker.run('findOverlaps', { ...write, patches: [patch] });
-      if (typeof path === 'string')
-        return `${key}: ${path || 'The content'} was changed in an emergency. ${updateHint}`;
+      const [path] = await this.worker.run('findOverlaps', {
+        before: write.before ?? 'null',
+        after: write.after ?? 'null',
+        namedPaths: JSON.parse(write.paths) as readonly string[],
+        patches: [patch],
+      });
+      if (typeof path === 'string') return `${key}: ${path || 'The content'} was set in an emergency. ${updateHint}`;
     }
     return undefined;
   }

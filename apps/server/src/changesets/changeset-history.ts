@@ -26,6 +26,7 @@ import type { AppliedChangeset, AppliedItem } from './changeset-payload';
 import { ChangesetEntity } from './changeset.entity';
 import { projectsOf } from './changeset.rules';
 import type { ListChangesetsQuery } from './changesets.dto';
+import { loadUndoStatus } from './undo-status';
 import { projectsVisibleTo } from './visible-projects';
 import type { VisibleProjects } from './visible-projects';
 
@@ -122,11 +123,8 @@ export class ChangesetHistory {
       const rows = await (projectIds === null
         ? transaction.query<{ index: string }[]>(newestOverallSql, [beforeIndex, limit + 1])
         : transaction.query<{ index: string }[]>(newestByProjectSql, [[...projectIds], beforeIndex, limit + 1]));
-      return loadChangesets(
-        transaction,
-        rows.map(({ index }) => Number(index)),
-        visibleProjects,
-      );
+      const indexes = rows.map(({ index }) => Number(index));
+      return withUndoStatus(transaction, await loadChangesets(transaction, indexes, visibleProjects));
     });
     const limits = { limit, maxBytes: this.settings.maxResponseBytes };
     return toPage(
@@ -156,7 +154,10 @@ export class ChangesetHistory {
       // Small contents are diffed on the main thread, so yield to other requests between items.
       await setImmediate();
     }
-    return withAuthor(this.consensus.state, context, { ...changeset, items });
+    const [withStatus] = await this.history.at(this.consensus.appliedIndex, context.deadline, (transaction) =>
+      withUndoStatus(transaction, [changeset]),
+    );
+    return withAuthor(this.consensus.state, context, { ...(withStatus ?? changeset), items });
   }
 
   /** Reports the changeset as not found if the caller cannot see any of its projects. */
@@ -221,6 +222,20 @@ export async function loadChangesets(
       items: itemsByIndex.get(changeset.index) ?? [],
       revertedBy: revertedBy.get(changeset.id) ?? null,
     }));
+}
+
+async function withUndoStatus<Changeset extends StoredChangeset>(
+  transaction: EntityManager,
+  changesets: readonly Changeset[],
+) {
+  const statusOf = await loadUndoStatus(
+    transaction,
+    changesets.map(({ index }) => index),
+  );
+  return changesets.map((changeset) => {
+    const { isUndone, isPartlyUndone } = statusOf(changeset);
+    return { ...changeset, ...(isUndone && { isUndone }), ...(isPartlyUndone && { isPartlyUndone }) };
+  });
 }
 
 const revisionKey = (projectId: string, key: string, version: number | null): string =>

@@ -264,6 +264,15 @@ class AppliedChangesetDto extends ChangesetMetadataDto {
 
   @ApiProperty({ type: 'integer', example: 42, description: 'The log index at which the changeset was applied.' })
   readonly index: number;
+
+  @ApiPropertyOptional({
+    example: true,
+    description: 'Present if the changeset is undone. Unlike `revertedBy`, it disappears when the undo is undone.',
+  })
+  readonly isUndone?: boolean;
+
+  @ApiPropertyOptional({ example: true, description: 'Present if only some of its values or configs are undone.' })
+  readonly isPartlyUndone?: boolean;
 }
 
 export class ChangesetDto extends AppliedChangesetDto {

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { jsonText, JsonText } from '@config-guardian/values';
 import { temporaryChanges } from '../change-requests/core/change-request.table';
+import { hasSchedules } from '../change-requests/core/emergency-writes.rules';
 import { temporaryValuesOf, valueChanges } from '../change-requests/core/temporary-values.rules';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
@@ -122,7 +123,9 @@ export class ItemValidator {
       expectedVersion: current.version,
       ifMatch: null,
       isPatch: true,
-      ...(temporaryValuesOf(state, item).length > 0 && { writtenPaths: result.writtenPaths }),
+      ...((temporaryValuesOf(state, item).length > 0 || hasSchedules(state, item.projectId)) && {
+        writtenPaths: result.writtenPaths,
+      }),
       ...(item.guards && { patch, guards: result.guards }),
     };
   }

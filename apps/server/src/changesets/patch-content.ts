@@ -116,15 +116,21 @@ export interface OverlapInput {
   /** The contents before and after a write. */
   readonly before: string;
   readonly after: string;
+  /** The paths that count as written even if their values stay the same. */
+  readonly namedPaths?: readonly string[];
   /** Valid patches as JSON text. */
   readonly patches: readonly string[];
 }
 
-/** Returns for each patch the first path whose guarded value the write changes, or null. */
-export function findOverlaps({ before, after, patches }: OverlapInput): readonly (string | null)[] {
+const isWithin = (path: string, parent: string): boolean => path === parent || path.startsWith(`${parent}/`);
+
+/** Returns for each patch the first path whose guarded value the write changes or names, or null. */
+export function findOverlaps({ before, after, namedPaths = [], patches }: OverlapInput): readonly (string | null)[] {
   const documents = [parseStored(before), parseStored(after)] as const;
   return patches.map((patch) => {
-    const step = (parseStored(patch) as unknown as readonly PatchStep[]).find(({ path }) => {
+    const step = (parseStored(patch) as unknown as readonly PatchStep[]).find(({ op, path }) => {
+      const isNamed = namedPaths.some((named) => isWithin(path, named) || isWithin(named, path));
+      if (isNamed && op !== 'test' && !path.endsWith('/-')) return true;
       const [one, other] = documents.map((document) => guardOf(document, { op: 'remove', path }, false));
       return one !== other;
     });

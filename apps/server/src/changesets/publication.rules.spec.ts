@@ -47,6 +47,11 @@ describe('hashChangeRequest', () => {
     variants.push({ ...request, title: 'x' }, { ...request, note: 'x' });
     variants.push({ ...request, publishAt: times.publishAt }, { ...request, until: times.until });
     variants.push({ ...request, items: [item, item] });
+    variants.push(
+      ...[{ reverts: 7 }, { reverts: 8 }, { publishOnApproval: true }].map((option) => ({ ...request, ...option })),
+    );
+    const patched = { patch: '[{"op":"remove","path":"/a"}]', guards: '["scalar"]' };
+    variants.push(...[{}, { patch: '[]' }, { guards: '["missing"]' }].map((field) => edited({ ...patched, ...field })));
     const hashes = [request, ...variants].map(hashChangeRequest);
     expect(new Set(hashes).size).toBe(hashes.length);
     expect(hashChangeRequest(edited({ closure: [] }))).toBe(hashes[0]);

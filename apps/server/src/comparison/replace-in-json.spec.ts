@@ -32,6 +32,13 @@ describe('replaceInJson', () => {
     ['inside arrays and objects', ['old', { a: ['old'] }], 'old', 'new', ['new', { a: ['new'] }]],
     ['special pattern characters literally', { a: 'x.y' }, '.', '$&', { a: 'x$&y' }],
     ['text with quotes and backslashes', { a: 'C:\\temp "x"' }, '\\temp "', '\n"', { a: 'C:\n"x"' }],
+    [
+      'only outside the replacement itself',
+      ['db new-db db', 'new-db'],
+      'db',
+      'new-db',
+      ['new-db new-db new-db', 'new-db'],
+    ],
     ['with an empty string', { a: 'old host' }, 'old ', '', { a: 'host' }],
     [
       'a number with a number',
@@ -88,7 +95,10 @@ describe('replaceInJson', () => {
       ),
     })).value;
     const replaceRecursively = (value: unknown, find: string, replace: string): unknown => {
-      if (typeof value === 'string') return value.replaceAll(find, () => replace);
+      if (typeof value === 'string')
+        return (replace.includes(find) ? value.split(replace) : [value])
+          .map((part) => part.replaceAll(find, () => replace))
+          .join(replace);
       if (typeof value === 'number')
         return String(value) === find && /^\d+$/.test(replace) && String(Number(replace)) === replace
           ? Number(replace)

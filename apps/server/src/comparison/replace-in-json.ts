@@ -26,15 +26,20 @@ function splitsWord(text: string, position: number): boolean {
 }
 
 /** Splits the text around the matches to replace. `excerpt` shows the first one inside a longer word or number. */
-function splitAtMatches(text: string, { find, whole }: Replacement) {
+function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
   // Punctuation at an end of the search text is a boundary in itself.
   const checksStart = wordCharacter.test([...find.slice(0, 2)].at(0) ?? '');
   const checksEnd = wordCharacter.test([...find.slice(-2)].at(-1) ?? '');
   const parts: string[] = [];
   let excerpt: string | undefined;
   let copiedUpTo = 0;
+  // Text that already equals the replacement is kept, so that repeating `db` → `new-db` does not make `new-new-db`.
+  let keptStart = replace.includes(find) ? text.indexOf(replace) : -1;
   for (let start = text.indexOf(find); start >= 0; start = text.indexOf(find, Math.max(copiedUpTo, start + 1))) {
     const end = start + find.length;
+    while (keptStart >= 0 && keptStart + replace.length <= start)
+      keptStart = text.indexOf(replace, keptStart + replace.length);
+    if (keptStart >= 0 && keptStart < end) continue;
     if (excerpt === undefined && ((checksStart && splitsWord(text, start)) || (checksEnd && splitsWord(text, end)))) {
       if (whole) continue;
       excerpt = sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);

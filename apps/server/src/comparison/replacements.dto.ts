@@ -114,9 +114,7 @@ export class ProposedReplacementDto extends ProposedChangesDto {
     type: String,
     nullable: true,
     example: null,
-    description:
-      'If `hasMore` is true, send this as `cursor` to get the next changes. Without it, a replacement that contains ' +
-      'the search text would be applied to the same configs again.',
+    description: 'If `hasMore` is true, send this as `cursor` to get the next changes.',
   })
   readonly nextCursor: string | null;
 }

@@ -52,11 +52,17 @@ export class UndoController {
     @Ctx() context: RequestContext,
   ) {
     const { after }: ProposeUndoDto = dto;
-    const { items, leftAlone } = await this.plans.plan(await this.plans.load(index, context), context);
+    const change = await this.plans.load(index, context);
+    const { items, leftAlone } = await this.plans.plan(change, context);
     const last = items.findIndex(({ projectId, key }) => `${projectId}/${key}` === after);
     if (after !== undefined && last === -1)
       reject('version-conflict', 'The config named by `after` is not part of the undo now. Preview the undo again.');
     const reverts = this.consensus.state.clusterVersion >= valueChanges.since ? index : null;
-    return { ...(await this.proposals.propose(items.slice(last + 1), context)), reverts, leftAlone };
+    return {
+      ...(await this.proposals.propose(items.slice(last + 1), context)),
+      reverts,
+      leftAlone,
+      ...(change.hasDeletedProject && { hasDeletedProject: true }),
+    };
   }
 }

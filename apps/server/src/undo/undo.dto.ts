@@ -56,4 +56,11 @@ export class ProposedUndoDto extends ProposedChangesDto {
 
   @ApiProperty({ type: [LeftAloneDto], description: 'The parts of the change that stay. At most 20 per config.' })
   readonly leftAlone: readonly LeftAloneDto[];
+
+  @ApiPropertyOptional({
+    example: true,
+    description:
+      'Present if the change also affects a deleted project. It is still in effect there if the project is restored.',
+  })
+  readonly hasDeletedProject?: boolean;
 }

@@ -89,7 +89,9 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
     setIsDecided(false);
     if (document.activeElement === document.body) document.getElementById('content')?.focus({ preventScroll: true });
   }, [isDecided]);
-  const can = (action: ChangeRequestDetail['actions'][number]): boolean => actions.includes(action);
+  // The server accepts an approval in case the author returns, but reopening the change request would discard it.
+  const can = (action: ChangeRequestDetail['actions'][number]): boolean =>
+    actions.includes(action) && !(action === 'approve' && request.needsAuthor);
   const buttonProps = { loading: isPending };
   // The server would apply an outdated patch as it is, replacing the other user's value. The editor merges instead.
   const hasPatchConflict = request.items.some((item) => item.patch && item.expectedVersion !== item.currentVersion);
@@ -184,10 +186,12 @@ function UndoButton({ projectId, changesetId }: { projectId: string; changesetId
   const { data: publishedChangeset } = useQuery(changesetQuery(changesetId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const [isOpen, dialog] = useDisclosure();
-  if (publishedChangeset?.revertedBy) return <span className="tag">undone</span>;
-  if (!publishedChangeset || !access?.permissions.includes('config.update')) return null;
+  if (publishedChangeset?.isUndone) return <span className="tag">undone</span>;
+  const tag = publishedChangeset?.isPartlyUndone && <span className="tag">partly undone</span>;
+  if (!publishedChangeset || !access?.permissions.includes('config.update')) return tag;
   return (
     <>
+      {tag}
       <Button variant="default" onClick={dialog.open}>
         Undo
       </Button>

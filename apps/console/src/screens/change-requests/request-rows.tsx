@@ -77,9 +77,10 @@ function Row({ request, projectId }: RowProps) {
   );
 }
 
-function describeState({ state, publishAt, isLive, isInvalid, rollout }: ChangeRequest): string {
+function describeState({ state, publishAt, isLive, isInvalid, needsAuthor, rollout }: ChangeRequest): string {
   if (isInvalid) return 'invalid';
   if (rollout && state === 'approved') return `rollout ${rollout.state}`;
+  if (needsAuthor && (state === 'open' || state === 'approved')) return 'needs a new author';
   if (isLive) return state === 'failed' ? 'failed to expire' : 'live, temporary';
   if (state === 'approved') return publishAt === null ? 'approved, not live yet' : 'scheduled';
   return stateNames[state];

@@ -25,7 +25,14 @@ async function proposeRollback(projectId: string, at: string, keys: readonly str
     start += lastItem ? body.keys.indexOf(lastItem.key) + 1 : body.keys.length;
   }
   const batches = parts.map(({ items }) => items);
-  return { items: batches.flat(), preview: parts.flatMap(({ preview }) => preview), hasMore: false, batches };
+  const changedSecrets = [...new Set(parts.flatMap((part) => part.changedSecrets ?? []))];
+  return {
+    items: batches.flat(),
+    preview: parts.flatMap(({ preview }) => preview),
+    hasMore: false,
+    batches,
+    changedSecrets,
+  };
 }
 
 /** Rolls configs back to a point in time. */
@@ -45,7 +52,7 @@ export function RollbackToTimeDialog({ projectId, at, keys, onClose }: RollbackT
         submitLabel="Roll back"
         undoLabel="rollback"
         successMessage={(subject) => `Rolled back ${subject} to ${time}.`}
-        emptyMessage="Nothing has changed since then."
+        emptyMessage="There is nothing to roll back."
         intro={<p>Rolling back to {time}:</p>}
         isInitiallySelected
         onClose={onClose}

@@ -8,7 +8,7 @@ import { UserText } from '../../ui/user-text';
 type Config = Pick<ApiSchemas['ConfigDto'], 'projectId' | 'key' | 'version'>;
 
 /** Names the secrets that a rollback leaves at their new value. */
-function ChangedSecretsWarning({ names = [] }: { names: readonly string[] | undefined }) {
+export function ChangedSecretsWarning({ names = [] }: { names: readonly string[] | undefined }) {
   if (names.length === 0) return null;
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status">

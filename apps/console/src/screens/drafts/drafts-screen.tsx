@@ -67,7 +67,7 @@ function Changesets({ projectId, changesets: items }: ChangesetsProps) {
     <>
       <Table columns={['Title', 'Configs', 'Author', 'When']} hasActions>
         {items.map((changeset) => {
-          const { id, title, note, items, revertedBy, createdBy, createdByName, createdAt } = changeset;
+          const { id, title, note, items, isUndone, isPartlyUndone, createdBy, createdByName, createdAt } = changeset;
           const name = undoTitles.get(id) ?? title;
           return (
             <tr key={id}>
@@ -104,7 +104,8 @@ function Changesets({ projectId, changesets: items }: ChangesetsProps) {
               </td>
               <td className="col-narrow">
                 <Group justify="flex-end">
-                  {revertedBy ? (
+                  {isPartlyUndone && <span className="tag">partly undone</span>}
+                  {isUndone ? (
                     <span className="tag">undone</span>
                   ) : (
                     access?.permissions.includes('config.update') && (

@@ -130,14 +130,27 @@ describe('PublishItems', () => {
     expect(postedBodies('/v1/changesets')).toMatchObject([{ reverts: 7, items: [{ key: 'a' }, { key: 'a' }] }]);
   });
 
+  it('names the secrets that a rollback leaves, and does not report success', async () => {
+    const respond = () => ({ index: 9 });
+    const { user } = renderDialog(true, validPreviews, { changedSecrets: ['password'], respond });
+    await screen.findByText(/This secret has changed since then/);
+    await user.click(await enabledButton('Replace in 3'));
+    await screen.findByText(/^Incomplete\. .* Set these again: password\.$/);
+  });
+
   it('opens a change request if any item requires approval', async () => {
     const approval = { keyword: 'approval-required', message: 'needs an approval' };
-    const { user } = renderDialog(true, [preview('shop', 'a'), preview('live', 'a', [approval]), preview('live', 'b')]);
+    const step = { op: 'replace', path: '/host' } as const;
+    const previews = [preview('shop', 'a'), preview('live', 'a', [approval]), preview('live', 'b')];
+    const { user } = renderDialog(true, previews, { patches: [undefined, [{ ...step, value: new JsonText('"new"') }]] });
     await user.click(await enabledButton('Request approval'));
     await waitFor(() => expect(postedBodies('/v1/requests')).toHaveLength(1));
     expect(postedBodies('/v1/changesets')).toEqual([]);
     expect(postedBodies('/v1/requests')).toMatchObject([
-      { title: 'Replace old with new', items: [{ projectId: 'shop' }, { key: 'a' }, { key: 'b' }] },
+      {
+        title: 'Replace old with new',
+        items: [{ operation: 'update' }, { key: 'a', operation: 'patch', patch: [{ ...step, value: 'new' }] }, { key: 'b', operation: 'update' }],
+      },
     ]);
   });
 

@@ -5,6 +5,7 @@ import { useMutation, useQueries, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
+import type { ChangeItem } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
 import { hasCode, messageOf } from '../../api/problem';
@@ -16,7 +17,7 @@ import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
 import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../publishing/undo-changes';
-import type { LeftAlone, PastChange } from '../../publishing/undo-changes';
+import type { LeftAlone, PastChange, UndoPlan } from '../../publishing/undo-changes';
 import { PublishTarget } from '../../shell/connected-instances';
 import { isInProduction, QualifiedName, useProjectInfos } from '../../shell/project-info';
 import { Icon } from '../../ui/icons';
@@ -24,6 +25,7 @@ import { NoteInput } from '../../ui/note-input';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
+import { ChangedSecretsWarning } from '../config/changed-secrets-warning';
 import { canRollOut, wouldBeRejected, needsApproval, ConfigPreview } from '../promotion/config-preview';
 import { DeletionWarning } from '../promotion/deletion-warning';
 
@@ -32,7 +34,10 @@ type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 
 /** Changes proposed by the server, each with a dry-run preview. */
 export type Proposal = ApiSchemas['ProposedChangesDto'] &
-  Partial<Pick<ApiSchemas['ProposedUndoDto'], 'reverts' | 'leftAlone'>> & {
+  Partial<Pick<UndoPlan, 'reverts' | 'leftAlone'>> &
+  Pick<ApiSchemas['RestorationDto'], 'changedSecrets'> & {
+    /** For each item, the patch that a change request gets in its place, if there is one. */
+    readonly patches?: readonly ChangeItem['patch'][];
     /** The items, split into changesets. By default, they form one changeset. */
     readonly batches?: readonly ApiSchemas['ProposedChangesDto']['items'][];
   };
@@ -88,11 +93,13 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
           <Stack>
             <p>{emptyMessage}</p>
             <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
+            <ChangedSecretsWarning names={proposal.changedSecrets} />
           </Stack>
         ) : (
           <Stack>
             {intro}
             <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
+            <ChangedSecretsWarning names={proposal.changedSecrets} />
             {proposal.hasMore && (
               <p>Showing the first {proposal.items.length}. Publish these, then repeat for the rest.</p>
             )}
@@ -153,7 +160,7 @@ interface ItemSelectionProps extends PublishOptions {
 }
 
 function ItemSelection({
-  proposal: { items, preview: previews, hasMore, reverts, leftAlone, batches = [items] },
+  proposal: { items, preview: previews, hasMore, reverts, leftAlone, changedSecrets = [], patches, batches = [items] },
   title,
   submitLabel,
   undoLabel,
@@ -199,6 +206,13 @@ function ItemSelection({
       items: batch,
       ...(reverts && { reverts }),
     }));
+  const buildRequests = () => {
+    const patchOf = new Map(items.map((item, position) => [idOf(item), patches?.[position]]));
+    return buildChangesets().map((body) => ({
+      ...body,
+      items: body.items.map((item) => ({ ...item, patch: patchOf.get(idOf(item)) })),
+    }));
+  };
   const affectedQueryKeys = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
   const isUndo = leftAlone !== undefined;
   // Leaving a config out is a choice, except in an undo, where it leaves a state that never existed before.
@@ -216,6 +230,7 @@ function ItemSelection({
       failedCount > 0 && `${countConfigs(failedCount)} not changed: ${messageOf(error)}`,
       omittedCount > 0 && `${countConfigs(omittedCount)} ${isUndo ? 'not undone' : 'rejected and not changed'}.`,
       isUndo && leftAlone.length > 0 && `${summarizeLeftAlone(leftAlone)}.`,
+      changedSecrets.length > 0 && `Secrets are not rolled back. Set these again: ${changedSecrets.join(', ')}.`,
       hasMore && 'More configs are left. Repeat this for the rest.',
     ].filter((shortfall) => shortfall !== false);
     const undoOptions = { queryKeys: affectedQueryKeys, successMessage: `Undid the change to ${subject}.` };
@@ -324,7 +339,7 @@ function ItemSelection({
               : undefined
         }
         disabled={selectedItems.length === 0}
-        buildRequest={buildChangesets}
+        buildRequest={buildRequests}
         onRequested={onClose}
         onBack={onClose}
       >

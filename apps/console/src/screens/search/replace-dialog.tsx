@@ -1,3 +1,4 @@
+import { patchesForReplacement } from '@config-guardian/values';
 import { Alert, Button, Checkbox, Group, Modal, Stack, TextInput } from '@mantine/core';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
@@ -29,10 +30,12 @@ async function fetchReplacement(replacement: Replacement) {
     pages.push(page);
     cursor = page.nextCursor;
   } while (cursor);
+  const [items, preview] = [pages.flatMap((page) => page.items), pages.flatMap((page) => page.preview)];
   return {
-    items: pages.flatMap(({ items }) => items),
-    preview: pages.flatMap(({ preview }) => preview),
-    batches: pages.map(({ items }) => items),
+    items,
+    preview,
+    patches: patchesForReplacement(items, preview),
+    batches: pages.map((page) => page.items),
     partialMatches: pages.flatMap(({ partialMatches }) => partialMatches),
     hasMore: false,
   };
@@ -116,7 +119,7 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
             submitLabel="Replace in"
             undoLabel="replacement"
             successMessage={(subject) => `Replaced ${submitted.find} in ${subject}.`}
-            emptyMessage="No value contains this text. The match is case-sensitive."
+            emptyMessage={`No value contains this text${submitted.replace.includes(submitted.find) ? ', except as part of the replacement' : ''}. The match is case-sensitive.`}
             isInitiallySelected={false}
             onClose={onClose}
           />

@@ -8,6 +8,7 @@ import { activeRolloutsIn } from '../../rollouts/core/rollout.rules';
 import { stagedRollouts } from '../../rollouts/core/stages.rules';
 import type { ChangeIntent, IntentFields } from './change-intent.rules';
 import { enforceEmergencyLimit } from './change-request.rules';
+import { hasSchedules } from './emergency-writes.rules';
 import { writeRulesOf } from './write-policy.rules';
 
 /** A DTO, or any other object that includes an intent. */
@@ -31,11 +32,13 @@ export const confirmationOf = (state: StateView, { confirm }: IntentInput): { re
 /** Returns the intent's fields for a changeset's payload. Fields that would have no effect are omitted. */
 export function toChangesetFields(state: StateView, intent: IntentInput, targets: readonly Target[]): IntentInput {
   const { emergency } = intent;
-  const isRestricted = ({ projectId }: Target): boolean =>
-    writeRulesOf(state, projectId) !== undefined || activeRolloutsIn(state, projectId).length > 0;
+  const isAffected = ({ projectId }: Target): boolean =>
+    writeRulesOf(state, projectId) !== undefined ||
+    activeRolloutsIn(state, projectId).length > 0 ||
+    hasSchedules(state, projectId);
   return {
     ...noteOf(intent),
-    ...(emergency && targets.some(isRestricted) && { emergency }),
+    ...(emergency && targets.some(isAffected) && { emergency }),
     ...confirmationOf(state, intent),
   };
 }

@@ -4,6 +4,7 @@ import type { ProjectEntity } from '../../projects/project.entity';
 import { projects } from '../../projects/projects.table';
 import { ChangeRequestEntity } from './change-request.entity';
 import { ClosedRequestEntity } from './closed-request.entity';
+import { EmergencyWriteEntity } from './emergency-write.entity';
 import { RequestEventEntity } from './request-event.entity';
 import { RequestProjectEntity } from './request-project.entity';
 import { RequestTimerEntity } from './request-timer.entity';
@@ -63,6 +64,12 @@ export const takeovers = defineHistory<TakeoverEntity>({
   name: 'takeovers',
   entity: TakeoverEntity,
   key: ['projectId', 'key', 'requestId', 'index'],
+});
+
+export const emergencyWrites = defineHistory<EmergencyWriteEntity>({
+  name: 'emergency_writes',
+  entity: EmergencyWriteEntity,
+  key: ['projectId', 'key', 'index'],
 });
 
 export const undoableChanges = defineTable<UndoableChangeEntity>()({

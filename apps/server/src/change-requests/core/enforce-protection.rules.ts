@@ -7,6 +7,7 @@ import { safeguardsOf } from '../../rollouts/core/safeguards.rules';
 import type { Emergency } from './change-intent.rules';
 import { recordEvent } from './change-request.rules';
 import { changeRequests, changeRequestProjects, undoableChanges } from './change-request.table';
+import { recordEmergencyWrite } from './emergency-writes.rules';
 import { transferOwnership } from './temporary-values.rules';
 import type { OwnershipContext, OwnershipFields } from './temporary-values.rules';
 import { decideWrite, hashValue, hourMs, writeRulesOf } from './write-policy.rules';
@@ -27,6 +28,7 @@ export function enforceProtection(
 ): void {
   const { authorization } = context;
   const takeover = authorization === 'secret' ? undefined : transferOwnership(state, change, context);
+  if (change.emergency) recordEmergencyWrite(state, change, context);
   const { projectId, key } = change;
   const [protection, rollout] = [writeRulesOf(state, projectId), rolloutOfConfig(state, projectId, key)];
   if (!protection && !rollout && !safeguardsOf(state, projectId)) return;

@@ -1,5 +1,6 @@
 import { itemFieldsOf } from '../../change-requests/core/change-intent.rules';
 import type { IntentFields } from '../../change-requests/core/change-intent.rules';
+import { recordEmergencyWrite } from '../../change-requests/core/emergency-writes.rules';
 import type { AuthorizedContext } from '../../change-requests/core/enforce-protection.rules';
 import { release, valueChanges } from '../../change-requests/core/temporary-values.rules';
 import { configsChanged } from '../../configs/config.events';
@@ -99,6 +100,8 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
     tryEach(payload.items, (item) => requirePinnedBaseVersion(state, item, payload.items));
     const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
     authorization.afterWrite?.(applied.items ?? []);
+    // This includes no-op items, which do not pass the write gate.
+    if (payload.emergency !== undefined) for (const item of payload.items) recordEmergencyWrite(state, item, context);
     if (payload.undo) closeIfUndone(state, payload.undo, context);
     return applied;
   },

@@ -1,0 +1,58 @@
+import { findOverlaps, patchContent } from './patch-content';
+
+const [a, b] = [
+  { host: 'a', port: 1 },
+  { host: 'b', port: 1 },
+];
+const original = { servers: [a, b], limits: { min: 1, max: 2 }, on: false };
+const replace = (path: string, value: unknown) => ({ op: 'replace', path, value });
+
+/** Records the guards of a step for the original content, and returns whether they hold after the edit. */
+function holdsAfter(step: object, edit: object, isScheduled: boolean): boolean {
+  const input = { patch: JSON.stringify([step]), maxDepth: 10 };
+  const opened = patchContent({ ...input, content: JSON.stringify(original), guards: { isScheduled } });
+  if ('error' in opened) throw new Error(opened.error.message);
+  const guards = { isScheduled, expected: opened.guards };
+  return !('error' in patchContent({ ...input, content: JSON.stringify({ ...original, ...edit }), guards }));
+}
+
+describe.each([false, true])('the guards of a patch (scheduled: %s)', (isScheduled) => {
+  const port = replace('/servers/0/port', 2);
+
+  it.each<[string, object, object]>([
+    ['another entry moves to its list position', port, { servers: [b, a] }],
+    ['another field of its list entry changes', port, { servers: [{ ...a, host: 'c' }, b] }],
+    ['the object that it replaces changes', replace('/limits', {}), { limits: { min: 1, max: 3 } }],
+    ['the object that it removes grows', { op: 'remove', path: '/limits' }, { limits: { min: 1, max: 2, step: 1 } }],
+    ['its scalar becomes an object', replace('/on', true), { on: {} }],
+  ])('break if %s', (_name, step, edit) => {
+    expect(holdsAfter(step, edit, isScheduled)).toBe(false);
+  });
+
+  it.each<[string, object, object]>([
+    ['another list entry changes', port, { servers: [a, { ...b, port: 9 }] }],
+    ['a sibling field changes', replace('/limits/min', 0), { limits: { min: 1, max: 3 } }],
+    ['only the order of fields changes', replace('/limits', {}), { limits: { max: 2, min: 1 } }],
+    ['the list that it appends to changes', { op: 'add', path: '/servers/-', value: a }, { servers: [] }],
+  ])('hold if %s', (_name, step, edit) => {
+    expect(holdsAfter(step, edit, isScheduled)).toBe(true);
+  });
+
+  it('accept another scalar only for a schedule', () => {
+    expect(holdsAfter(replace('/limits/min', 0), { limits: { min: 5, max: 2 } }, isScheduled)).toBe(isScheduled);
+  });
+});
+
+it.each([
+  ['/limits/min', '/limits/min', true],
+  ['/limits', '/limits/min', true],
+  ['/limits/min', '/limits', true],
+  ['/limits/min', '/limits/max', false],
+  ['/on', '/only', false],
+  ['/servers', '/servers/-', false],
+])('a write that names %s without changing it overlaps a patch of %s: %s', (named, path, overlaps) => {
+  const [content, patches] = [JSON.stringify(original), [JSON.stringify([{ op: 'add', path, value: 1 }])]];
+  expect(findOverlaps({ before: content, after: content, namedPaths: [named], patches })).toEqual([
+    overlaps ? path : null,
+  ]);
+});
