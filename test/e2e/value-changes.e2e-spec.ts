@@ -108,6 +108,15 @@ describe('scheduled patches', () => {
     expect(await menu.content()).not.toMatchObject({ discount: 50 });
   });
 
+  it('can be updated after an emergency patch of the current value has stopped them', async () => {
+    const id = await menu.open(discount(50), { publishAt: inMinutes(1) });
+    await menu.patch(discount(10), { emergency: 'Down' }).expect(201);
+    expect(await menu.request(id)).toMatchObject({ isBehind: true });
+    expect((await requests.decide(id, 'update', world.admin)).body).toMatchObject({ isBehind: false });
+    skipMinutes(1);
+    await menu.waitForState(id, 'published');
+  });
+
   it('are outdated by another schema', async () => {
     const id = await menu.open(discount(50), { publishAt: inMinutes(1) });
     await menu.put(initial, { schemaId: (await world.aSchema({})).id });

@@ -109,9 +109,15 @@ describeConsole('pending and temporary changes in the console', () => {
     const author = await world.aMember(project, 'editor');
     const body = { title: 'Ramp up', items: setPct(50), publishAt: inHours(1) };
     const { id } = (await world.as(author, 'post', '/v1/requests').send(body).expect(201)).body;
-    await world.asAdmin('delete', `/v1/users/${author.userId}`).expect(204);
+    await user.navigate(`/users?q=${encodeURIComponent(author.email)}`);
+    await button(`Delete ${author.email}`).click();
+    await page.getByRole('dialog').getByRole('listitem').getByText('Ramp up').waitFor();
+    await inDialog('Delete').click();
+    await page.getByText('User deleted.').waitFor();
     await user.navigate(`/projects/${project.id}/requests/${id}`);
     await button('Reopen as mine').waitFor();
+    await page.getByText('needs a new author', { exact: true }).waitFor();
+    expect(await button('Approve').count()).toBe(0);
     await button('Reopen as mine').click();
     await page.waitForURL(({ pathname }) => !pathname.endsWith(id));
     const active = await world.asAdmin('get', `/v1/requests?projectId=${project.id}&only=active`).expect(200);

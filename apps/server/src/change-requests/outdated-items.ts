@@ -54,10 +54,11 @@ export class OutdatedItems {
       return isUnchanged ? undefined : `A config has changed since this change request was written. ${updateHint}`;
     if (isLate(changeRequest, now))
       return 'Its scheduled time passed more than 15 minutes ago. It needs a new time and a new approval.';
-    if (isUnchanged) return undefined;
+    // An emergency patch of the current value stops a schedule without creating a version.
+    if (isUnchanged && changeRequest.publishAt === null) return undefined;
     const reason = await this.findVoidingWrite(transaction, changeRequest, item);
     const current = state.of(configs).get(projectId, key);
-    if (reason !== undefined || !current) return reason;
+    if (reason !== undefined || !current || isUnchanged) return reason;
     const guarding = { isScheduled: changeRequest.publishAt !== null, expected: guards };
     const result = await this.worker.run('patchContent', {
       content: current.content,

@@ -25,13 +25,13 @@ const maxUndoDepth = 20;
 
 type UndoState = 'undone' | 'partly' | 'redone';
 
-/** Returns the state of the changes that an undo names. An undo does not count once it has been undone itself. */
+/** Returns the effect of each undo of these changes. An undo that has been undone itself has the effect `redone`. */
 async function loadUndoStates(
   transaction: EntityManager,
   indexes: readonly number[],
   depth = 0,
-): Promise<ReadonlyMap<number, UndoState>> {
-  const states = new Map<number, UndoState>();
+): Promise<ReadonlyMap<number, ReadonlySet<UndoState>>> {
+  const states = new Map<number, Set<UndoState>>();
   if (indexes.length === 0 || depth === maxUndoDepth) return states;
   const undos = await transaction.query<{ index: string; undoesIndex: string; isComplete: boolean }[]>(undosSql, [
     indexes,
@@ -42,9 +42,9 @@ async function loadUndoStates(
     depth + 1,
   );
   for (const { index, undoesIndex, isComplete } of undos) {
-    const [own, earlier] = [statesOfUndos.get(Number(index)), states.get(Number(undoesIndex))];
-    const state = own === 'undone' ? 'redone' : isComplete && own !== 'partly' ? 'undone' : 'partly';
-    if (earlier !== 'undone' && (state !== 'redone' || earlier === undefined)) states.set(Number(undoesIndex), state);
+    const own = statesOfUndos.get(Number(index));
+    const state = own?.has('undone') ? 'redone' : isComplete && !own?.has('partly') ? 'undone' : 'partly';
+    states.set(Number(undoesIndex), (states.get(Number(undoesIndex)) ?? new Set<UndoState>()).add(state));
   }
   return states;
 }
@@ -66,10 +66,10 @@ export async function loadUndoStatus(transaction: EntityManager, indexes: readon
   const states = await loadUndoStates(transaction, indexes);
   return ({ index, revertedBy = null, isUndone = false }: PastChange) => {
     const [state, { changed = 0, restored = 0 } = {}] = [states.get(index), counts.get(index)];
-    const isRestored = isUndone || (changed > 0 && restored === changed);
-    if (state !== undefined && !(state === 'partly' && isRestored))
-      return { isUndone: state === 'undone', isPartlyUndone: state === 'partly' };
-    const isGone = isRestored || revertedBy !== null;
-    return { isUndone: isGone, isPartlyUndone: !isGone && restored > 0 };
+    // After a redo, the next versions of its configs no longer say anything about the change.
+    const isRedone = state?.has('redone') ?? false;
+    const isRestored = !isRedone && (isUndone || (changed > 0 && restored === changed));
+    const isGone = isRestored || (state ? state.has('undone') : revertedBy !== null);
+    return { isUndone: isGone, isPartlyUndone: !isGone && (state ? state.has('partly') : restored > 0) };
   };
 }
