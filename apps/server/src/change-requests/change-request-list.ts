@@ -40,7 +40,7 @@ const closedOverallSql = `SELECT opened_index FROM closed_requests
 
 /**
  * Selects the items that may be outdated, without their contents: those whose config has changed since they were written,
- * ignoring secret rotations, and the patches of change requests that are late.
+ * ignoring secret rotations, or has had an emergency write, and the patches of change requests that are late.
  */
 const changedItemsSql = `SELECT i.index, i.project_id AS "projectId", i.key, i.schema_id AS "schemaId", i.patch, i.guards,
     i.expected_version AS "expectedVersion"
@@ -48,6 +48,7 @@ const changedItemsSql = `SELECT i.index, i.project_id AS "projectId", i.key, i.s
   LEFT JOIN configs c ON c.project_id = i.project_id AND c.key = i.key
   LEFT JOIN config_tombstones t ON t.project_id = i.project_id AND t.key = i.key
   WHERE i.index = ANY ($1) AND (i.index = ANY ($2) AND i.patch IS NOT NULL
+    OR EXISTS (SELECT FROM emergency_writes e WHERE e.project_id = i.project_id AND e.key = i.key AND e.index > i.index)
     OR COALESCE(c.version, t.last_version, 0) <> i.expected_version
       AND COALESCE(i.expected_version NOT BETWEEN c.same_since AND c.version, true))
   ORDER BY i.index, i.place`;
