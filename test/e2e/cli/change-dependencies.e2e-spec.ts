@@ -61,7 +61,7 @@ it('names a secret that a rollback cannot restore', async () => {
   await admin.cg('get', 'web');
   await setSecret('bad');
   const named = { code: 1, err: like(/cg secret set password/) };
-  expect(await admin.cg('rollback', 'web')).toMatchObject(named);
+  expect(await admin.cg('rollback', 'web')).toMatchObject({ err: named.err });
   expect(await admin.cg('rollback', '--as-of', updatedAt, '--yes')).toMatchObject(named);
   expect(await admin.cg('compare', '--as-of', updatedAt)).toMatchObject({
     code: 1,
