@@ -142,14 +142,20 @@ describe('PublishItems', () => {
     const approval = { keyword: 'approval-required', message: 'needs an approval' };
     const step = { op: 'replace', path: '/host' } as const;
     const previews = [preview('shop', 'a'), preview('live', 'a', [approval]), preview('live', 'b')];
-    const { user } = renderDialog(true, previews, { patches: [undefined, [{ ...step, value: new JsonText('"new"') }]] });
+    const { user } = renderDialog(true, previews, {
+      patches: [undefined, [{ ...step, value: new JsonText('"new"') }]],
+    });
     await user.click(await enabledButton('Request approval'));
     await waitFor(() => expect(postedBodies('/v1/requests')).toHaveLength(1));
     expect(postedBodies('/v1/changesets')).toEqual([]);
     expect(postedBodies('/v1/requests')).toMatchObject([
       {
         title: 'Replace old with new',
-        items: [{ operation: 'update' }, { key: 'a', operation: 'patch', patch: [{ ...step, value: 'new' }] }, { key: 'b', operation: 'update' }],
+        items: [
+          { operation: 'update' },
+          { key: 'a', operation: 'patch', patch: [{ ...step, value: 'new' }] },
+          { key: 'b', operation: 'update' },
+        ],
       },
     ]);
   });
