@@ -152,6 +152,7 @@ class Session implements ConfigSession {
     if (this.#applied.problem === reason) return;
     this.#applied.problem = reason;
     this.#reports.scheduleReport();
+    this.#health.update();
   }
 
   async close(): Promise<void> {

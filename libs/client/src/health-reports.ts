@@ -58,7 +58,8 @@ export class HealthReports {
     for (const trial of trials) {
       const state = this.#states.get(trial) ?? { isDue: true };
       this.#states.set(trial, state);
-      if (this.#isHealthy(trial)) state.healthySince ??= this.deps.clock.now();
+      if (this.deps.applied.problem !== undefined) delete state.healthySince;
+      else if (this.#isHealthy(trial)) state.healthySince ??= this.deps.clock.now();
       this.#send(trial, state);
     }
   }

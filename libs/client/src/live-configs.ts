@@ -98,6 +98,11 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
     return (this.#values.read(key) ?? this.#throwMissing(key)).text;
   }
 
+  /** Like `text`, but never returns a candidate. */
+  publishedText(key: Key<Configs>): string {
+    return (this.#values.find(key) ?? this.#throwMissing(key)).text;
+  }
+
   /**
    * Returns a config's version, or undefined if it does not exist, even if it has a default. A candidate does not
    * change it.
@@ -161,7 +166,8 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
 
   /**
    * Reports why the latest changes are not applied. `cg wait` and the instance list show the reason to all project
-   * members until the next `sayApplied`, so it must not contain secrets. Requires the `saysApplied` option.
+   * members until the next `sayApplied`, so it must not contain secrets. Until then, the instance does not count as
+   * healthy in a rollout. Requires the `saysApplied` option.
    */
   sayFailed(reason: string): void {
     this.#session.sayFailed(String(reason));

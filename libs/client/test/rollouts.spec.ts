@@ -57,6 +57,7 @@ describe('a candidate', () => {
     node.offer(JSON.stringify([rollout({ a: 'digits' })]).replace('"digits"', '12345678901234567890'));
     const config = await connect({ cacheFile });
     expect([config.text('a'), config.version('a'), await config.confirm('a')]).toEqual(['12345678901234567890', 1, 1]);
+    expect(config.publishedText('a')).toBe('1');
     expect([config.isCandidate('a'), config.isCandidate('b')]).toEqual([true, false]);
     fixture.clock.advance(5_000);
     const cached = await eventually(() => (existsSync(cacheFile) ? readFileSync(cacheFile, 'utf8') : undefined));
@@ -243,6 +244,19 @@ describe('with saysApplied', () => {
     node.offer([]);
     await eventually(() => (fixture.clock.advance(10), bodies('applied').at(-1)?.['index'] === 12));
     expect(indexes).toEqual([11]);
+  });
+
+  it('a failure interrupts the health of a confirmed candidate until the next confirmation', async () => {
+    node.offer([rollout({ a: 2 })]);
+    const config = await connect({ saysApplied: true });
+    config.sayApplied(10);
+    await reported({ status: 'healthy' });
+    fixture.clock.advance(1_000);
+    node.requests.length = 0;
+    config.sayFailed('the pool is down');
+    await reported({ status: 'starting' });
+    config.sayApplied(10);
+    expect(await reported({ status: 'healthy' })).toMatchObject({ healthyMs: 0 });
   });
 
   it('a failure is reported without its reason to a node that rejects the field', async () => {

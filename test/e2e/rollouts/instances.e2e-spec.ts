@@ -3,6 +3,7 @@ import type { LiveConfigs } from '@config-guardian/client';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
+import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { rankOf as serverRankOf } from '../../../apps/server/src/rollouts/cuts.rules';
@@ -12,10 +13,12 @@ import { eventually } from '../../support/eventually';
 import { freePort } from '../../support/free-port';
 import { describeUnless, withoutProc } from '../../support/skip-reasons';
 import { killProcessesIn, Supervisor } from '../../support/supervision';
+import { ValueChanges } from '../../support/value-changes';
 import { discount, type initial, RolloutSuite } from './suite';
 
 const suite = new RolloutSuite();
 const oneSecond = { stages: [{ percent: 100, seconds: 1 }] };
+const oneHour = { stages: [{ percent: 100, seconds: 3_600 }] };
 const halted = (text: string) => ({ state: 'halted', reason: expect.stringContaining(text) as string });
 
 describe('the Node SDK', () => {
@@ -60,6 +63,7 @@ describe('the Node SDK', () => {
 
 describeUnless(withoutProc, 'the agent', () => {
   let shell: CommandLine;
+  let service: Server | undefined;
   beforeEach(() => {
     const { world, shop } = suite;
     shell = new CommandLine({
@@ -75,6 +79,7 @@ describeUnless(withoutProc, 'the agent', () => {
   });
   afterEach(() => {
     killProcessesIn(shell);
+    service?.close();
     shell.remove();
   });
 
@@ -93,10 +98,27 @@ describeUnless(withoutProc, 'the agent', () => {
     await waitUntilApplied();
     return agent;
   }
+  /** Starts a health endpoint, and returns the option that points the agent at it. */
+  async function healthOption(isHealthy: () => boolean): Promise<readonly string[]> {
+    service = createServer((_, response) => response.writeHead(isHealthy() ? 200 : 500).end()).listen(0, '127.0.0.1');
+    await once(service, 'listening');
+    return ['--health', `http://127.0.0.1:${(service.address() as AddressInfo).port}/health`];
+  }
+  async function anotherConfig(): Promise<ValueChanges> {
+    const other = new ValueChanges(suite.world, suite.shop, 'other');
+    await other.create({ discount: 1 }, suite.anySchema.id);
+    return other;
+  }
+  const waitForHolder = (id: string, state: string) =>
+    eventually(`the holder is ${state}`, async (seen) =>
+      JSON.stringify(seen(await suite.rollouts.get(id)).apps).includes(`"state":"${state}"`),
+    );
+  const logReloads = ['--reload', 'grep discount menu.json >> reloads'];
+  const reloads = () => (existsSync(join(shell.folder, 'reloads')) ? shell.read('reloads').match(/\d+/g) : []);
   const publish = (value: number) => shell.cg('set', 'menu#/discount', String(value));
 
   it('reloads once for a good rollout, and never for a candidate or a change that fails --validate', async () => {
-    const checks = ['--validate', '! grep 200 menu.json', '--reload', 'grep discount menu.json >> reloads'];
+    const checks = ['--validate', '! grep 200 menu.json', ...logReloads];
     await start('--keys', 'menu', ...checks, '--', 'sleep', '600');
     await suite.rollouts.waitFor(await suite.roll(20, oneSecond), { state: 'finished' });
     await waitUntilApplied();
@@ -110,7 +132,7 @@ describeUnless(withoutProc, 'the agent', () => {
       code: 1,
       err: expect.stringContaining('has not applied it: --validate failed'),
     });
-    expect([written(), shell.read('reloads').match(/\d+/g)]).toEqual([20, ['20']]);
+    expect([written(), reloads()]).toEqual([20, ['20']]);
     expect([await instances('?key=other'), await instances('?key=menu')]).toEqual([[], [expect.anything()]]);
   });
 
@@ -121,28 +143,69 @@ describeUnless(withoutProc, 'the agent', () => {
   });
 
   it('halts a rollout and withholds an ordinary change while --health fails', async () => {
-    const service = createServer((_, response) => {
-      response.writeHead(existsSync(join(shell.folder, 'menu.json')) && written() !== 200 ? 200 : 500).end();
-    }).listen(0, '127.0.0.1');
-    await once(service, 'listening');
-    try {
-      await start('--health', `http://127.0.0.1:${(service.address() as AddressInfo).port}/health`);
-      await suite.rollouts.waitFor(await suite.roll(200, oneSecond), halted('failed 3 times in a row: HTTP 500'));
-      await eventually(() => written() === 10 && !isMarked());
+    await start(...(await healthOption(() => existsSync(join(shell.folder, 'menu.json')) && written() !== 200)));
+    await suite.rollouts.waitFor(await suite.roll(200, oneSecond), halted('failed 3 times in a row: HTTP 500'));
+    await eventually(() => written() === 10 && !isMarked());
 
-      await publish(200);
-      const instance = await eventually(async () =>
-        (await instances()).find(({ problem }) => problem?.includes('HTTP 500')),
-      );
-      expect(instance.appliedIndex).toBeLessThan(await suite.menu.lastIndex());
-    } finally {
-      service.close();
-    }
+    await publish(200);
+    const instance = await eventually(async () =>
+      (await instances()).find(({ problem }) => problem?.includes('HTTP 500')),
+    );
+    expect(instance.appliedIndex).toBeLessThan(await suite.menu.lastIndex());
+  });
+
+  it('is not healthy while --health fails, and gives a candidate no more time when another config changes', async () => {
+    const other = await anotherConfig();
+    let failingProbes = 0;
+    await start('--health-timeout', '1h', ...(await healthOption(() => failingProbes-- <= 0)));
+    const id = await suite.roll(20, oneHour);
+    await waitForHolder(id, 'healthy');
+    failingProbes = 2;
+    await waitForHolder(id, 'candidate');
+    await waitForHolder(id, 'healthy');
+    failingProbes = Infinity;
+    await eventually(async () => (await instances())[0]?.problem?.includes('HTTP 500'));
+    await other.patch(discount(2)).expect(201);
+    await suite.rollouts.waitFor(id, halted('failed 3 times in a row'));
+  });
+
+  it('rejects a candidate whose --reload fails, and reloads the published value', async () => {
+    await start('--reload', 'grep discount menu.json >> reloads; ! grep -q 200 menu.json', '--', 'sleep', '600');
+    await suite.rollouts.waitFor(await suite.roll(200), halted('failed with exit code 1'));
+    await eventually(() => reloads()?.at(-1) === '10');
+    expect([written(), isMarked()]).toEqual([10, false]);
+  });
+
+  it('keeps a candidate when another config fails --validate, and removes it when its config is deleted', async () => {
+    const { world, shop, rollouts } = suite;
+    const other = await anotherConfig();
+    const files = ['--write', 'menu=menu.json', '--write', 'other=other.json'];
+    await start(...files, '--validate', '! grep 200 other.json', ...logReloads, '--', 'sleep', '600');
+    const id = await suite.roll(20, oneHour);
+    await waitForHolder(id, 'healthy');
+    await other.patch(discount(200)).expect(201);
+    await eventually(async () => (await instances())[0]?.problem?.includes('--validate'));
+    await other.patch(discount(2)).expect(201);
+    await waitUntilApplied();
+    expect([written(), (await rollouts.get(id)).state]).toEqual([20, 'running']);
+
+    const items = [{ projectId: shop.id, key: 'menu', operation: 'delete', expectedVersion: 1 }];
+    const deletion = { title: 'Delete', items, emergency: 'It is down.' };
+    await world.asAdmin('post', '/v1/changesets').send(deletion).expect(201);
+    await eventually(() => reloads()?.at(-1) === '10');
+    expect([written(), isMarked()]).toEqual([10, false]);
+  });
+
+  it('as a sidecar, reloads the published value when it is stopped', async () => {
+    const agent = await start(...logReloads, ...(await healthOption(() => true)));
+    await suite.roll(20, oneHour);
+    await eventually(() => reloads()?.at(-1) === '20');
+    expect([await agent.stop(), reloads()?.at(-1), isMarked()]).toEqual([0, '10', false]);
   });
 
   it('rejects the candidate that it starts with if the service never comes up', async () => {
     await suite.rollouts.connect({ instance: 'other' });
-    const id = await suite.roll(200, { stages: [{ percent: 100, seconds: 3_600 }] });
+    const id = await suite.roll(200, oneHour);
     const health = ['--health', `http://127.0.0.1:${await freePort()}/`, '--health-timeout', '1s'];
     Supervisor.start(shell, ['agent', ...health, '--signal', `HUP:absent-${process.pid}`]);
     await suite.rollouts.waitFor(id, halted('not healthy within'));

@@ -5,6 +5,8 @@ export interface AgentConfig {
   readonly version: number | null;
   /** Set if `text` is the candidate of a rollout. */
   readonly isCandidate?: true;
+  /** For a candidate, the text of the value beneath it. */
+  readonly publishedText?: string;
 }
 
 /** The current configs of all projects that the agent watches. */

@@ -72,6 +72,7 @@ class Agent {
   readonly #wakeup = new Wakeup();
   readonly #projects: WatchedProjects;
   readonly #files: FileSync;
+  readonly #actions: readonly ReloadAction[];
   readonly #reloads: ReloadScheduler;
   readonly #service: Service | undefined;
   readonly #validate: Validation | undefined;
@@ -82,6 +83,13 @@ class Agent {
    */
   readonly #mutex = new Mutex();
   #unreportedWrites: readonly UnreportedWrite[] = [];
+  /** The positions that were last reported as applied. */
+  #appliedPositions: LogPositions | undefined;
+  /** The configs that have changed since the last complete write. Only their candidates can cause a write to fail. */
+  #unwrittenKeys = new Set<string>();
+  /** Whether files that may have held a candidate have changed since the last reload. */
+  #mayRunStaleCandidate = false;
+  #hasReportedFailedProbe = false;
   #hasFailedValidation = false;
   #hasUpdates = false;
 
@@ -91,13 +99,14 @@ class Agent {
   ) {
     const { service, restart, stopTimeoutMs, spreadMs, health } = settings;
     const log = (this.#log = new AgentLog(settings.log));
-    this.#projects = new WatchedProjects(settings, log, () => {
+    this.#projects = new WatchedProjects(settings, log, (keys) => {
+      for (const key of keys) this.#unwrittenKeys.add(key);
       this.#hasUpdates = true;
       this.#wakeup.notify();
     });
     const variables = (): ServiceVariables =>
       restart ? this.#buildServiceVariables() : { variables: {}, fieldsWithNul: [] };
-    const onCrash = (reason: string): void => void this.#projects.rejectCandidates(reason);
+    const onCrash = (reason: string): void => this.#projects.rejectCandidates(reason);
     this.#service = service && modules.Service && new modules.Service(service, variables, stopTimeoutMs, log, onCrash);
     this.#validate = modules.createValidation?.(settings, this.#shutdown.signal);
     this.#health =
@@ -107,7 +116,7 @@ class Agent {
         onProbe: (error) => this.#onProbe(error),
         onUnhealthy: (reason) => this.#onUnhealthy(reason),
       });
-    const actions = this.#createActions();
+    const actions = (this.#actions = this.#createActions());
     this.#files = new FileSync(settings, actions.length > 0, log);
     const onDone = (sequence: number): Promise<void> =>
       this.#mutex.runExclusive(async () => this.#onReloaded(sequence));
@@ -140,6 +149,7 @@ class Agent {
   }
 
   async #watch(signal: AbortSignal): Promise<void> {
+    this.#unwrittenKeys = new Set(this.#projects.keys());
     if (this.#files.hasPendingReload) this.#reloads.schedule();
     const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
     void this.#health?.run(signal);
@@ -150,11 +160,31 @@ class Agent {
 
   /** Leaves no candidate behind, because nothing would remove it after a halt. */
   async #restoreFiles(): Promise<void> {
-    if (!this.#files.hasMarkedFile) return;
-    // The validation of the running agent has been aborted.
-    const validate = this.modules.createValidation?.(this.settings, new AbortController().signal);
-    const { problems } = await this.#files.write(this.#projects, validate);
-    for (const problem of problems) this.#log.warn(problem);
+    // The signal of the running agent has been aborted.
+    const { signal } = new AbortController();
+    if (this.#files.hasMarkedFile) {
+      const validate = this.modules.createValidation?.(this.settings, signal);
+      const { problems, hasChanged } = await this.#files.write(this.#projects, validate);
+      for (const problem of problems) this.#log.warn(problem);
+      this.#mayRunStaleCandidate ||= hasChanged;
+    }
+    // A child has exited by now, but any other service outlives the agent.
+    if (this.#mayRunStaleCandidate && !this.#service) await this.#reloadOnce(signal);
+  }
+
+  async #reloadOnce(signal: AbortSignal): Promise<void> {
+    const changedAt = performance.now();
+    let hasFailed = false;
+    for (const action of this.#actions)
+      try {
+        this.#log.info(await action.run(changedAt, signal));
+      } catch (error) {
+        hasFailed = true;
+        this.#log.warn(
+          `${(error as Error).message} If the service is running, reload it: it may still use a candidate.`,
+        );
+      }
+    if (!hasFailed) this.#files.clearPendingReload();
   }
 
   #checkFilesAndNodes(): void {
@@ -206,11 +236,16 @@ class Agent {
     const { positions } = this.#projects;
     const hasUpdates = this.#hasUpdates;
     this.#hasUpdates = false;
+    const changedKeys = this.#unwrittenKeys;
+    this.#unwrittenKeys = new Set();
+    const wasMarked = this.#files.hasMarkedFile;
     const result = await this.#files.write(this.#projects, this.#validate);
+    this.#mayRunStaleCandidate ||= wasMarked && result.hasChanged;
     const { problems, validationError } = result;
     const failure = validationError ?? problems[0];
+    if (failure !== undefined || result.hasKeptNewerFile) for (const key of changedKeys) this.#unwrittenKeys.add(key);
     // Stopping the agent terminates a validation, which says nothing about the candidate.
-    if (failure !== undefined && !this.#isStopping) this.#projects.rejectCandidates(failure);
+    if (failure !== undefined && !this.#isStopping) this.#projects.rejectCandidates(failure, [...this.#unwrittenKeys]);
     this.#hasFailedValidation = validationError !== undefined;
     if (validationError !== undefined) {
       this.#log.warn(validationError);
@@ -219,7 +254,10 @@ class Agent {
       if (result.hasChanged) this.#reloads.schedule();
       return result;
     }
-    if (result.hasChanged || hasUpdates) this.#health?.expectChange();
+    const candidates = this.#projects.candidatesInUse;
+    // Changes to other configs must not buy time for a candidate under which the service fails.
+    const mayBeFix = candidates.length === 0 || candidates.some((key) => changedKeys.has(key));
+    if ((result.hasChanged || hasUpdates) && mayBeFix) this.#health?.expectChange();
     // The service may have read any field from the agent's port when it started.
     if (result.hasChanged || (hasUpdates && this.settings.port)) this.#service?.markOutdated();
     if (result.hasChanged || (hasUpdates && this.settings.restart && this.#service?.isOutdated()))
@@ -232,7 +270,10 @@ class Agent {
   }
 
   #onReloaded(sequence: number): void {
-    if (sequence === this.#reloads.latestSequence) this.#files.clearPendingReload();
+    if (sequence === this.#reloads.latestSequence) {
+      this.#files.clearPendingReload();
+      this.#mayRunStaleCandidate = false;
+    }
     this.#reportApplied();
   }
 
@@ -241,11 +282,17 @@ class Agent {
   }
 
   #onProbe(error: string | undefined): void {
-    if (error === undefined) this.#log.warnIfNew('health', []);
     this.#reportApplied();
+    if (error === undefined) {
+      this.#log.warnIfNew('health', []);
+      // Confirming the same positions again withdraws the failure.
+      if (this.#hasReportedFailedProbe && this.#appliedPositions) this.#confirm(this.#appliedPositions);
+      return;
+    }
     const isWaiting = this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
-    if (error !== undefined && isWaiting && !this.#hasFailedValidation)
-      this.#projects.reportFailure(`--health fails with ${error}`);
+    if (this.#hasFailedValidation || (!isWaiting && this.#projects.candidatesInUse.length === 0)) return;
+    this.#hasReportedFailedProbe = true;
+    this.#projects.reportFailure(`--health fails with ${error}`);
   }
 
   #onUnhealthy(reason: string): void {
@@ -259,7 +306,7 @@ class Agent {
   /** Reports to the server only versions that the service really has: written, reloaded and healthy, where that applies. */
   #reportApplied(): void {
     // The report also vouches for the candidates, which a service that has not started has not tried.
-    if (this.#service && !this.#service.isStarted && this.#projects.usesCandidate) return;
+    if (this.#service && !this.#service.isStarted && this.#projects.candidatesInUse.length > 0) return;
     const writes = this.#unreportedWrites;
     for (const write of writes) if (this.#reloads.isDone(write.reload)) write.reloadedAt ??= performance.now();
     const position = writes.findLastIndex(
@@ -268,7 +315,13 @@ class Agent {
     const applied = writes[position];
     if (!applied) return;
     this.#unreportedWrites = writes.slice(position + 1);
-    this.#projects.reportApplied(applied.positions);
+    this.#confirm(applied.positions);
+  }
+
+  #confirm(positions: LogPositions): void {
+    this.#appliedPositions = positions;
+    this.#hasReportedFailedProbe = false;
+    this.#projects.reportApplied(positions);
     if (this.#hasFailedValidation) this.#projects.reportFailure(validationFailure);
   }
 

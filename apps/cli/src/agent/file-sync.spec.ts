@@ -6,12 +6,21 @@ import type { AgentValues } from './agent-values';
 import { FileSync } from './file-sync';
 
 let root: string;
+let logged: string;
+beforeEach(() => void (logged = ''));
 beforeEach(() => void (root = mkdtempSync(join(tmpdir(), 'file-sync-'))));
 afterEach(() => rmSync(root, { recursive: true }));
 
 function valuesOf(contents: Readonly<Record<string, number>>, candidate?: string, ageMs = 0): AgentValues {
   return {
-    get: (key) => ({ text: String(contents[key]), version: 1, ...(key === candidate && { isCandidate: true }) }),
+    get: (key) =>
+      key in contents
+        ? {
+            text: String(contents[key]),
+            version: 1,
+            ...(key === candidate && { isCandidate: true, publishedText: '1' }),
+          }
+        : undefined,
     keys: () => Object.keys(contents),
     status: { source: 'live', index: 1, ageMs },
   };
@@ -22,15 +31,16 @@ const read = (): readonly (number | undefined)[] =>
     .map((path) => (existsSync(path) ? Number(readFileSync(path, 'utf8')) : undefined));
 const validate = (): Promise<void> => (read().includes(0) ? Promise.reject(new Error('zero')) : Promise.resolve());
 
-describe.each(['files', 'a directory'])('writing %s', (kind) => {
-  function startAgent(): FileSync {
+describe.each(['files', 'a directory', 'a directory with listed files'])('writing %s', (kind) => {
+  function startAgent(needsReload = true): FileSync {
     const files = ['a', 'b'].map((key) => ({ key, path: join(root, `${key}.json`), format: 'json' as const }));
+    const listed = kind === 'a directory' ? undefined : files.map((file) => ({ ...file, path: `${file.key}.json` }));
     const outputs =
-      kind === 'files' ? { files, folder: undefined } : { files: [], folder: { path: root, files: undefined } };
+      kind === 'files' ? { files, folder: undefined } : { files: [], folder: { path: root, files: listed } };
     return new FileSync(
       { ...outputs, app: 'shop', mode: 0o600, safeEnv: false },
-      true,
-      new AgentLog('text', () => undefined),
+      needsReload,
+      new AgentLog('text', (line) => void (logged += line)),
     );
   }
 
@@ -51,6 +61,40 @@ describe.each(['files', 'a directory'])('writing %s', (kind) => {
     expect(next.hasMarkedFile).toBe(true);
     await next.write(valuesOf({ a: 1, b: 1 }, undefined, 3_600_000));
     expect([read(), next.hasMarkedFile]).toEqual([[1, 1], false]);
+  });
+
+  it.each([undefined, validate])('removes a candidate whose config is deleted (validation: %p)', async (check) => {
+    const sync = startAgent();
+    await sync.write(valuesOf({ a: 2, b: 1 }, 'a'), check);
+    expect(await sync.write(valuesOf({ b: 1 }), check)).toMatchObject({ hasChanged: true });
+    expect([read(), sync.hasMarkedFile]).toEqual([[kind === 'a directory' ? undefined : 1, 1], false]);
+  });
+
+  it('keeps the marker and warns if it cannot replace the candidate of a killed agent', async () => {
+    await startAgent().write(valuesOf({ a: 2, b: 1 }, 'a'));
+    const next = startAgent();
+    await next.write(valuesOf({ b: 1 }));
+    const isKept = kind !== 'a directory';
+    expect([next.hasMarkedFile, logged.includes('The file of a may hold the candidate')]).toEqual([isKept, isKept]);
+    await next.write(valuesOf({ a: 3, b: 1 }));
+    expect([read(), next.hasMarkedFile]).toEqual([[3, 1], false]);
+  });
+
+  it('does not restore the candidate of a killed agent when validation fails, and reloads once it passes', async () => {
+    await startAgent().write(valuesOf({ a: 2, b: 1 }, 'a'));
+    const next = startAgent();
+    const values = valuesOf({ a: 1, b: 1 });
+    expect(await next.write(values, () => Promise.reject(new Error('no DNS')))).toMatchObject({ hasChanged: false });
+    expect(read()).toEqual([1, 1]);
+    expect(await next.write(values, validate)).toMatchObject({ hasChanged: true });
+    expect(next.hasMarkedFile).toBe(false);
+  });
+
+  it('warns about a candidate only if nothing reloads the service', async () => {
+    await startAgent().write(valuesOf({ a: 2, b: 1 }, 'a'));
+    expect(logged).not.toContain('Unless the service rereads');
+    await startAgent(false).write(valuesOf({ a: 3, b: 1 }, 'a'));
+    expect(logged).toContain('Unless the service rereads');
   });
 
   it.each([

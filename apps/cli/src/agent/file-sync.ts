@@ -1,8 +1,8 @@
 import { isJsonObject, parseStored } from '@config-guardian/values';
 import { describeUnsafeVariables, isUnsafeVariable } from '../processes/unsafe-variables';
 import type { AgentLog } from './agent-log';
-import type { AgentValues } from './agent-values';
-import type { Output } from './outputs/output';
+import type { AgentConfig, AgentValues } from './agent-values';
+import type { Output, WriteOutcome } from './outputs/output';
 import { WrittenFile } from './outputs/written-file';
 import { WrittenFolder } from './outputs/written-folder';
 import type { AgentSettings } from './settings/agent-settings';
@@ -29,11 +29,18 @@ export class FileSync {
   readonly #outputs: readonly Output[];
   /** Whether an earlier agent left marked files, which it may not have validated. */
   #hasUncheckedFiles: boolean;
+  /** The outputs that may still hold the candidate of an earlier agent. That content is never restored. */
+  readonly #inherited: Set<Output>;
+  /** Whether such content was replaced by files that then failed validation, so that the reload is still due. */
+  #hasDeferredChange = false;
+  #hasWarnedAboutReload = false;
   readonly #validated = new ValidatedValues();
+  /** The published value beneath each candidate that may be in a file. */
+  readonly #published = new Map<string, AgentConfig>();
 
   constructor(
     private readonly settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'mode' | 'safeEnv'>,
-    needsReload: boolean,
+    private readonly needsReload: boolean,
     private readonly log: AgentLog,
   ) {
     const { files, folder, app, mode } = settings;
@@ -41,7 +48,8 @@ export class FileSync {
       ...files.map((file) => new WrittenFile(file, mode, needsReload, log)),
       ...(folder ? [new WrittenFolder(folder, app, mode, needsReload, log)] : []),
     ];
-    this.#hasUncheckedFiles = this.hasMarkedFile;
+    this.#inherited = new Set(this.#outputs.filter(({ candidateMarker }) => candidateMarker.isSet));
+    this.#hasUncheckedFiles = this.#inherited.size > 0;
   }
 
   /** Whether files from an earlier run can be used while no node is reachable. */
@@ -76,6 +84,20 @@ export class FileSync {
   /** Writes all files. If they change and then fail validation, restores all of them. */
   async write(values: AgentValues, validate?: Validation): Promise<WriteResult> {
     this.#warnAboutUnsafeVariables(values);
+    // A file outlives its config. If it holds a candidate by then, it must first return to the last published value.
+    const get = (key: string): AgentConfig | undefined => {
+      const config = values.get(key);
+      if (config?.publishedText !== undefined)
+        this.#published.set(key, { text: config.publishedText, version: config.version });
+      else if (config && this.#published.has(key)) this.#published.set(key, config);
+      return config ?? this.#published.get(key);
+    };
+    const result = await this.#writeValid({ get, keys: () => values.keys(), status: values.status }, validate);
+    if (!this.hasMarkedFile) this.#published.clear();
+    return result;
+  }
+
+  async #writeValid(values: AgentValues, validate?: Validation): Promise<WriteResult> {
     if (!validate) return this.#write(values);
     const result = await this.#writeAndRecord(values, validate);
     const fallback = result.validationError && this.#validated.withoutEndedCandidates(values);
@@ -92,20 +114,22 @@ export class FileSync {
   }
 
   async #write(values: AgentValues, validate?: Validation): Promise<WriteResult> {
-    const markers = validate ? this.#outputs.flatMap((output) => [output.reloadMarker, output.candidateMarker]) : [];
-    const unsetMarkers = markers.filter(({ isSet }) => !isSet);
+    const restorable = validate ? this.#outputs.filter((output) => !this.#inherited.has(output)) : [];
+    const unsetMarkers = restorable
+      .flatMap((output) => [output.reloadMarker, output.candidateMarker])
+      .filter(({ isSet }) => !isSet);
     const problems: string[] = [];
     const outcomes = new Set<string>();
     const written: Output[] = [];
     for (const output of this.#outputs)
       try {
-        outcomes.add(await output.write(values, validate !== undefined));
+        outcomes.add(await this.#writeOutput(output, values, validate !== undefined));
         written.push(output);
       } catch (error) {
         problems.push((error as Error).message);
       }
     const result = {
-      hasChanged: outcomes.has('changed'),
+      hasChanged: outcomes.has('changed') || this.#hasDeferredChange,
       problems,
       hasMissingConfig: outcomes.has('missing'),
       hasKeptNewerFile: outcomes.has('kept'),
@@ -113,7 +137,7 @@ export class FileSync {
     try {
       if (result.hasChanged || this.#hasUncheckedFiles) await validate?.();
     } catch (error) {
-      const undoProblems = await this.#undo();
+      const undoProblems = await this.#undo(restorable);
       if (undoProblems.length === 0) for (const marker of unsetMarkers) marker.clear();
       // Files that could not be restored would otherwise look unchanged to the next write, and pass unchecked.
       else this.#hasUncheckedFiles = true;
@@ -126,14 +150,44 @@ export class FileSync {
       };
     }
     this.#hasUncheckedFiles = false;
-    for (const { holdsCandidate, candidateMarker } of written) if (!holdsCandidate) candidateMarker.clear();
+    this.#hasDeferredChange = false;
+    for (const output of written)
+      // A candidate that this agent wrote and validated replaces the inherited one.
+      if (output.holdsCandidate) this.#inherited.delete(output);
+      else if (!this.#inherited.has(output)) output.candidateMarker.clear();
     return result;
   }
 
+  async #writeOutput(output: Output, values: AgentValues, isOnTrial: boolean): Promise<WriteOutcome> {
+    const missingKeys = new Set<string>();
+    const get = (key: string): AgentConfig | undefined => {
+      const config = values.get(key);
+      if (!config) missingKeys.add(key);
+      return config;
+    };
+    const outcome = await output.write({ get, keys: () => values.keys(), status: values.status }, isOnTrial);
+    if (outcome === 'changed' && output.holdsCandidate && !this.needsReload && !this.#hasWarnedAboutReload) {
+      this.#hasWarnedAboutReload = true;
+      this.log.warn(
+        'Wrote a candidate, but there is no --restart, --reload or --signal. Unless the service rereads its files, ' +
+          'the rollout passes without having tried it.',
+      );
+    }
+    if (!this.#inherited.has(output)) return outcome;
+    this.#hasDeferredChange ||= outcome === 'changed';
+    if (missingKeys.size > 0 && output.exists)
+      for (const key of missingKeys)
+        this.log.warnIfNew(`inherited ${key}`, [
+          `The file of ${key} may hold the candidate of a halted rollout, and the config no longer exists. Create the config again, or correct the file.`,
+        ]);
+    else if (!output.holdsCandidate) this.#inherited.delete(output);
+    return outcome;
+  }
+
   /** Resolves with one error message for each output that could not be restored. */
-  async #undo(): Promise<readonly string[]> {
+  async #undo(outputs: readonly Output[]): Promise<readonly string[]> {
     const problems: string[] = [];
-    for (const output of this.#outputs) await output.undo().catch((error: Error) => problems.push(error.message));
+    for (const output of outputs) await output.undo().catch((error: Error) => problems.push(error.message));
     return problems;
   }
 

@@ -25,6 +25,8 @@ export class HealthCheck {
   /** When the service last started, or Infinity during a restart. */
   #startedAt = performance.now();
   #failures = 0;
+  /** When a service that was up began to fail. Restarts do not reset it, or frequent reloads would hide the failure. */
+  #failingSince = Infinity;
 
   constructor(
     private readonly settings: HealthSettings,
@@ -47,6 +49,7 @@ export class HealthCheck {
 
   /** A failing service gets the whole timeout too, because the change may be the fix. */
   expectChange(): void {
+    this.#failingSince = Infinity;
     if (this.#failures > 0 && this.#startedAt < Infinity) this.expectStart();
   }
 
@@ -72,14 +75,15 @@ export class HealthCheck {
   /** Records the result of a probe that began at this `performance.now()` time. */
   record(startedAt: number, error: string | undefined): void {
     this.#failures = error === undefined ? 0 : this.#failures + 1;
-    if (error === undefined) this.#goodProbeStartedAt = startedAt;
+    if (error === undefined) [this.#goodProbeStartedAt, this.#failingSince] = [startedAt, Infinity];
     this.listener.onProbe(error);
     if (error === undefined) return;
     const { timeoutMs } = this.settings;
     if (this.wasGoodAfter(this.#startedAt)) {
+      this.#failingSince = Math.min(this.#failingSince, startedAt);
       if (this.#failures >= maxFailures)
         this.listener.onUnhealthy(`The health check failed ${maxFailures} times in a row: ${error}.`);
-    } else if (startedAt - this.#startedAt >= timeoutMs)
+    } else if (startedAt - Math.min(this.#startedAt, this.#failingSince) >= timeoutMs)
       this.listener.onUnhealthy(`The service was not healthy within ${formatSeconds(timeoutMs)}: ${error}.`);
   }
 }

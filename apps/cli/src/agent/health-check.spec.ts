@@ -31,6 +31,20 @@ it('ignores failures during a restart', async () => {
   expect(reasons).toEqual([]);
 });
 
+it('does not let reloads extend the timeout of a service that was already failing', async () => {
+  const now = jest.spyOn(performance, 'now');
+  probe(100);
+  probe(102, 'HTTP 500');
+  for (const seconds of [103, 400, 701]) {
+    expect(reasons).toEqual([]);
+    now.mockReturnValue(start + seconds * 1_000);
+    await health.duringRestart(() => Promise.resolve());
+    probe(seconds + 2, 'HTTP 500');
+  }
+  now.mockRestore();
+  expect(reasons).toEqual([expect.stringMatching(/not healthy within .*HTTP 500/)]);
+});
+
 it('does not count a probe that began right after a change', () => {
   probe(0.1);
   expect(health.wasGoodAfter(start)).toBe(false);

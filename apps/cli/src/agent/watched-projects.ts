@@ -36,7 +36,7 @@ export class WatchedProjects implements AgentValues {
     > &
       Partial<Pick<AgentSettings, 'service' | 'folder' | 'health'>>,
     private readonly log: AgentLog,
-    private readonly onChange: () => void,
+    private readonly onChange: (keys: readonly string[]) => void,
   ) {}
 
   get(key: string): AgentConfig | undefined {
@@ -46,11 +46,12 @@ export class WatchedProjects implements AgentValues {
     const config = { text: live.text(key), version: live.version(key) ?? null };
     if (!live.isCandidate(key)) return config;
     this.#usedCandidates.set(key, live);
-    return { ...config, isCandidate: true };
+    return { ...config, isCandidate: true, publishedText: live.publishedText(key) };
   }
 
-  get usesCandidate(): boolean {
-    return [...this.#usedCandidates].some(([key, live]) => live.isCandidate(key));
+  /** The keys of the current candidates that the agent has passed on to the service. */
+  get candidatesInUse(): readonly string[] {
+    return [...this.#usedCandidates].flatMap(([key, live]) => (live.isCandidate(key) ? key : []));
   }
 
   /** Forgets used candidates whose rollouts have ended, and returns whether there were any. */
@@ -60,9 +61,9 @@ export class WatchedProjects implements AgentValues {
     return ended.length > 0;
   }
 
-  /** Rejects the candidates that the service was given, which halts their rollouts. Returns whether there were any. */
-  rejectCandidates(reason: string): boolean {
-    return [...this.#usedCandidates].filter(([key, live]) => live.reject(key, reason)).length > 0;
+  /** Rejects candidates that the service was given, which halts their rollouts. */
+  rejectCandidates(reason: string, keys = [...this.#usedCandidates.keys()]): void {
+    for (const key of keys) this.#usedCandidates.get(key)?.reject(key, reason);
   }
 
   keys(): readonly string[] {
@@ -123,10 +124,10 @@ export class WatchedProjects implements AgentValues {
     this.#warnAboutDuplicateKeys();
     for (const project of connectedProjects)
       project.on(
-        () => {
+        (changes) => {
           this.#warnAboutDuplicateKeys();
           this.forgetEndedCandidates();
-          this.onChange();
+          this.onChange(changes.map(({ key }) => key));
         },
         { passive: true },
       );
