@@ -4,6 +4,7 @@ import type { INestApplication } from '@nestjs/common';
 import { HealthCheck, HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import { Test } from '@nestjs/testing';
 import request from 'supertest';
+import { eventually } from '../../../test/support/eventually';
 import { ScriptedNode } from '../../client/test/scripted-node';
 import { ConfigGuardianHealth, ConfigGuardianModule, ConfigHandle, configToken, InjectConfig } from '../src';
 
@@ -62,6 +63,24 @@ describe('ConfigGuardianModule', () => {
     if (node.streams.size === 0) await node.nextStream();
     node.change({ checkout: { port: 81 } });
     expect([await changed, config.value]).toEqual([{ port: 81 }, { port: 81 }]);
+  });
+
+  it('lets a handle validate and reject the candidates of a rollout', async () => {
+    const { config } = app.get(Checkout);
+    const offer = (attempt: number, port: number): void => {
+      const candidates = [{ key: 'checkout', content: { port } }];
+      node.offer([{ id: 'r', attempt, everyone: true, cuts: [], reportMs: 5_000, candidates }]);
+    };
+    const reported = (reason: string) =>
+      eventually(() => node.requestsTo('/v1/watch/health').some(({ body }) => body.includes(reason)));
+    config.validate(({ port }) => port > 0);
+    offer(1, -1);
+    await reported('checkout: Validation failed');
+    expect([config.value.port, config.isCandidate]).toEqual([80, false]);
+    offer(2, 81);
+    await eventually(() => config.isCandidate);
+    expect([config.value.port, config.reject('The port is taken.'), config.value.port]).toEqual([81, true, 80]);
+    await reported('checkout: The port is taken.');
   });
 
   it('reports its health in the Terminus format', async () => {

@@ -213,6 +213,24 @@ describe('ConfigGuardianProvider with its own connection', () => {
     expect(await client.getNumberDetails('limit', 7)).toMatchObject({ value: 1, reason: 'STATIC' });
   });
 
+  it('counts only an evaluation as using a candidate, marks its variant, and can reject it', async () => {
+    const provider = new ConfigGuardianProvider(options({}));
+    await OpenFeature.setProviderAndWait('own', provider);
+    const client = OpenFeature.getClient('own');
+    const reports = () =>
+      node.requestsTo('/v1/watch/health').map(({ body }) => JSON.parse(body) as Record<string, unknown>);
+    const changed = nextEvent(client, ProviderEvents.ConfigurationChanged);
+    const candidates = [{ key: 'limit', content: 2 }];
+    node.offer([{ id: 'r', attempt: 1, everyone: true, cuts: [], reportMs: 5_000, candidates }]);
+    expect(await changed).toMatchObject({ flagsChanged: ['limit'] });
+    expect(await eventually(() => reports()[0])).toMatchObject({ status: 'healthy', used: false });
+    expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 2, variant: '1-candidate' });
+    await eventually(() => reports().some(({ used }) => used));
+    expect(provider.reject('limit', 'Too high.')).toBe(true);
+    expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 1, variant: '1' });
+    await eventually(() => reports().some(({ reason }) => reason === 'limit: Too high.'));
+  });
+
   it('is fatal only for invalid options', async () => {
     const provider = new ConfigGuardianProvider(options({ app: '' }));
     await expect(OpenFeature.setProviderAndWait('own', provider)).rejects.toThrow('app: expected a name');

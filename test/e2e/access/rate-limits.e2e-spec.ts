@@ -4,6 +4,17 @@ import { aWorld } from '../../support/world';
 
 const userLimit = 12;
 const keyLimit = 5;
+const healthReport = {
+  app: 'shop',
+  instance: 'one',
+  client: '0123456789abcdef',
+  rollout: '00000000-0000-4000-8000-000000000000',
+  attempt: 1,
+  status: 'healthy',
+  used: true,
+  uptimeMs: 1,
+  healthyMs: 1,
+};
 
 let world: World;
 beforeAll(async () => {
@@ -23,6 +34,15 @@ describe('rate limits', () => {
     expect(statuses(responses)).toEqual([...Array<number>(keyLimit).fill(200), 429]);
     expectProblem(await world.http('get', `/v1/read/${project.apiKey}/app`), 429, 'rate-limited');
     await read(other.apiKey).expect(200);
+  });
+
+  it('neither count nor reject the health reports of a rollout', async () => {
+    const { apiKey } = await world.aProject();
+    const report = () => world.http('post', '/v1/watch/health').set('X-API-Key', apiKey).send(healthReport).expect(204);
+    await runConcurrently(keyLimit + 1, report);
+    const reads = await runConcurrently(keyLimit + 1, () => world.http('get', '/v1/read').set('X-API-Key', apiKey));
+    expect(statuses(reads)).toEqual([...Array<number>(keyLimit).fill(200), 429]);
+    await report();
   });
 
   it('apply per user', async () => {

@@ -125,6 +125,21 @@ describe('--stages', () => {
     expect(await contentOf(production.id)).toMatchObject({ port: 1 });
   });
 
+  it('rolls out the files of cg apply, and publishes them at the end', async () => {
+    const holder = await anInstance({ instance: 'web-1', status: 'starting' });
+    await shell.cg('pull', 'configs');
+    shell.write('configs/web.json', JSON.stringify({ port: 2, hosts }));
+
+    const apply = start(['apply', 'configs', '--stages', '100%/1s']);
+    await apply.printed(/Stage 1 of 1/);
+    expect((await eventually(() => holder.held)).candidates).toEqual([{ key: 'web', content: { port: 2, hosts } }]);
+    expect(await contentOf()).toMatchObject({ port: 1 });
+    holder.status = 'healthy';
+
+    expect(await apply.exit).toMatchObject({ code: 0, err: like(/finished\. Published web\./) });
+    expect(await contentOf()).toMatchObject({ port: 2 });
+  });
+
   it('withdraws its change request if the start is refused, and publishes with --unstaged', async () => {
     const change = ['replace', 'host-0', 'spare', '--stages'];
 

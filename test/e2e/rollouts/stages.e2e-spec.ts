@@ -170,6 +170,26 @@ describe('starting', () => {
     expect(await suite.served()).toEqual(changed);
   });
 
+  it.each([
+    ['stages', { stages: quickStages }],
+    ['checks', { checks: [{ name: 'up', query: 'up', min: 0 }] }],
+  ])('needs new approvals after only the %s were edited', async (_, edited) => {
+    const { world, shop, menu, rollouts, requests } = suite;
+    const author = await world.aMember(shop, 'editor');
+    await requests.protect(shop).expect(200);
+    const fields = { stages: longStages, checks: [{ name: 'up', query: 'up', min: 1 }] };
+    const id = await menu.open(discount(20), fields, author);
+    const edit = (changes: object) =>
+      world
+        .as(author, 'put', `/v1/requests/${id}`)
+        .send({ title: 'Edit', items: [menu.item(...discount(20))], ...fields, ...changes })
+        .expect(200);
+    await requests.decide(id, 'approve', world.admin);
+    expect((await edit({})).body).toMatchObject({ state: 'approved' });
+    expect((await edit(edited)).body).toMatchObject({ state: 'open' });
+    expect(await rollouts.start(id, {}, author)).toMatchObject({ body: { code: 'approval-required' } });
+  });
+
   it('happens on approval only once, so that another approval does not restart a halted rollout', async () => {
     const { world, shop, menu, rollouts, requests } = suite;
     const [first, second] = [await world.aMember(shop, 'editor'), await world.aMember(shop, 'editor')];
