@@ -156,14 +156,17 @@ describeUnless(withoutProc, 'the agent', () => {
 
   it('is not healthy while --health fails, and gives a candidate no more time when another config changes', async () => {
     const other = await anotherConfig();
-    let failingProbes = 0;
-    await start('--health-timeout', '1h', ...(await healthOption(() => failingProbes-- <= 0)));
+    let probes = 0;
+    let isHealthy = (): boolean => true;
+    await start('--health-timeout', '1h', ...(await healthOption(() => isHealthy())));
     const id = await suite.roll(20, oneHour);
     await waitForHolder(id, 'healthy');
-    failingProbes = 2;
+    // Two failures in a row do not reject the candidate.
+    isHealthy = () => ++probes % 3 === 0;
     await waitForHolder(id, 'candidate');
+    isHealthy = () => true;
     await waitForHolder(id, 'healthy');
-    failingProbes = Infinity;
+    isHealthy = () => false;
     await eventually(async () => (await instances())[0]?.problem?.includes('HTTP 500'));
     await other.patch(discount(2)).expect(201);
     await suite.rollouts.waitFor(id, halted('failed 3 times in a row'));
