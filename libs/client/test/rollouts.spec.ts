@@ -33,7 +33,12 @@ const bodies = (path: string, from = node) =>
 const reported = (fields: Record<string, unknown>, path = 'health', from = node) =>
   eventually(
     `a report with ${JSON.stringify(fields)}`,
-    (seen) => seen(bodies(path, from)).find((body) => expect.objectContaining(fields).asymmetricMatch(body)),
+    (seen) => {
+      const report = seen(bodies(path, from)).find((body) => expect.objectContaining(fields).asymmetricMatch(body));
+      // If an earlier report failed or timed out, this one waits for the retry delay.
+      if (!report && fixture.clock.hasTimer(1_000)) fixture.clock.advance(1_000);
+      return report;
+    },
     20_000,
   );
 
