@@ -179,14 +179,12 @@ describe('starting', () => {
     await requests.protect(shop).expect(200);
     const fields = { stages: longStages, checks: [{ name: 'up', query: 'up', min: 1 }] };
     const id = await menu.open(discount(20), fields, author);
-    const edit = (changes: object) =>
-      world
-        .as(author, 'put', `/v1/requests/${id}`)
-        .send({ title: 'Edit', items: [menu.item(...discount(20))], ...fields, ...changes })
-        .expect(200);
-    await requests.decide(id, 'approve', world.admin);
-    expect((await edit({})).body).toMatchObject({ state: 'approved' });
-    expect((await edit(edited)).body).toMatchObject({ state: 'open' });
+    const { hash, state } = (await requests.decide(id, 'approve', world.admin)).body;
+    const edit = { title: 'Edit', items: [menu.item(...discount(20))], ...fields, ...edited };
+    const { body } = await world.as(author, 'put', `/v1/requests/${id}`).send(edit).expect(200);
+    expect([state, body.state]).toEqual(['approved', 'open']);
+    // An approval of what the reviewer saw before the edit must not count either.
+    expect(await requests.decide(id, 'approve', world.admin, { hash })).toMatchObject({ status: 409 });
     expect(await rollouts.start(id, {}, author)).toMatchObject({ body: { code: 'approval-required' } });
   });
 
