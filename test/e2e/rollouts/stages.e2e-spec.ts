@@ -14,7 +14,7 @@ describe('a good rollout', () => {
     const id = await suite.roll();
     await rollouts.holdersOf(id);
     const [started] = (await rollouts.get(id)).events;
-    expect((stream.events.at(-1)?.data as { index: number }).index).toBeGreaterThanOrEqual(started.index);
+    expect((stream.events.at(-1)!.data as { index: number }).index).toBeGreaterThanOrEqual(started.index);
   });
 
   it('reaches exact shares of each app, and is then published once as the change of its author', async () => {
