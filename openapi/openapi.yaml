@@ -24552,7 +24552,7 @@ paths:
         - Configs
   /v1/replacements:
     post:
-      description: Searches the projects where you have a role and returns the resulting changes without applying them. Submit them as a changeset or a change request. Substrings are replaced in string values. A number is replaced only if it matches exactly and the replacement is also a number. Keys, field names and secret references are not changed.
+      description: Searches the projects where you have a role and returns the resulting changes without applying them. Submit them as a changeset or a change request. Substrings are replaced in string values. A number is replaced only if it matches exactly and the replacement is also a number. Keys, field names and secret references are not changed, and neither is a match inside text that already equals the replacement.
       operationId: proposeReplacement
       parameters:
         - name: consistency
@@ -28740,6 +28740,10 @@ components:
           type: boolean
           example: true
           description: Present in lists if a changed schema or secret keeps it from being published. The `errors` of its items have the details.
+        needsAuthor:
+          type: boolean
+          example: true
+          description: Present if its author can no longer make the change. Another editor can reopen it as their own.
         isSeen:
           type: boolean
           example: true
@@ -29402,6 +29406,10 @@ components:
           type: boolean
           example: true
           description: Present in lists if a changed schema or secret keeps it from being published. The `errors` of its items have the details.
+        needsAuthor:
+          type: boolean
+          example: true
+          description: Present if its author can no longer make the change. Another editor can reopen it as their own.
         isSeen:
           type: boolean
           example: true
@@ -30005,6 +30013,14 @@ components:
           example: 42
           description: The log index at which the changeset was applied.
           format: int64
+        isUndone:
+          type: boolean
+          example: true
+          description: Present if the changeset is undone. Unlike `revertedBy`, it disappears when the undo is undone.
+        isPartlyUndone:
+          type: boolean
+          example: true
+          description: Present if only some of its values or configs are undone.
         items:
           description: The items in projects that you can access.
           type: array
@@ -30516,6 +30532,14 @@ components:
           example: 42
           description: The log index at which the changeset was applied.
           format: int64
+        isUndone:
+          type: boolean
+          example: true
+          description: Present if the changeset is undone. Unlike `revertedBy`, it disappears when the undo is undone.
+        isPartlyUndone:
+          type: boolean
+          example: true
+          description: Present if only some of its values or configs are undone.
         items:
           description: The items in projects that you can access.
           type: array
@@ -33359,7 +33383,7 @@ components:
           type: string
           nullable: true
           example: null
-          description: If `hasMore` is true, send this as `cursor` to get the next changes. Without it, a replacement that contains the search text would be applied to the same configs again.
+          description: If `hasMore` is true, send this as `cursor` to get the next changes.
       required:
         - items
         - preview
@@ -33611,6 +33635,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/LeftAloneDto"
+        hasDeletedProject:
+          type: boolean
+          example: true
+          description: Present if the change also affects a deleted project. It is still in effect there if the project is restored.
       required:
         - items
         - preview
