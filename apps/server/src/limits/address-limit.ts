@@ -15,8 +15,9 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
 /**
  * Exempt, because monitoring calls these every few seconds, possibly through a proxy whose address all clients share.
+ * A throttled health report could halt a good rollout.
  */
-const probePaths = /^\/(?:health|ready|metrics)(?:\?|$)/;
+const exemptPaths = /^\/(?:health|ready|metrics|v1\/watch\/health)(?:\?|$)/;
 
 /** Limits the requests per minute from each address, on all routes. */
 @Injectable()
@@ -41,7 +42,7 @@ export class AddressLimit {
     const limit = this.#limit;
     if (!limit) return handler;
     return (request, response) => {
-      if (probePaths.test(request.url ?? '')) return handler(request, response);
+      if (exemptPaths.test(request.url ?? '')) return handler(request, response);
       const proceed = (allowance: Allowance): void => {
         if (allowance.isAllowed) return handler(request, response);
         this.#rejectedRequests.set(request, allowance);
