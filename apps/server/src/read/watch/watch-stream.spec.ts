@@ -148,17 +148,6 @@ describe('WatchStream', () => {
     expect(ids()).toEqual([6]);
   });
 
-  it('states the candidates before its first heartbeat, even if the node lags behind the client', async () => {
-    const { stream, change, client, node } = aStream({ position: 5 });
-    const candidates = Buffer.from('event: candidates\n\n');
-    node.confirm = () => turn().then(() => change(5));
-    stream.followCandidates(() => candidates);
-    stream.begin();
-    await turn();
-    await turn();
-    expect(client.sent.slice(1)).toEqual([String(candidates), ': still here\nage: 13\nid: 5\n\n']);
-  });
-
   it("continues from the client's position once the node has caught up", async () => {
     const { stream, change, ids, node } = aStream({ position: 5 });
     node.confirm = () => {

@@ -104,8 +104,7 @@ export class WatchStream implements Watcher {
   sendHeartbeat(): void {
     this.#checkPosition();
     this.wake();
-    if (this.#isBlocked || this.#isClosed || this.#owesCandidates) return;
-    this.#write(heartbeatFrame(this.position, this.source.stateAgeMs()));
+    if (!this.#isBlocked && !this.#isClosed) this.#write(heartbeatFrame(this.position, this.source.stateAgeMs()));
   }
 
   end(): void {
@@ -116,11 +115,6 @@ export class WatchStream implements Watcher {
 
   get #isClosed(): boolean {
     return this.response.destroyed || this.response.writableEnded;
-  }
-
-  /** A lagging node cannot state the candidates yet, and a heartbeat before them tells the client to drop its own. */
-  get #owesCandidates(): boolean {
-    return this.#candidatesFrame !== undefined && this.#sentCandidates === undefined;
   }
 
   #nextFrame(): Buffer | string | undefined {
@@ -154,8 +148,6 @@ export class WatchStream implements Watcher {
         this.#isCheckingPosition = false;
         if (isForeign) this.position = -1;
         this.#resume();
-        // Makes up for the heartbeat that was withheld.
-        if (this.#candidatesFrame) this.sendHeartbeat();
       },
       // The next heartbeat retries.
       () => (this.#isCheckingPosition = false),
