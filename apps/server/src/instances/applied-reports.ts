@@ -9,7 +9,7 @@ import { InstancesService } from './instances.service';
 
 /**
  * Accepts instances' reports of the changes they have applied. Reports use the project's API key and pass the same
- * admission checks as reads.
+ * admission checks as reads, except for a goodbye.
  */
 @Injectable()
 export class AppliedReportsService {
@@ -24,7 +24,8 @@ export class AppliedReportsService {
     request: ContextRequest,
   ): Promise<void> {
     const apiKey = String(request.headers['x-api-key'] ?? '');
-    await this.admission.admit(request, apiKey);
+    // A rollout counts an instance without a goodbye as lost, so a goodbye must get through even during an election.
+    if (!leaving || this.apiKeys.projectOf(apiKey) === undefined) await this.admission.admit(request, apiKey);
     const projectId = this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
     const report = { projectId, app, instance, client, index, isLeaving: leaving, ...(problem && { problem }) };
     await this.instances.report(report, sdkOf(request.headers));
