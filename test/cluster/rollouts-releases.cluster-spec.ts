@@ -54,17 +54,28 @@ function startReleasedAgent({ cluster, project }: StagedProject): () => readonly
   const child = ['sh', '-c', 'grep -o "initial\\|candidate" "$0" >> "$1"; exec sleep 600', file, log];
   const agent = spawn(
     process.execPath,
-    [releasedFile('apps/cli/cg.js'), 'agent', ...options, ...identity, '--write', `${key}=${file}`, '--', ...child],
+    [
+      releasedFile('apps/cli/cg.js'),
+      'agent',
+      ...options,
+      ...identity,
+      '--write',
+      `${key}=${file}`,
+      '--restart',
+      '--',
+      ...child,
+    ],
     { stdio: ['ignore', 'ignore', 'pipe'] },
   );
   let errors = '';
   agent.stderr.on('data', (text: Buffer) => (errors += text.toString()));
   const exited = once(agent, 'exit');
   stops.push(() => (agent.kill(), exited));
-  // Returns the origin of the value that the child found at each start.
+  // Returns the values that the child found at its starts, without repeats: a change to any config restarts it.
   return () => {
     if (agent.exitCode !== null) throw new Error(`the agent exited with ${agent.exitCode}: ${errors}`);
-    return existsSync(log) ? readFileSync(log, 'utf8').split('\n').slice(0, -1) : [];
+    const origins = existsSync(log) ? readFileSync(log, 'utf8').split('\n').slice(0, -1) : [];
+    return origins.filter((origin, n) => origin !== origins[n - 1]);
   };
 }
 
