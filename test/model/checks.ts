@@ -83,6 +83,8 @@ function checkRequests(scenario: Scenario, { requests }: NodeView): void {
       view && { state: view.state, isLive: view.isLive },
       projects.length > 0 ? { state, isLive } : undefined,
     );
+    const rolloutState = stage === 'published' ? undefined : request.rollout?.state;
+    if (view) expectEqual(`The rollout of ${request.name}`, view.rollout?.state, rolloutState);
     if (!view || stage !== 'pending') continue;
     const unapproved = view.projectApprovals.filter(({ missing }) => missing > 0).map(({ projectId }) => projectId);
     expectEqual(
@@ -93,6 +95,19 @@ function checkRequests(scenario: Scenario, { requests }: NodeView): void {
         approvals: request.approvers.size,
         unapproved: request.unapprovedProjects.map((project) => scenario.idOf(project)).sort(),
       },
+    );
+  }
+}
+
+/** Each attempt starts once, and is halted or finished at most once. */
+async function checkRolloutEvents(scenario: Scenario): Promise<void> {
+  for (const [{ name, attempts, projects }, { id }] of scenario.requests) {
+    if (attempts.length === 0 || attempts.at(-1)!.project.isDeleted || projects.length === 0) continue;
+    const { events } = await scenario.call<{ events: { type: string }[] }>('cat', 'GET', `/v1/rollouts/${id}`);
+    expectEqual(
+      `The history of the rollouts of ${name}`,
+      events.map(({ type }) => type).filter((type) => type !== 'paused' && type !== 'resumed').sort(),
+      attempts.flatMap(({ isActive, state }) => (isActive ? ['started'] : ['started', state])).sort(),
     );
   }
 }
@@ -151,6 +166,8 @@ export class Comparison {
       ...written.flatMap((config) => [checkSchemaAndExpiry(scenario, config), checkOverrides(scenario, config)]),
       this.#checkActivity(isFinal),
     ]);
+    await scenario.instances.check();
+    if (isFinal) await checkRolloutEvents(scenario);
   }
 
   /** Reads back to the oldest entry that is new, or whose state has changed in the model. */

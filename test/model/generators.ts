@@ -19,6 +19,8 @@ export interface Operation {
 export const slotMs = 5 * minuteMs;
 /** Longer than the scheduler's pause before it retries a failed expiry, so that every step includes a retry. */
 export const stepMs = 11_000;
+/** These outlast any sequence. */
+export const stages = [10, 100].map((percent) => ({ percent, seconds: 7 * 24 * 3_600 }));
 export const hosts = ['old.example', 'new.example'];
 
 export const choose = <T>({ random }: Scenario, list: readonly T[]): T => random.pick(list)!;
@@ -113,8 +115,11 @@ export function describeItems(items: readonly Item[]): string {
 export const clockTime = ({ startedAt }: Scenario, time: number): string =>
   `minute ${Math.floor((time - startedAt) / minuteMs)}`;
 
-export function someOptions({ random, model, scheduledShare }: Scenario): RequestOptions {
+export function someOptions(scenario: Scenario, hasStages = wantsStages(scenario)): RequestOptions {
+  const { random, model, scheduledShare } = scenario;
   const publishAt = random.happens(scheduledShare) ? slotAfter(model.now, random.between(1, 3)) : undefined;
-  const until = random.happens(0.6) ? slotAfter(publishAt ?? model.now, random.between(1, 4)) : undefined;
-  return { publishAt, until, publishOnApproval: random.happens(0.6) };
+  const until = !hasStages && random.happens(0.6) ? slotAfter(publishAt ?? model.now, random.between(1, 4)) : undefined;
+  return { publishAt, until, publishOnApproval: random.happens(0.6), hasStages };
 }
+
+export const wantsStages = ({ hasRollouts, random }: Scenario): boolean => hasRollouts && random.happens(0.3);

@@ -1,4 +1,4 @@
-// The promises of protection, checked independently of the model's predictions.
+// The promises of protection and rollouts, checked independently of the model's predictions.
 import { ok } from 'node:assert';
 import { isDeepStrictEqual } from 'node:util';
 import { changedCells } from './content';
@@ -6,7 +6,7 @@ import type { MaybeContent } from './content';
 import { stepMs } from './generators';
 import { roleOf, roles, undoWindowMs } from './model';
 import type { Config, Model, Reviewer } from './model';
-import type { NodeView, Read } from './node-view';
+import type { NodeView, Read, RequestView } from './node-view';
 import type { Accepted, Scenario } from './scenario';
 
 interface RequestResponse {
@@ -20,7 +20,12 @@ interface ObservedRequest extends RequestResponse {
   readonly approvers: Set<Reviewer>;
   isPublished?: boolean;
   wasLive?: boolean;
+  /** Whether its rollout has run while the project was not protected, and so needed no approval. */
+  hasRunUnprotected?: boolean;
 }
+
+const isRollingOut = (view: RequestView | undefined): boolean =>
+  view?.rollout?.state === 'running' || view?.rollout?.state === 'paused';
 
 /**
  * In a protected project, services read a new version only after an approval, an undo in the window, an emergency, an
@@ -50,12 +55,15 @@ export class ProtectionInvariant {
       const [before, after] = [this.#reads.get(config), view.reads.get(project)?.find((read) => read.key === key)];
       const isFirst = !this.#reads.has(config);
       this.#reads.set(config, after);
-      if (isFirst || !project.isProtected || isDeepStrictEqual(before, after)) continue;
+      if (isFirst || isDeepStrictEqual(before, after)) continue;
+      // Required stages open an undo window too, which protection then keeps.
+      if (!project.isProtected && project.requiresStages) this.#undoableSince.set(config, now);
+      if (!project.isProtected) continue;
       const covers = ({ items }: ObservedRequest): boolean =>
         items.some((item) => item.projectId === scenario.idOf(project) && item.key === key);
       const isApproved = published
         .filter(covers)
-        .some(({ approvers, author }) => [...approvers].some((person) => person !== author && roleOf(person, project)));
+        .some(({ approvers, author, hasRunUnprotected }) => hasRunUnprotected || [...approvers].some((person) => person !== author && roleOf(person, project)));
       const isEmergency = accepted.some(
         ({ by, isEmergency: hasReason }) => hasReason && by !== 'root' && roleOf(by, project) === 'admin',
       );
@@ -92,8 +100,38 @@ export class ProtectionInvariant {
       if (request.wasLive && Date.parse(view.until!) <= now) due.expired.push(request);
       request.isPublished ||= isNew;
       request.wasLive = view.isLive;
+      const isUnprotected = this.scenario.model.projects.some(
+        (project) => !project.isProtected && this.scenario.idOf(project) === request.items[0]?.projectId,
+      );
+      if (!isNew) request.hasRunUnprotected = isRollingOut(view) && (request.hasRunUnprotected === true || isUnprotected);
     }
     return due;
+  }
+}
+
+/**
+ * A change request with stages is published only by finishing a rollout that is in progress, or by starting it without
+ * instances. So a halted candidate never becomes the value. This uses only the HTTP traffic.
+ */
+export class RolloutInvariant {
+  #previous: ReadonlyMap<string, RequestView> = new Map();
+  readonly #published = new Set<string>();
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly view: NodeView,
+  ) {}
+
+  check(): void {
+    const { path, body } = this.scenario.accepted.at(-1)!;
+    for (const { id, stages, state } of this.view.requests.values()) {
+      if (!stages || state !== 'published' || this.#published.has(id)) continue;
+      this.#published.add(id);
+      const isFinished = path === `/v1/rollouts/${id}/finish` && isRollingOut(this.#previous.get(id));
+      const isUnstaged = path === '/v1/rollouts' && (body as { unstaged: boolean }).unstaged;
+      ok(isFinished || isUnstaged, `The change request ${id} was published, but its rollout did not finish`);
+    }
+    this.#previous = this.view.requests;
   }
 }
 
@@ -133,7 +171,7 @@ export class PermanenceInvariant {
       )
         continue;
       const isApproved = touching.some(
-        ({ request }) => request && [...request.approvers].some((person) => person !== request.author),
+        ({ request, finishes }) => finishes?.wasProtected === false || (request && [...request.approvers].some((person) => person !== request.author)),
       );
       const isExpiry = touching.every(({ by }) => by === undefined);
       const differs = (one: Snapshot, other: Snapshot): boolean =>

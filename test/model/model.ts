@@ -1,10 +1,12 @@
 // The reference model: configs, their temporary values, and the write policy. It imports nothing from the server.
-import { changedCells, changedPaths, filterCells, isSame, pathOf, pick, withCells, withPaths } from './content';
+import { changedCells, changedPaths, filterCells, hasSameValues, isSame, pathOf, pick, withCells, withPaths } from './content';
 import type { Cells, MaybeContent } from './content';
 import type { ChangeRequest } from './request-model';
+import type { Rollout } from './rollout-model';
 
 export const minuteMs = 60_000;
 export const undoWindowMs = 60 * minuteMs;
+const defaultUndoWindowMs = 24 * 60 * minuteMs;
 export const keys = ['menu', 'sale'];
 export const secretNames = ['one', 'two'];
 /** Everybody has the same role in the project and its environments. */
@@ -31,12 +33,22 @@ export class Project {
   readonly secrets = new Map(secretNames.map((name) => [name, `initial-${name}`]));
   isProtected = false;
   protectedAt = 0;
+  requiresStages = false;
+  safeguardedAt = 0;
+  /** Whether instances that can take part in a rollout are connected. */
+  hasInstances = false;
   isDeleted = false;
 
   constructor(
     readonly name: string,
     readonly base?: Project,
   ) {}
+
+  /** Required stages bring the default rules for undo and emergencies with them. */
+  get undoRules(): { readonly windowMs: number; readonly since: number } | undefined {
+    if (this.isProtected) return { windowMs: undoWindowMs, since: this.protectedAt };
+    return this.requiresStages ? { windowMs: defaultUndoWindowMs, since: this.safeguardedAt } : undefined;
+  }
 }
 
 interface Version {
@@ -60,6 +72,8 @@ export class Config {
   readonly versions: Version[] = [{ at: 0, content: undefined, baseVersion: 0 }];
   readonly writes: Written[] = [];
   owned: readonly Owned[] = [];
+  /** The latest rollout that included it. */
+  lastRollout: Rollout | undefined;
 
   constructor(
     readonly project: Project,
@@ -81,6 +95,16 @@ export class Config {
   /** The content after all temporary changes have expired. */
   get permanent(): MaybeContent {
     return this.owned.reduce((content, { originals }) => withCells(content, originals), this.content);
+  }
+  get rollout(): Rollout | undefined {
+    return this.lastRollout?.isActive ? this.lastRollout : undefined;
+  }
+  get candidate(): MaybeContent {
+    return this.rollout?.writes.find(({ config }) => config === this)!.after;
+  }
+  /** The contents that its schema must accept, and whose secrets must exist. */
+  get contentsInUse(): MaybeContent[] {
+    return [this.content, this.permanent, this.candidate];
   }
   get base(): Config | undefined {
     return this.project.base?.configs.find(({ key }) => key === this.key);
@@ -124,8 +148,8 @@ export interface Written extends Write {
   readonly before: MaybeContent;
   readonly baseBefore: number;
   readonly taken: readonly Owned[];
-  /** Whether protection allows undoing it without approval. */
-  readonly isUndoable: boolean;
+  /** For how long it can be undone without approval or stages. */
+  readonly undoableForMs: number;
 }
 
 /** An activity entry. */
@@ -140,6 +164,10 @@ export interface Intent {
   /** Undefined for the scheduler. */
   readonly by?: Person;
   readonly isEmergency?: boolean;
+  /** Whether the scheduler publishes it at its scheduled time. */
+  readonly isDue?: boolean;
+  /** The rollout that it finishes. */
+  readonly finishes?: Rollout;
   /** The change request that is published. */
   readonly request?: ChangeRequest;
   readonly undoes?: { readonly change: Change; readonly isComplete: boolean };
@@ -179,6 +207,8 @@ export class Model {
   readonly allProjects = [this.base, new Project('staging', this.base), new Project('production', this.base)];
   readonly requests: ChangeRequest[] = [];
   readonly activity: Change[] = [];
+  /** A revert that has nothing left to write has no activity entry, but still marks the change as undone. */
+  readonly emptyUndos: Change[] = [];
   /** The schema `bounded` limits `/limit` to this. The schema `open` accepts anything. */
   maxLimit = 2;
 
@@ -223,30 +253,49 @@ export class Model {
   isUndoInWindow(write: Write): boolean {
     const { config, after, reverses } = write;
     const last = config.writes.at(-1);
-    if (!last?.isUndoable || this.now >= last.at + undoWindowMs) return false;
-    if (!config.content && config.project.protectedAt > last.at) return false;
+    const rules = config.project.undoRules;
+    if (!last || !rules || this.now >= last.at + Math.min(last.undoableForMs, rules.windowMs)) return false;
+    if (!config.content && rules.since > last.at) return false;
     const { taken } = splitOwned(write);
     if (!isSame(withOriginals(after, taken), after)) return false;
     return reverses === last || (last.taken.length === 0 && isSame(after, last.before));
   }
 
-  needsApproval(write: Write): boolean {
-    return write.config.project.isProtected && !this.isUndoInWindow(write);
+  /** Whether the project has protection or required stages, and the write is not exempt as an undo. */
+  #isRestricted(write: Write): boolean {
+    return write.config.project.undoRules !== undefined && !this.isUndoInWindow(write);
+  }
+
+  needsStages(write: Write): boolean {
+    const { config, after } = write;
+    const isUpdate = config.content !== undefined && after !== undefined && !hasSameValues(config.content, after);
+    return config.project.requiresStages && isUpdate && this.#isRestricted(write);
+  }
+
+  /** The write policy for a write that is not an emergency. */
+  #requireAllowed(write: Write, { request, undoes, isDue }: Intent): void {
+    const { project, rollout } = write.config;
+    if (rollout && !undoes && !isDue && !this.isUndoInWindow(write)) refuse('in a rollout');
+    if (this.needsStages(write)) refuse('needs stages');
+    if (project.isProtected && !request && this.#isRestricted(write)) refuse('needs approval');
   }
 
   /** Applies the writes atomically. Returns undefined if they change nothing. */
   commit(proposed: readonly Write[], intent: Intent): Change | undefined {
-    const { by, isEmergency, request } = intent;
+    const { by, isEmergency } = intent;
     this.validate(proposed, by);
     const writes = proposed.filter(hasEffect);
-    const bypasses = by !== undefined && !request && writes.some((write) => this.needsApproval(write));
-    if (bypasses && !isEmergency) refuse('needs approval');
-    const isProtected = proposed.some(({ config }) => config.project.isProtected);
+    if (by && !isEmergency && !intent.finishes) for (const write of writes) this.#requireAllowed(write, intent);
     // A changeset with a reason is an emergency as a whole, even if it would not need approval.
-    const isFlagged = bypasses || (isEmergency === true && isProtected && !proposed[0]?.isForced);
+    const isFlagged =
+      isEmergency === true &&
+      proposed.some((write) => (write.isForced ? this.#isRestricted(write) : write.config.project.undoRules));
     if (isFlagged && roles[by!] !== 'admin') refuse('emergencies need the admin role');
-    if (writes.length === 0) return undefined;
-    const written = writes.map((write) => this.#write(write, request, isFlagged));
+    if (writes.length === 0) {
+      if (by && intent.undoes) this.emptyUndos.push({ ...intent, writes: [], projects: [] });
+      return undefined;
+    }
+    const written = writes.map((write) => this.#write(write, intent, isFlagged));
     const writeCounts = new Map(proposed.map(({ config }) => [config, config.writes.length]));
     const change = { ...intent, writeCounts, writes: written, projects: writes.map(({ config }) => config.project) };
     this.activity.push(change);
@@ -254,9 +303,12 @@ export class Model {
     return change;
   }
 
-  #write(write: Write, request: ChangeRequest | undefined, isEmergency: boolean): Written {
+  #write(write: Write, { by, request }: Intent, isEmergency: boolean): Written {
     const { config, after, restores = [] } = write;
     const { content: before, baseVersion: baseBefore } = config;
+    const { undoRules } = config.project;
+    const isUndoable = isEmergency || request !== undefined || (by !== undefined && !this.isUndoInWindow(write));
+    config.rollout?.halt();
     const { taken, kept } = splitOwned(write);
     config.owned = kept;
     for (const restored of restores) {
@@ -271,11 +323,10 @@ export class Model {
       const owned = { request, originals, baseVersion, promotedVersion: write.baseVersion ?? promotedVersion };
       config.owned = [...config.owned, owned].filter(hasCells);
     }
-    if (isEmergency && config.project.isProtected)
+    if (isEmergency && undoRules)
       for (const pending of this.requests) pending.noteEmergency(config, changedCells(before, after));
     const baseVersion = write.baseVersion === Infinity ? config.base!.version : (write.baseVersion ?? baseBefore);
     config.versions.push({ at: this.now, content: after, baseVersion });
-    const isUndoable = config.project.isProtected && (isEmergency || request !== undefined);
     const written = {
       ...write,
       at: this.now,
@@ -284,7 +335,7 @@ export class Model {
       before,
       baseBefore,
       taken,
-      isUndoable,
+      undoableForMs: isUndoable && undoRules ? undoRules.windowMs : 0,
     };
     config.writes.push(written);
     return written;
@@ -299,7 +350,7 @@ export class Model {
   }
 
   deleteSecret(project: Project, name: string): void {
-    const contents = project.configs.flatMap(({ content, permanent }) => [content, permanent]);
+    const contents = project.configs.flatMap(({ contentsInUse }) => contentsInUse);
     if (contents.some((content) => content?.['/password'] === name)) refuse('the secret is in use');
     if (!project.secrets.delete(name)) refuse('no such secret');
   }
@@ -308,7 +359,7 @@ export class Model {
   changeSchema(maxLimit: number): void {
     const contents = this.allProjects
       .flatMap(({ configs }) => configs)
-      .flatMap(({ content, permanent }) => [content, permanent]);
+      .flatMap(({ contentsInUse }) => contentsInUse);
     if (contents.some((content) => !this.fitsSchema(content, maxLimit))) refuse('the schema is in use');
     this.maxLimit = maxLimit;
   }

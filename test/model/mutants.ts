@@ -11,7 +11,7 @@ interface ModelMutant extends Mutant {
   readonly seed: number;
 }
 
-/** Mutants of the undo planner, the write policy and the scheduler. The model test must detect each one. */
+/** Mutants of the undo planner, the write policy, the scheduler and rollouts. The model test must detect each one. */
 export const mutants: readonly ModelMutant[] = [
   {
     name: 'undoes values that were written later',
@@ -82,5 +82,19 @@ export const mutants: readonly ModelMutant[] = [
     find: 'rank(a) - rank(b)',
     replace: 'rank(b) - rank(a)',
     seed: 29,
+  },
+  {
+    name: 'keeps a rollout running after another write to its config',
+    file: gate,
+    find: 'haltRollout(state, rollout.requestId, ',
+    replace: "haltRollout(state, '', ",
+    seed: 3,
+  },
+  {
+    name: 'keeps the old secret in the candidates of a rollout',
+    file: 'apps/server/src/secrets/commands/put-secret.command.ts',
+    find: '{ ...candidate, secrets: secretVersions, ',
+    replace: '{ ...candidate, ',
+    seed: 3,
   },
 ];

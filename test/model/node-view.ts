@@ -18,6 +18,8 @@ export interface RequestView {
   readonly until: string | null;
   readonly isLive: boolean;
   readonly isBehind: boolean;
+  readonly stages?: readonly unknown[];
+  readonly rollout?: { readonly state: string };
   readonly approvals: readonly unknown[];
   readonly projectApprovals: readonly { readonly projectId: string; readonly missing: number }[];
 }

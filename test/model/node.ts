@@ -30,6 +30,10 @@ export class ControlledNode {
     return this.#now;
   }
 
+  get url(): string {
+    return this.world.url;
+  }
+
   get appliedIndex(): number {
     return this.world.app.get(ConsensusService).appliedIndex;
   }

@@ -14,6 +14,7 @@ import {
   slotAfter,
   someItems,
   someOptions,
+  wantsStages,
 } from './generators';
 import type { Operation } from './generators';
 import { hasEffect, minuteMs, refuse, secretNames, undoWindowMs } from './model';
@@ -133,7 +134,7 @@ export const operations: Readonly<Record<string, Operation>> = {
     weight: 8,
     async run(scenario) {
       const { model, node, steps } = scenario;
-      const isUndoable = model.changes.at(-1)?.writes.some((write) => write.isUndoable);
+      const isUndoable = model.changes.at(-1)?.writes.some((write) => write.undoableForMs > 0);
       // The undo window is 12 slots long.
       model.now = slotAfter(model.now, choose(scenario, isUndoable ? [1, 2, 12, 13] : [1, 1, 1, 1, 2, 2, 3, 5, 13]));
       steps.push(`wait until ${clockTime(scenario, model.now)}`);
@@ -168,6 +169,7 @@ export const operations: Readonly<Record<string, Operation>> = {
         await openRequest(scenario, choose(scenario, people), step, () => chosen, input, {
           publishOnApproval: true,
           reverts: change,
+          hasStages: wantsStages(scenario),
         });
       else await applyProposal(scenario, step, input, chosen, { change, isComplete: isComplete && !omitted });
     },
@@ -315,8 +317,9 @@ export const operations: Readonly<Record<string, Operation>> = {
         configs: { [config.key]: { schema: name, content: toDocument(after) } },
       };
       const path = `${scenario.pathOf(config.project)}/import?onConflict=replace${intent.isEmergency ? '&emergency=Outage' : ''}`;
+      // An import leaves out unchanged configs, so it may have no changeset to authorize.
       await scenario.perform(`import ${describeItems([item])}`, [intent.by, 'POST', path, file], () =>
-        scenario.model.commit([item], intent),
+        scenario.model.commit([item].filter(hasEffect), intent),
       );
     },
   },
@@ -373,6 +376,7 @@ export const operations: Readonly<Record<string, Operation>> = {
           if (project.isDeleted) for (const request of scenario.model.requests) request.noteDeletion(project);
         },
       );
+      if (project.isDeleted) await scenario.instances.disconnect(project);
     },
   },
 };

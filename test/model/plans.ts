@@ -139,7 +139,7 @@ type UndoState = 'undone' | 'partly' | 'standing';
 
 /** Follows the undos that name the change. One that was undone itself no longer counts. */
 function namedUndoState(model: Model, change: Change): UndoState | undefined {
-  const undos = model.activity.filter(({ undoes }) => undoes?.change === change);
+  const undos = [...model.activity, ...model.emptyUndos].filter(({ undoes }) => undoes?.change === change);
   if (undos.length === 0) return undefined;
   const standing = undos.filter((undo) => namedUndoState(model, undo) !== 'undone');
   if (standing.length === 0) return 'standing';

@@ -4,6 +4,7 @@ import type { Cells, MaybeContent } from './content';
 import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
 import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
 import { hasDeletedProject, planUndo, rebase } from './plans';
+import { Rollout } from './rollout-model';
 
 const maxDelayMs = 15 * minuteMs;
 
@@ -19,11 +20,15 @@ export function patchItem(config: Config, patch: Cells): Item {
   return { config, patch, after: withCells(content, patch), named: Object.keys(patch) };
 }
 
+export const isStageable = (items: readonly Item[]): boolean =>
+  items.every(({ config, after }) => config.content && after && config.project === items[0]!.config.project);
+
 export interface RequestOptions {
   readonly publishAt?: number;
   readonly until?: number;
   readonly publishOnApproval?: boolean;
   readonly reverts?: Change;
+  readonly hasStages?: boolean;
 }
 
 /** An item, and its config at the time when the item was written. */
@@ -40,6 +45,10 @@ export class ChangeRequest {
   stage: 'pending' | 'failed' | 'rejected' | 'withdrawn' | 'published' | 'expired' = 'pending';
   options: RequestOptions = {};
   change: Change | undefined;
+  /** All its rollouts, oldest first. */
+  readonly attempts: Rollout[] = [];
+  /** Its latest rollout, unless it was edited or withdrawn since. */
+  rollout: Rollout | undefined;
   #opened: readonly Opened[] = [];
   #isStoppedByEmergency = false;
   #hasLostProject = false;
@@ -51,14 +60,19 @@ export class ChangeRequest {
     options: RequestOptions,
   ) {
     this.#store(items, options);
+    const { publishAt, hasStages, publishOnApproval } = options;
+    if (this.isApproved && publishAt === undefined && (!hasStages || publishOnApproval)) this.#publishOrStart();
     model.requests.push(this);
-    if (this.isApproved && options.publishAt === undefined) this.publish();
   }
 
   #store(items: readonly Item[], options: RequestOptions): void {
+    if (options.hasStages && !isStageable(items)) refuse('cannot be staged');
     this.model.validate(items, this.author);
     if (items.length === 0) refuse('no items');
     if (this.model.now >= (options.until ?? Infinity)) refuse('the expiry has passed');
+    if (!options.hasStages && items.some(({ config, after }) => this.model.needsStages({ config, after })))
+      refuse('needs stages');
+    this.#removeRollout();
     this.#opened = items.map((item) => {
       const { content, version, writes } = item.config;
       return { item, content, version, writeCount: writes.length, needsAdmin: needsAdmin(item) };
@@ -67,6 +81,11 @@ export class ChangeRequest {
     this.stage = 'pending';
     this.approvers.clear();
     this.#isStoppedByEmergency = this.#hasLostProject = false;
+  }
+
+  #removeRollout(): void {
+    this.rollout?.halt();
+    this.rollout = undefined;
   }
 
   get name(): string {
@@ -106,7 +125,7 @@ export class ChangeRequest {
 
   /** Whether a later write has voided the approval. */
   get isBehind(): boolean {
-    return this.#opened.some((opened) => this.#isOutdated(opened));
+    return !this.rollout?.isActive && this.#opened.some((opened) => this.#isOutdated(opened));
   }
 
   #isOutdated(opened: Opened): boolean {
@@ -164,6 +183,7 @@ export class ChangeRequest {
 
   /** Without another project, it is hidden and restored together with the deleted one. */
   noteDeletion(project: Project): void {
+    if (this.rollout?.project === project) this.rollout.halt();
     if (this.projects.length === 0 || !this.items.some(({ config }) => config.project === project)) return;
     if (this.stage !== 'pending' && this.stage !== 'failed') return;
     this.stage = 'failed';
@@ -189,17 +209,19 @@ export class ChangeRequest {
     const isRepeated = this.stage === 'failed' && this.approvers.has(by);
     this.approvers.add(by);
     const { publishOnApproval, publishAt } = this.options;
-    if (publishOnApproval && publishAt === undefined && this.isApproved && !isRepeated) this.publishOrFail();
+    if (publishOnApproval && publishAt === undefined && this.isApproved && !isRepeated && !this.rollout) this.publishOrFail();
   }
 
   reject(by: Reviewer): void {
     this.#requireReviewer(by);
+    this.rollout?.halt();
     this.stage = 'rejected';
     this.approvers.clear();
   }
 
   withdraw(): void {
     if (!this.isEditable) refuse('closed');
+    this.#removeRollout();
     this.stage = 'withdrawn';
   }
 
@@ -218,11 +240,11 @@ export class ChangeRequest {
   update(): void {
     if (!this.isEditable) refuse('closed');
     if (!this.isBehind) return;
-    const { publishAt = Infinity, until, reverts } = this.options;
+    const { publishAt = Infinity, until, reverts, hasStages } = this.options;
     const items = reverts
       ? this.#planUndo(reverts).writes
       : this.#opened.flatMap((opened) => this.#rebase(opened) ?? []);
-    this.#store(items, publishAt <= this.model.now ? { until } : this.options);
+    this.#store(items, publishAt <= this.model.now ? { until, hasStages } : this.options);
   }
 
   #rebase(opened: Opened): Item | undefined {
@@ -242,7 +264,8 @@ export class ChangeRequest {
     return { writes, undoes: { change, isComplete } };
   }
 
-  publish(by?: Person): void {
+  /** Publishing and starting a rollout have the same conditions. */
+  #planPublication(by?: Person): { writes: readonly Write[]; undoes: Intent['undoes']; isDue: boolean } {
     const { now } = this.model;
     const { publishAt = now, reverts } = this.options;
     if (by && !this.projects.every((project) => this.#mayChange(by, project))) refuse('needs the admin role');
@@ -262,13 +285,37 @@ export class ChangeRequest {
     const isPlanned = ({ config, after }: Item): boolean =>
       writes.some((write) => write.config === config && isSame(write.after, after));
     if (reverts && !this.items.every(isPlanned)) refuse('the undo has changed');
-    this.change = this.model.commit(writes, { by: this.author, request: this, undoes });
+    return { writes, undoes, isDue: !by && this.options.publishAt !== undefined };
+  }
+
+  publish(by?: Person): void {
+    if (this.options.hasStages) refuse('has stages');
+    const { writes, ...intent } = this.#planPublication(by);
+    this.change = this.model.commit(writes, { by: this.author, request: this, ...intent });
     this.stage = 'published';
+  }
+
+  start(by?: Person, { allowsUnstaged = false } = {}): void {
+    if (!this.options.hasStages || this.rollout?.isActive) refuse('has no rollout to start');
+    const { writes, undoes, isDue } = this.#planPublication(by);
+    this.model.validate(writes, this.author);
+    if (!undoes && !isDue && writes.some(({ config }) => config.rollout)) refuse('in another rollout');
+    const { hasInstances } = this.projects[0]!;
+    if (!hasInstances && !allowsUnstaged) refuse('no participants');
+    this.stage = 'pending';
+    this.rollout = new Rollout(this.model, this, writes, undoes);
+    this.attempts.push(this.rollout);
+    if (!hasInstances) this.rollout.finish();
+  }
+
+  #publishOrStart(): void {
+    if (this.options.hasStages) this.start();
+    else this.publish();
   }
 
   publishOrFail(): void {
     try {
-      this.publish();
+      this.#publishOrStart();
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       this.stage = 'failed';
@@ -324,7 +371,7 @@ export class ChangeRequest {
   /** When the scheduler next has work for it. */
   get dueAt(): number | undefined {
     if (this.projects.length === 0) return undefined;
-    if (this.stage === 'pending') return this.options.publishAt;
+    if (this.stage === 'pending') return this.rollout ? undefined : this.options.publishAt;
     return this.stage === 'published' || (this.state === 'failed' && this.stage === 'expired') ? this.until : undefined;
   }
 }

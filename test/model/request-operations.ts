@@ -1,5 +1,5 @@
 // The operations on change requests.
-import { anIntent, choose, chooseRecent, clockTime, describeItems, someItems, someOptions } from './generators';
+import { anIntent, choose, chooseRecent, clockTime, describeItems, someItems, someOptions, stages } from './generators';
 import type { Operation } from './generators';
 import type { Person, Reviewer } from './model';
 import { hasAmbiguousList } from './plans';
@@ -8,12 +8,12 @@ import type { Item, RequestOptions } from './request-model';
 import { people, reviewers } from './scenario';
 import type { RequestIds, Scenario } from './scenario';
 
-function toInput(scenario: Scenario, { publishAt, until, publishOnApproval }: RequestOptions) {
+function toInput(scenario: Scenario, { publishAt, until, publishOnApproval, hasStages }: RequestOptions) {
   const toText = (time?: number) => (time === undefined ? undefined : new Date(time).toISOString());
   const timing = `${publishAt ? ` at ${clockTime(scenario, publishAt)}` : ''}${until ? ` until ${clockTime(scenario, until)}` : ''}`;
   return {
-    fields: { title: 'Change', publishOnApproval, publishAt: toText(publishAt), until: toText(until) },
-    timing: `${timing}${publishOnApproval ? ' publishOnApproval' : ''}`,
+    fields: { title: 'Change', publishOnApproval, publishAt: toText(publishAt), until: toText(until), ...(hasStages && { stages }) },
+    timing: `${timing}${publishOnApproval ? ' publishOnApproval' : ''}${hasStages ? ' in stages' : ''}`,
   };
 }
 
@@ -37,7 +37,7 @@ export async function openRequest(
 }
 
 /** Acts on a recent change request, usually on one for which the action makes sense. */
-const onRequest = (
+export const onRequest = (
   weight: number,
   isSensible: (request: ChangeRequest) => boolean,
   act: (scenario: Scenario, request: ChangeRequest) => Promise<void>,
@@ -92,7 +92,7 @@ export const requestOperations: Readonly<Record<string, Operation>> = {
 
   publish: onRequest(
     20,
-    ({ state, options }) => state === 'approved' && !options.publishAt,
+    ({ state, options }) => state === 'approved' && !options.publishAt && !options.hasStages,
     (scenario, request) => {
       const { by } = anIntent(scenario).intent;
       return post(scenario, request, [by, 'publish'], () => request.publish(by));

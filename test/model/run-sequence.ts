@@ -1,19 +1,19 @@
-import type { Random } from '../sim/random';
 import { Comparison } from './checks';
 import { slotAfter, stepMs } from './generators';
 import type { Operation } from './generators';
-import { PermanenceInvariant, ProtectionInvariant } from './invariants';
+import { PermanenceInvariant, ProtectionInvariant, RolloutInvariant } from './invariants';
 import type { ControlledNode } from './node';
 import { NodeView } from './node-view';
 import { operations, prepare } from './operations';
 import { runDueWork } from './request-model';
+import { rolloutOperations } from './rollout-operations';
 import { Scenario } from './scenario';
 
 export const stepsPerSequence = 100;
 
 /** Each sequence favors other operations, which reaches rare combinations sooner than one fixed mix. */
-const chooseMix = (random: Random): Operation[] =>
-  Object.values(operations).flatMap((operation) =>
+const chooseMix = ({ random, hasRollouts }: Scenario): Operation[] =>
+  Object.values({ ...operations, ...(hasRollouts && rolloutOperations) }).flatMap((operation) =>
     Array.from({ length: operation.weight * random.pick([1, 1, 1, 4])! }, () => operation),
   );
 
@@ -22,9 +22,10 @@ export async function runSequence(node: ControlledNode, seed: number): Promise<s
   await node.advanceTo(slotAfter(node.now, 1));
   const scenario = new Scenario(node, seed);
   const { model, random, steps } = scenario;
-  const mix = chooseMix(random);
+  const mix = chooseMix(scenario);
   const view = new NodeView(scenario);
   const [comparison, protection] = [new Comparison(scenario, view), new ProtectionInvariant(scenario, view)];
+  const rollouts = new RolloutInvariant(scenario, view);
   await scenario.setUp();
   try {
     await prepare(scenario);
@@ -35,6 +36,7 @@ export async function runSequence(node: ControlledNode, seed: number): Promise<s
       runDueWork(model);
       await view.refresh(options);
       protection.check();
+      rollouts.check();
       await comparison.check(options);
       permanence.check();
     };

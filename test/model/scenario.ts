@@ -1,6 +1,7 @@
 import { Random } from '../sim/random';
 import { adminEmail, unique } from '../support/world';
 import { toDocument, toPatch } from './content';
+import { Instances } from './instances';
 import { Model, Refusal, reviewerRoles, roleOf, roles } from './model';
 import type { Change, Config, Person, Project, Reviewer } from './model';
 import type { ControlledNode, Response } from './node';
@@ -25,6 +26,7 @@ export const reviewers = Object.keys(reviewerRoles) as Reviewer[];
 export const people = Object.keys(roles) as Person[];
 /** Any other error means that the test sent a malformed request, or that the node failed. */
 const refusalStatuses = [403, 404, 409, 422];
+const invalidInputRefusals = ['the expiry has passed', 'cannot be staged'];
 const emailOf = (caller: Caller): string => (caller === 'root' ? adminEmail : `${caller}@example.com`);
 
 export const boundedSchema = (maximum: number): object => ({ properties: { limit: { maximum } } });
@@ -37,6 +39,9 @@ export class Scenario {
   /** How likely an operation is to target the config that was written last. */
   readonly focus: number;
   readonly scheduledShare: number;
+  /** Every third sequence has rollouts. The others spend all their steps on ordinary writes. */
+  readonly hasRollouts: boolean;
+  readonly instances = new Instances(this);
   readonly steps: string[] = [];
   readonly projects = new Map<Project, { id: string; apiKey: string }>();
   readonly schemas = new Map<unknown, { id: string; name: string }>();
@@ -51,6 +56,7 @@ export class Scenario {
     this.model = new Model(node.now);
     this.startedAt = node.now;
     this.random = new Random(seed);
+    this.hasRollouts = seed % 3 === 0;
     this.focus = this.random.pick([0.5, 0.95])!;
     this.scheduledShare = this.random.pick([0.1, 0.35, 0.8])!;
   }
@@ -71,6 +77,7 @@ export class Scenario {
       if (!project.base) await this.#giveRoles(people, project);
     }
     for (const project of model.allProjects) await this.#giveRoles(reviewers, project);
+    if (this.hasRollouts) for (const project of model.allProjects) await this.instances.connect(project);
   }
 
   async #giveRoles(members: readonly Reviewer[], project: Project): Promise<void> {
@@ -85,6 +92,7 @@ export class Scenario {
     for (const project of this.model.projects)
       if (project.isProtected) await this.send('root', 'DELETE', `${this.pathOf(project)}/protection`);
     await this.call('root', 'DELETE', `${this.pathOf(this.model.base)}?include=environments`);
+    for (const project of this.model.allProjects) await this.instances.disconnect(project);
   }
 
   idOf(project: Project): string {
@@ -139,7 +147,7 @@ export class Scenario {
       if (!(error instanceof Refusal)) throw error;
       refusal = error.message;
     }
-    const isRefused = refusalStatuses.includes(status) || (status === 400 && refusal === 'the expiry has passed');
+    const isRefused = refusalStatuses.includes(status) || (status === 400 && invalidInputRefusals.includes(refusal ?? ''));
     if (refusal === undefined ? status >= 300 : !isRefused)
       throw new Error(
         `The model ${refusal ? `refuses (${refusal})` : 'accepts'}, but the node returned ${status} ${JSON.stringify(body)}`,

@@ -1,0 +1,69 @@
+import { ok } from 'node:assert';
+import { isDeepStrictEqual } from 'node:util';
+import { eventually } from '../support/eventually';
+import { RolloutHolder } from '../support/rollout-holder';
+import type { OfferedRollout } from '../support/rollout-holder';
+import { toDocument } from './content';
+import type { Config, Project } from './model';
+import type { Rollout } from './rollout-model';
+import type { Scenario } from './scenario';
+
+const offerTimeoutMs = 60_000;
+
+/** One healthy instance for each config, which watches only that key. */
+export class Instances {
+  readonly #holders = new Map<Config, RolloutHolder>();
+
+  constructor(private readonly scenario: Scenario) {}
+
+  async connect(project: Project): Promise<void> {
+    const { node, projects } = this.scenario;
+    for (const config of project.configs) {
+      const options = { instance: config.key, keys: config.key };
+      this.#holders.set(config, await RolloutHolder.connect(node.url, projects.get(project)!.apiKey, options));
+    }
+    project.hasInstances = true;
+  }
+
+  async disconnect(project: Project): Promise<void> {
+    for (const config of project.configs) {
+      await this.#holders.get(config)?.crash();
+      this.#holders.delete(config);
+    }
+    project.hasInstances = false;
+  }
+
+  async reject({ writes }: Rollout): Promise<void> {
+    const holder = writes.map(({ config }) => this.#holders.get(config)!).find(({ held }) => held);
+    ok(holder, 'No instance holds the candidates');
+    const status = await holder.reject('The value is wrong.');
+    ok(status === 204, `The rejection returned ${status}`);
+    holder.status = 'healthy';
+  }
+
+  /** Waits until each stream offers what the model expects. */
+  async check(): Promise<void> {
+    for (const [config, holder] of this.#holders) {
+      const { name, key, project, rollout, candidate } = config;
+      const candidates = candidate && [{ key, content: toDocument(candidate, project.secrets) }];
+      const expected = rollout ? [{ id: this.scenario.requests.get(rollout.request)!.id, candidates }] : [];
+      await eventually(
+        `the stream of ${name} offers ${JSON.stringify(expected)}`,
+        (seen) => isDeepStrictEqual(seen(holder.offered.map(({ id, candidates }) => ({ id, candidates }))), expected),
+        offerTimeoutMs,
+      );
+      requireNoOfferAfterEnd(name, holder);
+    }
+  }
+}
+
+/** This also covers the events between two steps, and does not use the model. */
+function requireNoOfferAfterEnd(name: string, { stream }: RolloutHolder): void {
+  const attempts = stream.events
+    .filter(({ event }) => event === 'candidates')
+    .map(({ data }) => (data as { rollouts: OfferedRollout[] }).rollouts[0]?.attempt);
+  ok(
+    attempts.every((attempt, n) => !attempt || attempt === attempts[n - 1] || attempts.indexOf(attempt) === n),
+    `The stream of ${name} offered a rollout again after it had ended`,
+  );
+}
