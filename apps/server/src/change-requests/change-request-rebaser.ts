@@ -82,8 +82,10 @@ export class ChangeRequestRebaser {
     const conflict = current ? 'has changed since, and this change request would delete it' : 'has been deleted since';
     if (!current || content === null)
       return [{ message: `${key} ${conflict}; withdraw the change request and open a new one` }];
-    const base =
+    const revision =
       expectedVersion === 0 ? undefined : await this.history.revision(projectId, key, expectedVersion, context);
+    // The schema of a deleted config is no base for its re-creation.
+    const base = revision?.content === null ? undefined : revision;
     const { content: mergedContent, kept } = await this.textMerge.merge({
       base: base?.content ?? null,
       parent: current.content,
