@@ -236,7 +236,8 @@ export class UndoPlans {
     const references = [oldVersion, baseVersion].map((version) => ({ projectId: parentId, key, version }));
     const lookUp = await this.versions.readAll(references);
     const [old = null, current = null] = references.map((reference) => lookUp(reference)?.content);
-    return { old, current };
+    // A config that is no longer based on anything has no promoted values to follow.
+    return current === null ? undefined : { old, current };
   }
 
   #isSameChange(item: ChangeInput, planned: ChangeInput): boolean {
