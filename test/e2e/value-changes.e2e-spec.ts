@@ -292,6 +292,18 @@ describe('an undo', () => {
     expect((await menu.activity()).at(-2)).toMatchObject({ index: edit, isUndone: false, isPartlyUndone: true });
   });
 
+  it('restores a promoted value after the config has lost its base version', async () => {
+    const production = await anEnvironment('production');
+    await production.patch(discount(20)).expect(201);
+    const index = await production.lastIndex();
+    const content = { ...initial, discount: 20 };
+    const item = { projectId: production.project.id, key: 'menu', operation: 'update', content, expectedVersion: 2 };
+    const body = { title: 'Detach', items: [{ ...item, baseVersion: null }] };
+    await world.asAdmin('post', '/v1/changesets').send(body).expect(201);
+    expect((await production.undo(index)).status).toBe(201);
+    expect(await production.content()).toEqual(initial);
+  });
+
   it('of a promotion leaves no overrides, also by change request and after a later edit', async () => {
     const production = await anEnvironment('production');
     await menu.patch(discount(20)).expect(201);
@@ -379,6 +391,13 @@ describe('in a protected project', () => {
     expectProblem(await menu.put({ ...initial, title: 'Lunch', discount: 50 }, {}, ada), 403, 'approval-required');
     expect((await menu.undo(await menu.lastIndex(), ada)).status).toBe(201);
     expect(await menu.read()).toMatchObject({ content: { discount: 50 }, untilBy: id });
+  });
+
+  it('nobody makes a temporary value permanent by undoing the emergency that ended it', async () => {
+    const id = await publish(discount(50), { until: inMinutes(60) });
+    await menu.expire(id).send({ emergency: 'Too cheap.' }).expect(200);
+    expectProblem(await menu.undo(await menu.lastIndex(), ada), 403, 'approval-required');
+    expectProblem(await menu.put({ ...initial, discount: 50 }, {}, ada), 403, 'approval-required');
   });
 
   it('one editor can expire the last change within the undo window', async () => {
@@ -480,6 +499,21 @@ describe('a temporary change combined with other features', () => {
     ]);
     expect(await search('dishes')).not.toHaveProperty('returningMatches');
   });
+});
+
+it('updating a change request keeps the schema of a re-creation that someone else made with another one', async () => {
+  await world.asAdmin('delete', menu.path).expect(204);
+  const item = {
+    projectId: shop.id,
+    key: 'menu',
+    operation: 'create',
+    schemaId: anySchema.id,
+    content: initial,
+  } as const;
+  const { id } = (await requests.open(world.admin, [item], { publishAt: inMinutes(1) }).expect(201)).body;
+  await menu.create(initial, (await world.aSchema({ type: 'object' })).id);
+  const { body } = await requests.decide(id, 'update', world.admin);
+  expect(body.items).toMatchObject([{ operation: 'update', schema: { id: anySchema.id } }]);
 });
 
 describe('the list of change requests', () => {

@@ -106,7 +106,10 @@ async function checkRolloutEvents(scenario: Scenario): Promise<void> {
     const { events } = await scenario.call<{ events: { type: string }[] }>('cat', 'GET', `/v1/rollouts/${id}`);
     expectEqual(
       `The history of the rollouts of ${name}`,
-      events.map(({ type }) => type).filter((type) => type !== 'paused' && type !== 'resumed').sort(),
+      events
+        .map(({ type }) => type)
+        .filter((type) => type !== 'paused' && type !== 'resumed')
+        .sort(),
       attempts.flatMap(({ isActive, state }) => (isActive ? ['started'] : ['started', state])).sort(),
     );
   }

@@ -63,7 +63,10 @@ export class ProtectionInvariant {
         items.some((item) => item.projectId === scenario.idOf(project) && item.key === key);
       const isApproved = published
         .filter(covers)
-        .some(({ approvers, author, hasRunUnprotected }) => hasRunUnprotected || [...approvers].some((person) => person !== author && roleOf(person, project)));
+        .some(
+          ({ approvers, author, hasRunUnprotected }) =>
+            hasRunUnprotected || [...approvers].some((person) => person !== author && roleOf(person, project)),
+        );
       const isEmergency = accepted.some(
         ({ by, isEmergency: hasReason }) => hasReason && by !== 'root' && roleOf(by, project) === 'admin',
       );
@@ -103,7 +106,8 @@ export class ProtectionInvariant {
       const isUnprotected = this.scenario.model.projects.some(
         (project) => !project.isProtected && this.scenario.idOf(project) === request.items[0]?.projectId,
       );
-      if (!isNew) request.hasRunUnprotected = isRollingOut(view) && (request.hasRunUnprotected === true || isUnprotected);
+      if (!isNew)
+        request.hasRunUnprotected = isRollingOut(view) && (request.hasRunUnprotected === true || isUnprotected);
     }
     return due;
   }
@@ -171,7 +175,9 @@ export class PermanenceInvariant {
       )
         continue;
       const isApproved = touching.some(
-        ({ request, finishes }) => finishes?.wasProtected === false || (request && [...request.approvers].some((person) => person !== request.author)),
+        ({ request, finishes }) =>
+          finishes?.wasProtected === false ||
+          (request && [...request.approvers].some((person) => person !== request.author)),
       );
       const isExpiry = touching.every(({ by }) => by === undefined);
       const differs = (one: Snapshot, other: Snapshot): boolean =>

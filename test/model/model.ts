@@ -1,5 +1,15 @@
 // The reference model: configs, their temporary values, and the write policy. It imports nothing from the server.
-import { changedCells, changedPaths, filterCells, hasSameValues, isSame, pathOf, pick, withCells, withPaths } from './content';
+import {
+  changedCells,
+  changedPaths,
+  filterCells,
+  hasSameValues,
+  isSame,
+  pathOf,
+  pick,
+  withCells,
+  withPaths,
+} from './content';
 import type { Cells, MaybeContent } from './content';
 import type { ChangeRequest } from './request-model';
 import type { Rollout } from './rollout-model';
@@ -307,7 +317,10 @@ export class Model {
     const { config, after, restores = [] } = write;
     const { content: before, baseVersion: baseBefore } = config;
     const { undoRules } = config.project;
-    const isUndoable = isEmergency || request !== undefined || (by !== undefined && !this.isUndoInWindow(write));
+    // Undoing the end of a temporary change would make its values permanent.
+    const isUndoable =
+      !config.owned.some((owned) => owned.request === write.ends) &&
+      (isEmergency || request !== undefined || (by !== undefined && !this.isUndoInWindow(write)));
     config.rollout?.halt();
     const { taken, kept } = splitOwned(write);
     config.owned = kept;
@@ -357,9 +370,7 @@ export class Model {
 
   /** The configs of a deleted project still count, because it can be restored. */
   changeSchema(maxLimit: number): void {
-    const contents = this.allProjects
-      .flatMap(({ configs }) => configs)
-      .flatMap(({ contentsInUse }) => contentsInUse);
+    const contents = this.allProjects.flatMap(({ configs }) => configs).flatMap(({ contentsInUse }) => contentsInUse);
     if (contents.some((content) => !this.fitsSchema(content, maxLimit))) refuse('the schema is in use');
     this.maxLimit = maxLimit;
   }

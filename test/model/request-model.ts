@@ -209,7 +209,8 @@ export class ChangeRequest {
     const isRepeated = this.stage === 'failed' && this.approvers.has(by);
     this.approvers.add(by);
     const { publishOnApproval, publishAt } = this.options;
-    if (publishOnApproval && publishAt === undefined && this.isApproved && !isRepeated && !this.rollout) this.publishOrFail();
+    if (publishOnApproval && publishAt === undefined && this.isApproved && !isRepeated && !this.rollout)
+      this.publishOrFail();
   }
 
   reject(by: Reviewer): void {

@@ -12,7 +12,13 @@ function toInput(scenario: Scenario, { publishAt, until, publishOnApproval, hasS
   const toText = (time?: number) => (time === undefined ? undefined : new Date(time).toISOString());
   const timing = `${publishAt ? ` at ${clockTime(scenario, publishAt)}` : ''}${until ? ` until ${clockTime(scenario, until)}` : ''}`;
   return {
-    fields: { title: 'Change', publishOnApproval, publishAt: toText(publishAt), until: toText(until), ...(hasStages && { stages }) },
+    fields: {
+      title: 'Change',
+      publishOnApproval,
+      publishAt: toText(publishAt),
+      until: toText(until),
+      ...(hasStages && { stages }),
+    },
     timing: `${timing}${publishOnApproval ? ' publishOnApproval' : ''}${hasStages ? ' in stages' : ''}`,
   };
 }

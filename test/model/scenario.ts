@@ -147,7 +147,8 @@ export class Scenario {
       if (!(error instanceof Refusal)) throw error;
       refusal = error.message;
     }
-    const isRefused = refusalStatuses.includes(status) || (status === 400 && invalidInputRefusals.includes(refusal ?? ''));
+    const isRefused =
+      refusalStatuses.includes(status) || (status === 400 && invalidInputRefusals.includes(refusal ?? ''));
     if (refusal === undefined ? status >= 300 : !isRefused)
       throw new Error(
         `The model ${refusal ? `refuses (${refusal})` : 'accepts'}, but the node returned ${status} ${JSON.stringify(body)}`,

@@ -7,7 +7,7 @@ import { safeguardsOf } from '../../rollouts/core/safeguards.rules';
 import type { Emergency } from './change-intent.rules';
 import { recordEvent } from './change-request.rules';
 import { changeRequests, changeRequestProjects, undoableChanges } from './change-request.table';
-import { transferOwnership } from './temporary-values.rules';
+import { temporaryValuesOf, transferOwnership } from './temporary-values.rules';
 import type { OwnershipContext, OwnershipFields } from './temporary-values.rules';
 import { decideWrite, hashValue, hourMs, writeRulesOf } from './write-policy.rules';
 import type { ChangeAuthorization, ChangesetCircumstances, ConfigWrite, WriteRules } from './write-policy.rules';
@@ -26,8 +26,9 @@ export function enforceProtection(
   context: AuthorizedContext,
 ): void {
   const { authorization } = context;
+  const { projectId, key, releases } = change;
+  const endsTemporaryChange = temporaryValuesOf(state, change).some(({ requestId }) => requestId === releases);
   const takeover = authorization === 'secret' ? undefined : transferOwnership(state, change, context);
-  const { projectId, key } = change;
   const [protection, rollout] = [writeRulesOf(state, projectId), rolloutOfConfig(state, projectId, key)];
   if (!protection && !rollout && !safeguardsOf(state, projectId)) return;
   const decision = decideWrite(state, change, { ...context, isEmergency: change.emergency !== undefined, takeover });
@@ -39,7 +40,9 @@ export function enforceProtection(
   if (decision === 'undo') return consumeUndo(state, change);
   if (decision === 'emergency' && change.emergency && !authorization)
     recordEmergency(state, { ...change.emergency, title: change.key, projectIds: [change.projectId] }, context);
-  if (decision !== 'end') recordUndoable(state, protection, change, takeover !== undefined, context);
+  // Undoing the end of a temporary change would bring its values back without an expiry.
+  if (decision !== 'end' && !endsTemporaryChange)
+    recordUndoable(state, protection, change, takeover !== undefined, context);
 }
 
 function describeCause({ emergency }: ConfigWrite, { authorization, isUrgent }: AuthorizedContext): string {
