@@ -1,11 +1,12 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const ownedValues = `project_id text NOT NULL, key text COLLATE "C" NOT NULL, request_id text NOT NULL,
-  inverse text, schema_id text, base_version integer`;
+  inverse text, schema_id text, base_version integer, promoted_version integer`;
 const commentOwnedValues = (table: string): string => `
   COMMENT ON COLUMN ${table}.inverse IS 'JSON tree of the original values; null if only the schema changed.';
   COMMENT ON COLUMN ${table}.schema_id IS 'The original schema, if the change replaced it or deleted the config.';
-  COMMENT ON COLUMN ${table}.base_version IS 'In an environment, the base version of the original values.'`;
+  COMMENT ON COLUMN ${table}.base_version IS 'In an environment, the base version of the original values.';
+  COMMENT ON COLUMN ${table}.promoted_version IS 'The base version that the temporary change set, if it changed it.'`;
 const addRequestOptions = (table: string): string => `
   ALTER TABLE ${table} ADD reverts bigint, ADD publish_on_approval boolean, ADD confirm boolean;
   COMMENT ON COLUMN ${table}.reverts IS 'Log index of the change that the change request undoes.'`;
@@ -14,7 +15,7 @@ export class AddTemporaryValues1798200000000 implements MigrationInterface {
   async up(queryRunner: QueryRunner): Promise<void> {
     await queryRunner.query(`
       CREATE TABLE temporary_values (
-        ${ownedValues}, promoted_version integer, version integer NOT NULL, mod_index bigint NOT NULL,
+        ${ownedValues}, version integer NOT NULL, mod_index bigint NOT NULL,
         PRIMARY KEY (project_id, key, request_id),
         CONSTRAINT temporary_values_project_fk FOREIGN KEY (project_id) REFERENCES projects (id)
           ON DELETE CASCADE DEFERRABLE INITIALLY DEFERRED,
@@ -23,7 +24,6 @@ export class AddTemporaryValues1798200000000 implements MigrationInterface {
       );
       CREATE INDEX temporary_values_by_request ON temporary_values (request_id);
       COMMENT ON TABLE temporary_values IS 'The values of a config that a temporary change owns and will restore.';
-      COMMENT ON COLUMN temporary_values.promoted_version IS 'The base version that the change set, if it changed it.';
       COMMENT ON COLUMN temporary_values.version IS 'The config version that the change created.';
       ${commentOwnedValues('temporary_values')};
 

@@ -444,6 +444,17 @@ describe('a temporary change combined with other features', () => {
     expect([await staging.content(), await overridesOf(staging)]).toEqual([initial, []]);
   });
 
+  it('still undoes a promotion whose value was taken over and given back', async () => {
+    const staging = await anEnvironment('staging');
+    await menu.patch(discount(20)).expect(201);
+    const body = { title: 'Try', promotion: { projectId: staging.project.id }, until: inMinutes(10) };
+    const { id } = (await world.asAdmin('post', '/v1/requests').send(body).expect(201)).body;
+    await staging.patch(discount(30)).expect(201);
+    expect((await staging.undo(await staging.lastIndex())).status).toBe(201);
+    await staging.expire(id).expect(200);
+    expect([await staging.content(), await overridesOf(staging)]).toEqual([initial, []]);
+  });
+
   it('blocks a switch to a schema that rejects the original value', async () => {
     const { id: schemaId } = await world.aSchema({ properties: { discount: { maximum: 5 } } });
     const id = await menu.open(discount(5), { until: inMinutes(10) });

@@ -192,10 +192,12 @@ export class UndoPlans {
     const takeovers = allTakeovers.filter((row) => row.projectId === projectId && row.key === key);
     const isRunning = ({ requestId }: TakeoverEntity): boolean =>
       Date.parse(state.of(changeRequests).get(requestId)?.until ?? '') > now;
-    const running = takeovers.filter(isRunning).map(({ requestId, inverse, schemaId, baseVersion }) => ({
-      taken: { requestId, inverse, schemaId, baseVersion },
-      owned: state.of(temporaryValues).get(projectId, key, requestId),
-    }));
+    const running = takeovers
+      .filter(isRunning)
+      .map(({ requestId, inverse, schemaId, baseVersion, promotedVersion }) => ({
+        taken: { requestId, inverse, schemaId, baseVersion, promotedVersion },
+        owned: state.of(temporaryValues).get(projectId, key, requestId),
+      }));
     const overdue = takeovers.filter((row) => !isRunning(row));
     const ownsValues = changesetId !== null && state.of(temporaryValues).get(projectId, key, changesetId) !== undefined;
     const holdsConfig =

@@ -28,6 +28,14 @@ export abstract class OriginalValues {
     comment: 'In an environment, the base version of the original values.',
   })
   readonly baseVersion: number | null;
+
+  @Column({
+    name: 'promoted_version',
+    type: 'integer',
+    nullable: true,
+    comment: 'The base version that the temporary change set, if it changed it.',
+  })
+  readonly promotedVersion: number | null;
 }
 
 const cascade = { onDelete: 'CASCADE', deferrable: 'INITIALLY DEFERRED' } as const;
@@ -46,14 +54,6 @@ export class TemporaryValuesEntity extends OriginalValues {
   @PrimaryColumn({ name: 'request_id', type: 'text' })
   @ForeignKey(() => ChangeRequestEntity, { name: 'temporary_values_request_fk', ...cascade })
   readonly requestId: string;
-
-  @Column({
-    name: 'promoted_version',
-    type: 'integer',
-    nullable: true,
-    comment: 'The base version that the change set, if it changed it.',
-  })
-  readonly promotedVersion: number | null;
 
   @Column({ type: 'integer', comment: 'The config version that the change created.' })
   readonly version: number;

@@ -149,7 +149,12 @@ export function transferOwnership(
     const [takenSchemaId, schemaId] = changesSchema ? [row.schemaId, null] : [null, row.schemaId];
     putOrDelete(state, { ...row, inverse: serializeOrNull(remaining), schemaId, modIndex: index });
     if (!overwritten && takenSchemaId === null) continue;
-    const values = { inverse: serializeOrNull(overwritten), schemaId: takenSchemaId, baseVersion };
+    const values = {
+      inverse: serializeOrNull(overwritten),
+      schemaId: takenSchemaId,
+      baseVersion,
+      promotedVersion: row.promotedVersion,
+    };
     // Extending a temporary promotion must still undo that promotion.
     if (taken.length === 0 && row.promotedVersion === baseAfter) promotedVersion = baseAfter;
     taken.push(values);
@@ -207,7 +212,7 @@ function restore(
     reject('version-conflict', `A temporary change of ${key} expired while the undo was prepared. Undo it again.`);
   const current = state.of(temporaryValues).get(projectId, key, values.requestId);
   // Version 0 means that the temporary change is not the config's last change.
-  putOrDelete(state, { promotedVersion: null, version: 0, ...current, projectId, key, ...values, modIndex });
+  putOrDelete(state, { version: 0, ...current, projectId, key, ...values, modIndex });
 }
 
 /** A row without values only restores the base version. */

@@ -11,7 +11,7 @@ import {
   shorten,
 } from '@config-guardian/values';
 import type { Inverse } from '@config-guardian/values';
-import type { OriginalValues, TemporaryValuesEntity } from '../../change-requests/core/temporary-values.entity';
+import type { OriginalValues } from '../../change-requests/core/temporary-values.entity';
 import { parseContent, parseInverse, serializeOrNull } from '../../change-requests/core/temporary-values.rules';
 
 /** A config at one version. `content` is canonical JSON. It is null, like `schemaId`, if the config does not exist. */
@@ -105,7 +105,7 @@ export function planUndo({ before, after, current, base, overdue, running }: Und
 }
 
 export interface ExpiryInput {
-  readonly owned: Pick<TemporaryValuesEntity, keyof OriginalValues | 'promotedVersion'>;
+  readonly owned: OriginalValues;
   readonly current: ConfigState;
   readonly base?: BaseContents;
   /** Restores only the values at these positions in `leavesOf`, and not the schema. */
