@@ -44,6 +44,12 @@ export function withCells(content: MaybeContent, cells: Cells): MaybeContent {
   return content && filterCells(merged, (cell) => merged[cell] !== undefined);
 }
 
+/** Puts list entries in the order in which they were first added, which their names tell. */
+export function withTagsByAge(content: MaybeContent): MaybeContent {
+  const tags = tagsOf(content).sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
+  return content && { ...filterCells(content, (cell) => !isTag(cell)), ...pick(content, tags) };
+}
+
 /** Overrides and promotions treat the list as one value. */
 export const pathOf = (cell: string): string => (isTag(cell) ? '/tags' : cell);
 

@@ -39,7 +39,7 @@ export const mutants: readonly ModelMutant[] = [
     file: planner,
     find: '(owned.schemaId ?? current.schemaId)',
     replace: '(current.schemaId ?? owned.schemaId)',
-    seed: 18,
+    seed: 29,
   },
   {
     name: 'allows an undo after the undo window',
@@ -95,6 +95,6 @@ export const mutants: readonly ModelMutant[] = [
     file: 'apps/server/src/secrets/commands/put-secret.command.ts',
     find: '{ ...candidate, secrets: secretVersions, ',
     replace: '{ ...candidate, ',
-    seed: 3,
+    seed: 6,
   },
 ];

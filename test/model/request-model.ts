@@ -1,5 +1,5 @@
 // Change requests and the scheduler in the reference model.
-import { isSame, isTag, tagsOf, withCells } from './content';
+import { isSame, isTag, tagsOf, withCells, withTagsByAge } from './content';
 import type { Cells, MaybeContent } from './content';
 import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
 import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
@@ -330,7 +330,9 @@ export class ChangeRequest {
         .map(({ originals, baseVersion, promotedVersion }) => {
           const reverses = this.change?.writes.find((written) => written.config === config);
           const undoesPromotion = promotedVersion === config.baseVersion;
-          const after = config.restore(originals, undoesPromotion ? config.baseVersion : baseVersion);
+          const restored = config.restore(originals, undoesPromotion ? config.baseVersion : baseVersion);
+          // A scheduled change may be guarded by a list position before the model can take the order from the node.
+          const after = tagsOf(originals).some((tag) => originals[tag]) ? withTagsByAge(restored) : restored;
           return { config, after, reverses, ends: this, baseVersion: undoesPromotion ? baseVersion : undefined };
         }),
     );
