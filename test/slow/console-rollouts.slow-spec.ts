@@ -5,6 +5,7 @@ import type { Browser } from 'playwright-core';
 import { ConsoleUser, field } from '../support/console-page';
 import { describeConsole } from '../support/console-suite';
 import { launchChromium } from '../support/documentation-page';
+import { eventually } from '../support/eventually';
 import { longStages, Rollouts } from '../support/rollouts';
 import { aWorld } from '../support/world';
 import type { TestProject, World } from '../support/world';
@@ -177,7 +178,13 @@ describeConsole('rollouts in the console', () => {
     await see('Safeguards updated.');
 
     await user.navigate(`${configPath()}?tab=json`);
-    await page.getByLabel(`${key} as JSON`).fill('{"port":8080,"hosts":[]}');
+    // The editor keeps its own selection, and may restore it between the two steps of `fill`.
+    const [editor, emptied] = [page.getByRole('textbox', { name: `${key} as JSON` }), '{"port":8080,"hosts":[]}'];
+    await eventually('the editor holds only the new text', async (seen) => {
+      await editor.press('Control+a');
+      await page.keyboard.insertText(emptied);
+      return seen(await editor.textContent()) === emptied;
+    });
     await press('Review');
     await press('Publish');
     await see(/would go from 12 to 0 entries\.$/);
