@@ -61,8 +61,7 @@ describeUnless(requiredInCi(withoutChromium), 'the API documentation at /docs', 
   it("fits an operation's requests and responses on two screens", async () => {
     await docs.page.reload();
     // This operation has the longest examples.
-    const operation = docs.page.locator('[id$="-createChangeset"].opblock');
-    await operation.locator('.opblock-summary-control').click();
+    const operation = await docs.expand('createChangeset');
     await operation.getByText('outcome-unknown').waitFor();
     expect((await operation.boundingBox())?.height).toBeLessThan(2 * (docs.page.viewportSize()?.height ?? 0));
   });

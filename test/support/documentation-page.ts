@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { chromium } from 'playwright-core';
-import { waitTimeoutMs } from './eventually';
+import { eventually, waitTimeoutMs } from './eventually';
 import type { SkipReason } from './skip-reasons';
 
 /** The headless shell comes first, because it is about 25% faster. */
@@ -50,13 +50,28 @@ export class DocumentationPage {
     return this.browser.close();
   }
 
+  /** Scrolls to an operation and opens it. In a list this long, Swagger UI renders only the rows near the viewport. */
+  async expand(operationId: string): Promise<Locator> {
+    const operation = this.page.locator(`[id$="-${operationId}"].opblock`);
+    const scrollOn = `new Promise((resolve) => {
+      const isAtEnd = scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
+      scrollTo(0, isAtEnd ? 0 : scrollY + innerHeight / 2);
+      requestAnimationFrame(() => requestAnimationFrame(resolve));
+    })`;
+    await eventually(`${operationId} is rendered`, async () => {
+      await this.page.evaluate(scrollOn);
+      return (await operation.count()) > 0;
+    });
+    await operation.locator('.opblock-summary-control').click();
+    return operation;
+  }
+
   /** Fills in an operation, presses Execute and reads the response from the page. */
   async execute(
     operationId: string,
     { parameters = {}, edit }: { parameters?: Readonly<Record<string, string>>; edit?: (body: object) => object } = {},
   ): Promise<{ status: string; body: Record<string, unknown> }> {
-    const operation = this.page.locator(`[id$="-${operationId}"].opblock`);
-    await operation.locator('.opblock-summary-control').click();
+    const operation = await this.expand(operationId);
     for (const [name, value] of Object.entries(parameters)) {
       await operation.locator(`tr[data-param-name="${name}"] input`).fill(value);
     }

@@ -77,7 +77,7 @@ describe('webhooks', () => {
     const [started, halted, finished] = rolloutEvents;
     expect(typesAt('/hook')).toEqual([started, halted, started, 'request.published', finished]);
     expect(typesAt('/hook?default')).toEqual(['config.changed']);
-    const [start, halt] = receiver.received.map(({ event }) => event.data);
+    const [start, halt] = receiver.received.flatMap(({ event }) => (event.data.rollout ? event.data : []));
     expect(start).toMatchObject({ actor: world.admin.userId, rollout: { id, reason: null } });
     expect(halt).toEqual({
       projectId: shop.id,
