@@ -16,7 +16,7 @@ export interface HolderOptions {
   readonly keys?: string;
   /** False for a client of an earlier release. */
   readonly supportsRollouts?: boolean;
-  /** What it reports while it holds candidates. */
+  /** The status to report while it holds candidates. */
   readonly status?: 'healthy' | 'starting' | 'silent';
 }
 

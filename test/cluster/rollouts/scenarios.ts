@@ -16,7 +16,7 @@ export const scenarios = [
 ] as const;
 export type Scenario = (typeof scenarios)[number];
 
-/** What the clients know about how a rollout must end. */
+/** The outcome that a rollout must have, given the responses that the clients received. */
 interface Expectation {
   /** Undefined if a race may go either way. */
   readonly state?: 'finished' | 'halted';

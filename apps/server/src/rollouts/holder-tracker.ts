@@ -25,7 +25,7 @@ interface Follower extends InstanceIdentity {
 /** The instances with a stream on one node, by how they relate to some configs. */
 export interface Followers {
   readonly participants: readonly InstanceName[];
-  /** Those that follow the configs, but cannot use candidates. */
+  /** Instances that follow the configs but cannot use candidates. */
   readonly bystanders: readonly InstanceName[];
   readonly unaffected: readonly InstanceName[];
 }
