@@ -1,5 +1,6 @@
 import { get } from 'node:http';
 import { DomainEvents } from '../../../apps/server/src/consensus/domain-events';
+import { projectCreated } from '../../../apps/server/src/projects/project.events';
 import { ReadAdmission } from '../../../apps/server/src/read/read-admission';
 import { EventStream } from '../../support/event-stream';
 import { eventually } from '../../support/eventually';
@@ -222,8 +223,10 @@ describe('a watch', () => {
     await fixture.create('app', 'value');
     const stream = await fixture.watch();
     const behind = await stream.until('a position', () => stream.lastEventId);
-    await world.aProject();
-    world.app.get(DomainEvents, { strict: false }).emitReplaced(fixture.appliedIndex);
+    // Replace the state as the index advances. Otherwise a heartbeat could move the open stream to that index first.
+    const events = world.app.get(DomainEvents, { strict: false });
+    const stopListening = events.on(projectCreated, ({ index }) => events.emitReplaced(index));
+    await world.aProject().finally(stopListening);
     const late = await fixture.watch('', { lastEventId: behind });
     for (const each of [stream, late])
       expect(await each.first(1)).toMatchObject([
