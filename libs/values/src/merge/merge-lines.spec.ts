@@ -1,0 +1,25 @@
+import { mergeLines } from './merge-lines';
+
+const lines = (letters: string): string => letters.replace(/./g, '$&\n');
+
+describe('mergeLines', () => {
+  it.each([
+    ['edits of different lines', 'Abcd', 'abcD', 'AbcD'],
+    ['edits of adjacent lines', 'aBcd', 'abCd', 'aBCd'],
+    ['an insertion and a removal', 'xabcd', 'abd', 'xabd'],
+    ['the same edit on both sides', 'aBcd', 'aBcD', 'aBcD'],
+  ])('combines %s', (_, ours, theirs, merged) => {
+    expect(mergeLines(lines('abcd'), lines(ours), lines(theirs))).toEqual({ text: lines(merged), conflicts: [] });
+  });
+
+  it.each([
+    ['the same line', 'xaBcd', 'aZcD', 'xaBcD', { line: 3, ours: 'B\n', theirs: 'Z\n' }],
+    ['insertions at one position', 'abxcd', 'abycd', 'abxcd', { line: 3, ours: 'x\n', theirs: 'y\n' }],
+    ['an edit of a removed line', 'ad', 'abCd', 'ad', { line: 2, ours: '', theirs: 'b\nC\n' }],
+  ])('reports a conflict for %s, and keeps our lines', (_, ours, theirs, merged, conflict) => {
+    expect(mergeLines(lines('abcd'), lines(ours), lines(theirs))).toEqual({
+      text: lines(merged),
+      conflicts: [conflict],
+    });
+  });
+});
