@@ -190,11 +190,16 @@ describe('a new holder', () => {
 });
 
 describe('a restart without a goodbye', () => {
-  it('halts if it hits half of the holders, and more than one', () => {
+  it('halts if it hits half of the holders, and at least three', () => {
     const restarted = (name: string) => [dead(name, -5, 1), alive(name, 2, 3)];
-    const processes = [...restarted('a'), ...restarted('b'), alive('c', -5, 3), alive('d', -5, 3)];
-    expect(outcomeAt(3, aRollout([...'abcd']), processes)).toMatch(/^halt 2 of 4 .* crashed and restarted: a, b\.$/);
-    expect(outcomeAt(3, aRollout(['a']), restarted('a'))).toMatch(/^wait/);
+    const outcomeWith = (crashed: string, healthy: string) =>
+      outcomeAt(3, aRollout([...crashed, ...healthy]), [
+        ...[...crashed].flatMap(restarted),
+        ...[...healthy].map((name) => alive(name, -5, 3)),
+      ]);
+    expect(outcomeWith('abc', 'def')).toMatch(/^halt 3 of 6 .* crashed and restarted: a, b, c\.$/);
+    expect(outcomeWith('abc', 'defg')).toMatch(/^wait/);
+    expect(outcomeWith('ab', '')).toMatch(/^wait/);
   });
 
   it('is not erased by a later goodbye', () => {

@@ -69,6 +69,8 @@ export interface Verdict {
 
 export const silentAfterMs = 30_000;
 const maxRestarts = 2;
+/** Fewer single restarts can be a coincidence, such as a redeployment that kills instances. */
+const minCrashedInstances = 3;
 const maxWaitMs = 3_600_000;
 /** An instance that shuts down often returns under the same name, so it stays picked for a moment. */
 const leaveGraceMs = 5_000;
@@ -260,11 +262,10 @@ function findHaltReason(
     const silent = picked.filter(({ state }) => state === 'silent').map(({ instance }) => instance);
     if (silent.length > 0 && silent.length * 2 >= picked.length)
       return `${silent.length} of ${picked.length} picked instances of ${progress.app} crashed, hang or are cut off: ${listNames(silent)}.`;
-    // One restart can be a coincidence.
     const crashed = picked.flatMap(({ picked: { instance, crashes, lostAt } }) =>
       crashes && lostAt !== undefined ? instance : [],
     );
-    if (crashed.length > 1 && crashed.length * 2 >= picked.length)
+    if (crashed.length >= minCrashedInstances && crashed.length * 2 >= picked.length)
       return `${crashed.length} of ${picked.length} picked instances of ${progress.app} crashed and restarted: ${listNames(crashed)}.`;
   }
   for (const { name } of checksOf(rollout)) {
