@@ -58,6 +58,11 @@ it('restores the new base value, unless the earlier value was an override', () =
   expect(applyInverse(followed, current)).toEqual({ inherited: 2, overridden: 7 });
 });
 
+it('does not follow a promotion into an object that the environment created itself', () => {
+  const followed = followBase(inverseOf({ a: 1 }, { a: 1, b: 2 }) ?? {}, undefined, { a: 1, b: 2 });
+  expect(applyInverse(followed, { a: 1, b: 2 })).toEqual({ a: 1 });
+});
+
 const { document } = fc.letrec<{ document: JsonValue }>((tie) => ({
   document: fc.oneof(
     { maxDepth: 3 },

@@ -93,6 +93,8 @@ export function* leavesOf(inverse: Inverse | undefined, pointer = ''): Generator
  */
 export function followBase(inverse: Inverse, oldBase: MaybeJson, newBase: MaybeJson): Inverse {
   if ('fields' in inverse) {
+    // The promotion kept this object as a whole, so none of its fields came from the base.
+    if (!isJsonObject(oldBase) || !isJsonObject(newBase)) return inverse;
     const entries = Object.entries(inverse.fields).map(
       ([name, field]) => [name, followBase(field, fieldOf(oldBase, name), fieldOf(newBase, name))] as const,
     );
