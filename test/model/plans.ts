@@ -137,9 +137,12 @@ export function rebase(write: Write, old: MaybeContent): Write | undefined {
 
 type UndoState = 'undone' | 'partly' | 'standing';
 
+const undosOf = (model: Model, change: Change): Change[] =>
+  [...model.activity, ...model.emptyUndos].filter(({ undoes }) => undoes?.change === change);
+
 /** Follows the undos that name the change. One that was undone itself no longer counts. */
 function namedUndoState(model: Model, change: Change): UndoState | undefined {
-  const undos = [...model.activity, ...model.emptyUndos].filter(({ undoes }) => undoes?.change === change);
+  const undos = undosOf(model, change);
   if (undos.length === 0) return undefined;
   const standing = undos.filter((undo) => namedUndoState(model, undo) !== 'undone');
   if (standing.length === 0) return 'standing';
@@ -155,7 +158,8 @@ export function undoStateOf(model: Model, change: Change): UndoState {
     const next = config.versions[version + 1];
     return next && isSame(next.content, before) && !isSame(after, before);
   });
-  if (restored.length === change.writes.length && named !== 'standing') return 'undone';
+  const isRedone = undosOf(model, change).some((undo) => namedUndoState(model, undo) === 'undone');
+  if (restored.length === change.writes.length && !isRedone) return 'undone';
   return named ?? (restored.length > 0 ? 'partly' : 'standing');
 }
 
