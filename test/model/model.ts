@@ -7,6 +7,7 @@ import {
   isSame,
   pathOf,
   pick,
+  tagsOf,
   withCells,
   withPaths,
 } from './content';
@@ -127,7 +128,9 @@ export class Config {
     if (!restored && !old && current && this.content && '' in originals)
       return { ...current, schema: this.content['schema'] };
     if (!restored || !old || !current || '' in originals) return restored;
-    const overridden = changedPaths(old, restored);
+    // The position of a restored list entry is not known yet.
+    const restoresEntry = tagsOf(originals).some((tag) => originals[tag]);
+    const overridden = restoresEntry ? changedCells(old, restored).map(pathOf) : changedPaths(old, restored);
     const paths = Object.keys(originals)
       .map(pathOf)
       .filter((path) => path !== 'schema' && !overridden.includes(path));
@@ -301,9 +304,7 @@ export class Model {
       isEmergency === true &&
       proposed.some((write) => (write.isForced ? this.#isRestricted(write) : write.config.project.undoRules));
     if (isFlagged && roles[by!] !== 'admin') refuse('emergencies need the admin role');
-    for (const { config, after, named = [] } of isEmergency ? proposed : [])
-      for (const pending of this.requests)
-        pending.noteEmergency(config, [...changedCells(config.content, after), ...named]);
+    for (const write of isEmergency ? proposed : []) for (const pending of this.requests) pending.noteEmergency(write);
     if (writes.length === 0) {
       if (by && intent.undoes) this.emptyUndos.push({ ...intent, writes: [], projects: [] });
       return undefined;

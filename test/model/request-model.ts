@@ -1,5 +1,5 @@
 // Change requests and the scheduler in the reference model.
-import { isSame, isTag, tagsOf, withCells, withTagsByAge } from './content';
+import { changedCells, isSame, isTag, tagsOf, withCells, withTagsByAge } from './content';
 import type { Cells, MaybeContent } from './content';
 import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
 import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
@@ -174,10 +174,17 @@ export class ChangeRequest {
     return this.stage === 'published' && this.until !== undefined && now < this.until;
   }
 
-  noteEmergency(config: Config, cells: readonly string[]): void {
+  noteEmergency({ config, after, named = [] }: Write): void {
     if (this.options.publishAt === undefined) return;
-    this.#isStoppedByEmergency ||= this.items.some(
-      (item) => item.config === config && cells.some((cell) => cell in (item.patch ?? {})),
+    const cells = [...changedCells(config.content, after), ...named];
+    // A patch removes a list entry by its position.
+    const movesEntry = (position: number): boolean => tagsOf(config.content)[position] !== tagsOf(after)[position];
+    this.#isStoppedByEmergency ||= this.#opened.some(
+      ({ item, content }) =>
+        item.config === config &&
+        Object.entries(item.patch ?? {}).some(
+          ([cell, value]) => cells.includes(cell) || (!value && movesEntry(tagsOf(content).indexOf(cell))),
+        ),
     );
   }
 
