@@ -77,8 +77,14 @@ module.exports = {
       name: 'values-import-nothing',
       comment: 'The server, the CLI and the browser share this code.',
       severity: 'error',
-      from: { path: '^libs/values/src/', pathNot: ['\\.spec\\.ts$', '^libs/values/src/yaml/'] },
-      to: { pathNot: '^libs/values/src/(?!yaml/)' },
+      from: { path: '^libs/values/src/', pathNot: ['\\.spec\\.ts$', '^libs/values/src/(yaml|formats)/'] },
+      to: { pathNot: '^libs/values/src/(?!yaml/|formats/(?!file-))' },
+    },
+    {
+      name: 'values-in-formats-import-one-library',
+      severity: 'error',
+      from: { path: '^libs/values/src/formats/', pathNot: '\\.spec\\.ts$' },
+      to: { pathNot: ['^libs/values/src/(?!yaml/)', '^node_modules/toml-eslint-parser/'] },
     },
     {
       name: 'values-in-yaml-import-one-library',
@@ -113,7 +119,7 @@ module.exports = {
       to: {
         path: '^libs/[^/]+/src/',
         pathNot:
-          '^libs/([^/]+/src/index|values/src/yaml/index|client/src/(event-parser|outgoing-request|proxies))\\.ts$',
+          '^libs/([^/]+/src/index|values/src/(yaml|formats)/index|client/src/(event-parser|outgoing-request|proxies))\\.ts$',
       },
     },
     {

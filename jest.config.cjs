@@ -38,6 +38,7 @@ const esmOnly = [
   'oauth4webapi',
   'oidc-provider',
   'jose',
+  'toml-eslint-parser',
 ];
 const shared = {
   // A shared id gives all projects one transform cache.
@@ -59,6 +60,7 @@ const shared = {
     '^@config-guardian/raft-node$': '<rootDir>/libs/raft-node/src/index.ts',
     '^@config-guardian/raft-node/testing$': '<rootDir>/libs/raft-node/src/testing.ts',
     '^@config-guardian/values$': '<rootDir>/libs/values/src/index.ts',
+    '^@config-guardian/values/formats$': '<rootDir>/libs/values/src/formats/index.ts',
     '^@config-guardian/values/yaml$': '<rootDir>/libs/values/src/yaml/index.ts',
   },
 };

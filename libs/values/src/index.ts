@@ -59,3 +59,4 @@ export { escapedPlaceholderStart, parseTemplate, templateFilters, templateText, 
 export type { TemplateFilter, TemplatePart } from './json/templates';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';
+export { FileFormatError } from './formats/file-format-error';

@@ -177,7 +177,7 @@ export function toEnvVariables(value: JsonObject): EnvVariables {
 }
 
 /** Converts a scalar to a string. Returns undefined for an object or array. */
-function scalarToString(value: JsonValue): string | undefined {
+export function scalarToString(value: JsonValue): string | undefined {
   if (typeof value === 'string') return value;
   if (value === null) return '';
   return typeof value === 'object' && !(value instanceof RawNumber) ? undefined : jsonText(value);

@@ -1,5 +1,6 @@
-import { isSameJsonValue } from '@config-guardian/values';
+import { FileFormatError, isSameJsonValue } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import type { FileWarning } from '@config-guardian/values/formats';
 import type { Lines } from '../command-line/terminal-text';
 import { toLines } from '../command-line/terminal-text';
 
@@ -16,6 +17,8 @@ export interface FileFormat {
   edit(text: string, value: JsonValue): string;
   /** Returns the line of the value at a JSON Pointer, or of its nearest existing parent. */
   lineOf(text: string, tokens: readonly string[]): number;
+  /** Finds likely mistakes in a text that `read` accepts. */
+  warnings?(text: string): readonly FileWarning[];
 }
 
 /** An error in a file's content. The message says what is wrong and what is expected. */
@@ -26,6 +29,15 @@ export class FormatError extends Error {
     readonly line?: number,
   ) {
     super(toLines(lines).join('\n'));
+  }
+}
+
+/** Runs a reader or writer that is shared with the console, and converts its errors. */
+export function withFormatErrors<Result>(run: () => Result): Result {
+  try {
+    return run();
+  } catch (error) {
+    throw error instanceof FileFormatError ? new FormatError(error.message, error.line) : error;
   }
 }
 

@@ -5,18 +5,17 @@ import { FormatError } from './file-format';
 export interface FileText {
   /** Normalized to `\n` line endings, without a byte-order mark. */
   readonly text: string;
-  readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
+  readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be' | 'latin1';
   readonly hasBom: boolean;
   readonly lineBreak: '\n' | '\r\n' | '\r';
 }
 
 const bom = '\ufeff';
 
-export function decodeFile(bytes: Buffer): FileText {
-  const encoding = detectEncoding(bytes);
+export function decodeFile(bytes: Buffer, encoding = detectEncoding(bytes)): FileText {
   let decoded: string;
   try {
-    decoded = new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
+    decoded = encoding === 'latin1' ? bytes.toString(encoding) : new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
     throw new FormatError(
       encoding === 'utf-8'
@@ -32,7 +31,7 @@ export function decodeFile(bytes: Buffer): FileText {
 
 export function encodeFile(text: string, { encoding, hasBom, lineBreak }: Omit<FileText, 'text'>): Buffer {
   const content = (hasBom ? bom : '') + (lineBreak === '\n' ? text : text.replaceAll('\n', lineBreak));
-  if (encoding === 'utf-8') return Buffer.from(content);
+  if (encoding === 'utf-8' || encoding === 'latin1') return Buffer.from(content, encoding);
   const bytes = Buffer.from(content, 'utf16le');
   return encoding === 'utf-16le' ? bytes : bytes.swap16();
 }

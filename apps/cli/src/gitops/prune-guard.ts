@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { abortCommand } from '../command-line/command-error';
-import { fileFormats } from '../files/file-formats';
+import { extensions } from '../files/file-formats';
 import type { Comparison } from './compare-directory';
 import { guessKey, configFileRule } from './skipped-files';
 
@@ -35,7 +35,7 @@ export async function requireSafePrune(
       warnings.push(`${join(directory, path)} looks like the file for ${key}, but is not read.`);
   }
   if (typeof folder !== 'string') {
-    const names = keys.flatMap((key) => Object.keys(fileFormats).map((extension) => `${key}.${extension}`));
+    const names = keys.flatMap((key) => extensions.map((extension) => `${key}.${extension}`));
     const excluded = await folder.findExcludedFiles(names);
     for (const name of names)
       if (excluded.has(name)) warnings.push(`${join(directory, name)} is excluded by git and may exist elsewhere.`);

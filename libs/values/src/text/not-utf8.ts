@@ -67,7 +67,7 @@ const sequences: readonly (readonly [from: number, to: number, length: number, l
   [0xf4, 0xf4, 4, 0x80, 0x8f],
 ];
 
-function firstInvalidByte(bytes: Uint8Array): number {
+export function firstInvalidByte(bytes: Uint8Array): number {
   for (let offset = 0; offset < bytes.length;) {
     const first = bytes[offset] ?? 0;
     const [, , length, low, high] = sequences.find(([from, to]) => first >= from && first <= to) ?? [0, 0, 0, 0, 0];

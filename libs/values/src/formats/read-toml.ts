@@ -1,0 +1,77 @@
+import type { AST } from 'toml-eslint-parser';
+import { ParseError, parseTOML } from 'toml-eslint-parser';
+import type { JsonObject, JsonValue } from '../json/json-value';
+import { getOwnField, setOwnField } from '../json/json-value';
+import { parseStored } from '../json/parse-json';
+import { FileFormatError } from './file-format-error';
+
+/** Reads TOML 1.0 or 1.1. Dates and times become strings as written, and numbers keep every digit. */
+export const readToml = (text: string): JsonObject => valueOfDocument(parseToml(text));
+
+export function parseToml(text: string): AST.TOMLTopLevelTable {
+  try {
+    return parseTOML(text, { tomlVersion: '1.1' }).body[0];
+  } catch (error) {
+    if (!(error instanceof ParseError)) throw error;
+    throw new FileFormatError(`Invalid TOML: ${error.message.replace(/[.]$/, '')}.`, error.lineNumber);
+  }
+}
+
+export const namesOf = ({ keys }: AST.TOMLKey): string[] =>
+  keys.map((key) => (key.type === 'TOMLBare' ? key.name : key.value));
+
+type Table = Record<string, JsonValue>;
+
+/** The limit is higher than the server's, so that the server reports a value that is nested too deeply. */
+const maxDepth = 1_000;
+
+export function valueOfDocument({ body }: AST.TOMLTopLevelTable): JsonObject {
+  const root: Table = {};
+  for (const node of body) {
+    if (node.type === 'TOMLKeyValue') assign(root, [node], 0);
+    else {
+      checkDepth(node, node.resolvedKey.length);
+      assign(descend(root, node.resolvedKey), node.body, node.resolvedKey.length);
+    }
+  }
+  return root;
+}
+
+/** Returns the table at a path, and creates it if needed. A number in the path is an index in an array of tables. */
+function descend(root: Table, path: readonly (string | number)[]): Table {
+  let table = root;
+  for (const [depth, step] of path.entries()) {
+    const name = String(step);
+    if (!Object.hasOwn(table, name)) setOwnField(table, name, typeof path[depth + 1] === 'number' ? [] : {});
+    table = getOwnField(table, name) as Table;
+  }
+  return table;
+}
+
+function assign(table: Table, pairs: readonly AST.TOMLKeyValue[], depth: number): Table {
+  for (const { key, value } of pairs) {
+    const names = namesOf(key);
+    setOwnField(descend(table, names.slice(0, -1)), names.at(-1) ?? '', valueOfNode(value, depth + names.length));
+  }
+  return table;
+}
+
+function checkDepth(node: AST.TOMLNode, depth: number): void {
+  if (depth > maxDepth) throw new FileFormatError('The value is nested too deeply.', node.loc.start.line);
+}
+
+function valueOfNode(node: AST.TOMLContentNode, depth: number): JsonValue {
+  checkDepth(node, depth);
+  if (node.type === 'TOMLArray') return node.elements.map((element) => valueOfNode(element, depth + 1));
+  if (node.type === 'TOMLInlineTable') return assign({}, node.body, depth);
+  if (node.kind === 'string') return node.value;
+  if (node.kind === 'boolean') return node.value;
+  if (node.kind === 'integer') return parseStored(node.bigint.toString());
+  if (node.kind !== 'float') return node.datetime;
+  if (/inf|nan/.test(node.number))
+    throw new FileFormatError(
+      `${node.number} cannot be stored, because JSON has no such number. Write it in quotes, or use a finite number.`,
+      node.loc.start.line,
+    );
+  return parseStored(node.number.replace(/^\+|_/g, ''));
+}
