@@ -1,6 +1,12 @@
 import { firstInvalidByte } from '../text/not-utf8';
 import { FileFormatError } from './file-format-error';
 
+/** Node and browsers both have this class, but this library is compiled without the types of either. */
+declare const TextDecoder: new (
+  encoding: string,
+  options: { readonly fatal: boolean; readonly ignoreBOM?: boolean },
+) => { decode(bytes: Uint8Array): string };
+
 const base64Advice = 'To store the bytes unchanged, encode them as Base64 first.';
 
 /** Decodes UTF-8 so that encoding the result gives the same bytes: a byte-order mark and all line endings are kept. */

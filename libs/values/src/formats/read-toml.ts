@@ -42,7 +42,7 @@ function descend(root: Table, path: readonly (string | number)[]): Table {
   let table = root;
   for (const [depth, step] of path.entries()) {
     const name = String(step);
-    if (!Object.hasOwn(table, name)) setOwnField(table, name, typeof path[depth + 1] === 'number' ? [] : {});
+    if (!Object.hasOwn(table, name)) setOwnField<JsonValue>(table, name, typeof path[depth + 1] === 'number' ? [] : {});
     table = getOwnField(table, name) as Table;
   }
   return table;
