@@ -27,8 +27,9 @@ export class FormatError extends Error {
     readonly lines: Lines,
     /** One-based. Undefined if the error concerns the whole file. */
     readonly line?: number,
+    options?: ErrorOptions,
   ) {
-    super(toLines(lines).join('\n'));
+    super(toLines(lines).join('\n'), options);
   }
 }
 
@@ -37,7 +38,7 @@ export function withFormatErrors<Result>(run: () => Result): Result {
   try {
     return run();
   } catch (error) {
-    throw error instanceof FileFormatError ? new FormatError(error.message, error.line) : error;
+    throw error instanceof FileFormatError ? new FormatError(error.message, error.line, { cause: error }) : error;
   }
 }
 

@@ -1,5 +1,6 @@
 import { isJsonObject } from '@config-guardian/values';
-import { readToml, writeToml } from '@config-guardian/values/formats';
+import type { JsonValue } from '@config-guardian/values';
+import { editToml, lineOfToml, readToml, writeToml } from '@config-guardian/values/formats';
 import type { FileFormat } from './file-format';
 import { cannotEditInPlaceMessage, FormatError, parsesTo, withFormatErrors } from './file-format';
 
@@ -11,13 +12,19 @@ export const tomlFile: FileFormat = {
     return value;
   },
   write(value) {
-    if (isJsonObject(value) && Object.keys(value).length === 0)
-      throw new FormatError('An empty object cannot be written as TOML.');
+    rejectEmpty(value);
     return withFormatErrors(() => writeToml(value));
   },
   edit(text, value) {
-    if (!parsesTo(tomlFile, text, value)) throw new FormatError(cannotEditInPlaceMessage);
-    return text;
+    rejectEmpty(value);
+    const edited = withFormatErrors(() => editToml(text, value));
+    if (!parsesTo(tomlFile, edited, value)) throw new FormatError(cannotEditInPlaceMessage);
+    return edited;
   },
-  lineOf: () => 1,
+  lineOf: (text, tokens) => withFormatErrors(() => lineOfToml(text, tokens)),
 };
+
+function rejectEmpty(value: JsonValue): void {
+  if (isJsonObject(value) && Object.keys(value).length === 0)
+    throw new FormatError('An empty object cannot be written as TOML.');
+}

@@ -3,7 +3,7 @@ import { ParseError, parseTOML } from 'toml-eslint-parser';
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { getOwnField, setOwnField } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
-import { FileFormatError } from './file-format-error';
+import { FileFormatError, UnsupportedValueError } from './file-format-error';
 
 /** Reads TOML 1.0 or 1.1. Dates and times become strings as written, and numbers keep every digit. */
 export const readToml = (text: string): JsonObject => valueOfDocument(parseToml(text));
@@ -12,6 +12,11 @@ export function parseToml(text: string): AST.TOMLTopLevelTable {
   try {
     return parseTOML(text, { tomlVersion: '1.1' }).body[0];
   } catch (error) {
+    // The parser overflows the stack, because it passes all characters of a string as arguments of one call.
+    if (error instanceof RangeError)
+      throw new FileFormatError(
+        'The file has a string of more than about 100,000 characters, or is nested too deeply. Store it as text, or convert it to JSON.',
+      );
     if (!(error instanceof ParseError)) throw error;
     throw new FileFormatError(`Invalid TOML: ${error.message.replace(/[.]$/, '')}.`, error.lineNumber);
   }
@@ -69,7 +74,7 @@ function valueOfNode(node: AST.TOMLContentNode, depth: number): JsonValue {
   if (node.kind === 'integer') return parseStored(node.bigint.toString());
   if (node.kind !== 'float') return node.datetime;
   if (/inf|nan/.test(node.number))
-    throw new FileFormatError(
+    throw new UnsupportedValueError(
       `${node.number} cannot be stored, because JSON has no such number. Write it in quotes, or use a finite number.`,
       node.loc.start.line,
     );
