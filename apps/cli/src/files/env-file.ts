@@ -6,6 +6,7 @@ import {
   referencedSecretName,
   setOwnField,
   specialSpaceInValue,
+  templateText,
 } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
@@ -64,6 +65,18 @@ export const envFile: FileFormat = {
     return edited;
   },
   lineOf: (text, [name]) => lineAt(text, parseEntries(text).find((entry) => entry.name === name)?.offset ?? 0),
+  warnings(text) {
+    let [line, countedUpTo] = [1, 0];
+    // Single quotes are the usual way to ask for the literal text.
+    return parseEntries(text)
+      .filter(({ value, from }) => text[from] !== "'" && /\$\{[A-Za-z_]\w*[}:?+=-]/.test(value))
+      .map(({ name, offset }) => {
+        line += lineAt(text.slice(countedUpTo, offset), Infinity) - 1;
+        countedUpTo = offset;
+        const message = `The value of ${name} contains \${...}, which is stored literally, although most .env parsers expand it. Write the final value, or put it in single quotes.`;
+        return { line, message };
+      });
+  },
 };
 
 function parseEntries(text: string): readonly Entry[] {
@@ -146,6 +159,11 @@ function toVariables(value: JsonValue): Readonly<Record<string, string>> {
   if (secret !== undefined)
     throw new FormatError(
       `/${secret} is a secret reference, which NAME=value files do not support. Store this config as JSON or YAML.`,
+    );
+  const template = nested.find((name) => templateText(getOwnField(value, name)) !== undefined);
+  if (template !== undefined)
+    throw new FormatError(
+      `/${template} is a template, which NAME=value files do not support. Store this config as JSON or YAML.`,
     );
   if (nested[0] !== undefined)
     throw new FormatError(`/${nested[0]} is nested, but NAME=value files only support scalar values.`);

@@ -1,4 +1,4 @@
-import { detectFormat } from './file-formats';
+import { detectFormat, readConfigFile, renderConfigFile } from './file-formats';
 
 it.each([
   ['checkout.json', '', 'json'],
@@ -13,4 +13,91 @@ it.each([
   ['checkout.txt', '[80]', 'json'],
 ])('detects the file %j with content %j as %s', (name, text, extension) => {
   expect(detectFormat(name, text)).toBe(extension);
+});
+
+const read = (name: string, content: string | Buffer) => readConfigFile(name, Buffer.from(content));
+const pem = '-----BEGIN CERTIFICATE-----\r\nMIIB\r\n-----END CERTIFICATE-----';
+
+it('takes the format from the caller, or else from a known name', () => {
+  expect(read('ca.pem', pem)).toEqual({ value: pem, format: 'text', isUntyped: false, warnings: [] });
+  expect(readConfigFile('a.json', Buffer.from('{}\n'), 'text')).toEqual({ ...read('ca.pem', pem), value: '{}\n' });
+  expect(read('app.properties', 'a 1')).toMatchObject({ value: { a: '1' }, isUntyped: true });
+});
+
+it.each<readonly [string, string | Buffer, RegExp]>([
+  ['-', pem, /fold the lines.*--format text/],
+  ['motd', 'one\n\ntwo\n', /fold the lines.*--format text/],
+  ['-', '[section]\na=1\n', /guessed as json.*--format text/],
+  ['a.yaml', 'a: 1\n---\nb: 1\n', /Another document.*--format text/],
+  ['a.yaml', 'a: 1\n---\n---\nb: 1\n', /Another document/],
+  ['a.toml', 'a = 1\nb = inf\n', /inf cannot be stored/],
+  ['a.conf', Buffer.from('caf\xe9', 'latin1'), /0xE9.*save it as UTF-8.*Base64/],
+  ['a.conf', Buffer.from('\ufeffa b;', 'utf16le'), /UTF-16.*Base64/],
+  ...['-', 'a.key', 'a.json', 'a.properties'].map((name) => [name, Buffer.from([0x1f, 0x8b, 8, 0]), /Base64/] as const),
+])('rejects %s with the content %j', (name, content, message) => {
+  expect(() => read(name, content)).toThrow(message);
+});
+
+it.each([
+  ['-', '|\n  one\n  two\n', 'one\ntwo\n'],
+  ['-', '>\n  one\n  two\n', 'one two\n'],
+  ['-', "'one\n  two'\n", 'one two'],
+  ['-', 'one\n', 'one'],
+  ['-', 'a: one\n  two\n', { a: 'one two' }],
+  ['a.yaml', 'one\ntwo\n', 'one two'],
+  ['a.yaml', '---\na: 1\n---\n# end\n', { a: 1 }],
+])('reads %s with the content %j as YAML', (name, content, value) => {
+  expect(read(name, content)).toEqual({ value, format: 'yaml', isUntyped: false, warnings: [] });
+});
+
+it.each([
+  ['.env', 'A=1\nB=${A}/x\nC=\'${A}\'\nD="${A:-1}"\n', [2, 4], 'stored literally'],
+  ['a.properties', Buffer.from('a=1\nb=\xe9', 'latin1'), [2], 'ISO-8859-1'],
+  ['-', '# local\n127.0.0.1 db\n', [1], 'without the comments'],
+  ['a.conf', '', [1], 'empty'],
+])('warns about %s with the content %j', (name, content, lines, message) => {
+  expect(read(name, content).warnings).toEqual(
+    lines.map((line) => ({ line, message: expect.stringContaining(message) })),
+  );
+});
+
+describe('a file that release 0.3.0 read as values', () => {
+  it.each([
+    ['a.conf', 'PORT=80\n', { value: { PORT: '80' }, isUntyped: true }],
+    ['a.txt', '[80]', { value: [80], isUntyped: false }],
+    ['a.properties', 'a="x"', { value: { a: 'x' }, isUntyped: true }],
+    ['a.properties', 'a=x', undefined],
+    ['a.conf', 'listen 80;', undefined],
+  ])('offers that reading of %s with the content %j if it differs', (name, content, legacy) => {
+    expect(read(name, content).legacy).toEqual(legacy);
+  });
+
+  it.each([
+    ['a.toml', 'HOST=db\n', 'env'],
+    ['a.txt', Buffer.from('\ufeff{"HOST": "db"}', 'utf16le'), 'json'],
+  ])('is read that way with a warning if %s is invalid in the format of its name', (name, content, format) => {
+    expect(read(name, content)).toMatchObject({ value: { HOST: 'db' }, format, warnings: [{ line: 1 }] });
+  });
+});
+
+it.each([
+  ['properties', 'latin1', '# caf\xe9\r\na = 1\r\n', '# caf\xe9\r\na = \\u00E9\r\n'],
+  ['toml', 'utf16le', '\ufeff# x\r\na = 1\r\n', '\ufeff# x\r\na = "é"\r\n'],
+  ['toml', 'utf8', '# x\n# y\r\na = 1\r\n# z\n', '# x\n# y\r\na = "é"\r\n# z\n'],
+] as const)('edits %s in %s without changing the rest of %j', (format, encoding, before, after) => {
+  const edited = renderConfigFile(format, { a: 'é' }, Buffer.from(before, encoding)).toString(encoding);
+  expect(edited).toBe(after);
+});
+
+it('edits YAML that ends in an empty document', () => {
+  const edited = renderConfigFile('yaml', { a: 2, b: 3 }, Buffer.from('a: 1 # x\n---\n'));
+  expect(edited.toString()).toBe('a: 2 # x\nb: 3\n---\n');
+});
+
+it.each([
+  ['text', { a: 1 }, 'Only a string'],
+  ['text', { $template: 'a' }, 'is a template'],
+  ['env', { A: { $template: 'a' } }, '/A is a template'],
+] as const)('does not write a %s file for %j', (format, value, message) => {
+  expect(() => renderConfigFile(format, value)).toThrow(message);
 });

@@ -1,12 +1,14 @@
 import { formatOfFileName, isJsonArray, isJsonObject, isSameJsonValue } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
-import { decodeText, isLatin1 } from '@config-guardian/values/formats';
+import { decodeProperties, decodeText, isLatin1, UnsupportedValueError } from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
+import { plainScalarSource, secondDocumentMessage } from '@config-guardian/values/yaml';
+import { toLines } from '../command-line/terminal-text';
 import { envFile } from './env-file';
 import type { FileFormat } from './file-format';
-import { FormatError, withFormatErrors } from './file-format';
+import { FormatError, lineAt, withFormatErrors } from './file-format';
 import type { FileText } from './file-text';
-import { decodeFile, encodeFile } from './file-text';
+import { decodeFile, encodeEdit } from './file-text';
 import { jsonFile } from './json-file';
 import { propertiesFile } from './properties-file';
 import { textFile } from './text-file';
@@ -54,9 +56,16 @@ export function readConfigFile(name: string, bytes: Buffer, format?: FormatName)
   if (impliedFormat === undefined) return readGuessed(name, bytes);
   if (isExtension(impliedFormat)) return readAs(impliedFormat, bytes);
   const legacy = readLegacy(name, bytes);
-  const file = readAs(impliedFormat, bytes);
-  if (!legacy || isSameJsonValue(legacy.value, file.value)) return file;
-  return { ...file, legacy: { value: legacy.value, isUntyped: legacy.isUntyped } };
+  try {
+    const file = readAs(impliedFormat, bytes);
+    if (!legacy || isSameJsonValue(legacy.value, file.value)) return file;
+    return { ...file, legacy: { value: legacy.value, isUntyped: legacy.isUntyped } };
+  } catch (error) {
+    if (!legacy || !(error instanceof FormatError) || error.cause instanceof UnsupportedValueError) throw error;
+    // Files that release 0.3.0 accepted must keep working, such as unquoted NAME=value lines in a .toml file.
+    const message = `Read as ${legacy.format}, because it cannot be read as ${impliedFormat}. ${error.message}`;
+    return { ...legacy, warnings: [{ line: error.line ?? 1, message }, ...legacy.warnings] };
+  }
 }
 
 /**
@@ -67,24 +76,67 @@ export function renderConfigFile(format: FormatName, value: JsonValue, existingB
   if (existingBytes === undefined || format === 'text') return Buffer.from(fileFormats[format].write(value));
   const file = decodeConfigFile(format, existingBytes);
   const edited = fileFormats[format].edit(file.text, value);
-  return edited === file.text ? existingBytes : encodeFile(edited, file);
+  return edited === file.text ? existingBytes : encodeEdit(edited, file, existingBytes);
 }
 
 /** Decodes the text that the format's `read`, `edit` and `lineOf` take. Throws `FormatError`. */
 export function decodeConfigFile(format: FormatName, bytes: Buffer): FileText {
-  if (format !== 'text') return decodeFile(bytes, format === 'properties' && isLatin1(bytes) ? 'latin1' : undefined);
-  return { text: withFormatErrors(() => decodeText(bytes)), encoding: 'utf-8', hasBom: false, lineBreak: '\n' };
+  if (format === 'text')
+    return { text: withFormatErrors(() => decodeText(bytes)), encoding: 'utf-8', hasBom: false, lineBreak: '\n' };
+  if (format === 'properties' && isLatin1(bytes)) return decodeFile(bytes, 'latin1');
+  // Any text is a valid .properties file, so only its encoding can reveal a binary one.
+  if (format === 'properties') withFormatErrors(() => decodeProperties(bytes));
+  return decodeFile(bytes);
 }
+
+const textAdvice = 'To store the file unchanged, use --format text.';
 
 function readAs(format: FormatName, bytes: Buffer): ConfigFile {
-  const { text } = decodeConfigFile(format, bytes);
-  const value = fileFormats[format].read(text);
-  const warnings = fileFormats[format].warnings?.(text) ?? [];
-  return { value, format, isUntyped: format === 'env' || format === 'properties', warnings };
+  try {
+    const { text, encoding } = decodeConfigFile(format, bytes);
+    const value = fileFormats[format].read(text);
+    const warnings = [
+      ...(encoding === 'latin1' ? [latin1Warning(text)] : []),
+      ...(fileFormats[format].warnings?.(text) ?? []),
+    ];
+    return { value, format, isUntyped: format === 'env' || format === 'properties', warnings };
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    if (error.message.startsWith(secondDocumentMessage))
+      throw new FormatError(`${error.message} ${textAdvice}`, error.line);
+    if (bytes.includes(0) && !isUtf16Text(bytes)) withFormatErrors(() => decodeText(bytes));
+    throw error;
+  }
 }
 
+const latin1Warning = (text: string): FileWarning => ({
+  line: lineAt(text, text.search(/[\x80-\xff]/)),
+  message:
+    'The file is not UTF-8, so it is read as ISO-8859-1, as in Java. If it has another encoding, save it as UTF-8.',
+});
+
+/** Whether the bytes start like UTF-16: with a byte-order mark or an ASCII character, and no NUL after it. */
+const isUtf16Text = (bytes: Buffer): boolean =>
+  /^(?:\xff\xfe|\xfe\xff|[\t\n\r -~]\0|\0[\t\n\r -~])(?!\0\0)/.test(bytes.toString('latin1', 0, 4));
+
 function readGuessed(name: string, bytes: Buffer): ConfigFile {
-  return readAs(detectFormat(name, decodeFile(bytes).text), bytes);
+  if (!isUtf16Text(bytes)) withFormatErrors(() => decodeText(bytes));
+  const { text } = decodeFile(bytes);
+  const format = detectFormat(name, text);
+  let file: ConfigFile;
+  try {
+    file = readAs(format, bytes);
+  } catch (error) {
+    if (!(error instanceof FormatError) || text.trim() === '' || error.message.endsWith(textAdvice)) throw error;
+    const advice = `The format was guessed as ${format}. Specify another with --format, such as --format text.`;
+    throw new FormatError([...toLines(error.lines), advice], error.line);
+  }
+  const source = format === 'yaml' && typeof file.value === 'string' ? plainScalarSource(text) : undefined;
+  if (source?.includes('\n'))
+    throw new FormatError(`The format is unknown, and YAML would fold the lines into one string. ${textAdvice}`);
+  if (source === undefined || source === text.trim() || !text.includes('#')) return file;
+  const message = `Read as a YAML string, without the comments that start with #. ${textAdvice}`;
+  return { ...file, warnings: [{ line: lineAt(text, text.indexOf('#')), message }] };
 }
 
 function readLegacy(name: string, bytes: Buffer): ConfigFile | undefined {

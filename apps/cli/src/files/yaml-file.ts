@@ -26,6 +26,8 @@ export const yamlFile: FileFormat = {
   edit(text, value) {
     const before = yamlFile.read(text);
     if (isSameJsonValue(before, value)) return text;
+    const [document, emptyDocument] = splitEmptyDocument(text);
+    if (emptyDocument !== '') return yamlFile.edit(document, value) + emptyDocument;
     for (const edited of editYaml(text, before, value)) {
       // A string at the end of the file may need a final line break that the file did not have.
       const validText = [edited, `${edited}\n`].find((candidate) => parsesTo(yamlFile, candidate, value));
@@ -34,7 +36,7 @@ export const yamlFile: FileFormat = {
     throw new FormatError(cannotEditInPlaceMessage);
   },
   lineOf(text, tokens) {
-    const document = parse(text);
+    const document = parse(splitEmptyDocument(text)[0]);
     for (let length = tokens.length; length > 0; length--) {
       const { key, node } = locate(document, tokens.slice(0, length));
       const offset = (key ?? node)?.range?.[0];
@@ -43,6 +45,13 @@ export const yamlFile: FileFormat = {
     return lineAt(text, document.contents?.range?.[0] ?? 0);
   },
 };
+
+/** Splits off a final `---` that only comments follow, because the `yaml` package rejects it as a second document. */
+function splitEmptyDocument(text: string): readonly [document: string, emptyDocument: string] {
+  const start = [...text.matchAll(/^---(?=\s|$)/gm)].at(-1)?.index ?? text.length;
+  const hasContent = /^(?!\.\.\.(?:\s|$))[ \t]*[^\s#]/m.test(text.slice(start + '---'.length));
+  return hasContent ? [text, ''] : [text.slice(0, start), text.slice(start)];
+}
 
 function parse(text: string): Document.Parsed {
   const document = parseDocument(text, parseOptions);

@@ -52,6 +52,21 @@ export function readYaml(text: string, earlierAnchors: EarlierAnchors = new Map(
   }
 }
 
+export const secondDocumentMessage = 'Another document starts here, but only one is allowed';
+
+/**
+ * Returns the source of a valid document's only value if that is a string without quotes, tag or block indicator.
+ * Almost any text parses this way, with its lines folded into one.
+ */
+export function plainScalarSource(text: string): string | undefined {
+  const [, first] = parseEvents(text, { maxDepth });
+  if (first?.type !== EVENT_ID.SCALAR || first.style !== SCALAR_STYLE.PLAIN || first.tagStart >= 0) return undefined;
+  return text.slice(first.valueStart, first.valueEnd);
+}
+
+const isEmptyNode = (event: Event | undefined): boolean =>
+  event?.type === EVENT_ID.SCALAR && event.valueStart < 0 && event.tagStart < 0;
+
 /** Some parsers find no document after a leading end marker. */
 const leadingEndMarker = /^(?:[ \t]*(?:#.*)?(?:\r\n|\n|\r))*\.\.\.(?=\s|$)/;
 /** Characters that are line breaks in YAML 1.1 but not in 1.2. */
@@ -88,7 +103,7 @@ class YamlReader {
     if (leadingEndMarker.test(this.text))
       this.#fail('A document end marker comes before any content: remove this line', 0);
     const [, first] = this.#events;
-    if (!first || (first.type === EVENT_ID.SCALAR && first.valueStart < 0 && first.tagStart < 0))
+    if (!first || isEmptyNode(first))
       throw yamlErrorAt(this.text, 0, 'The document is empty: write null if that is intended');
     if (
       first.type === EVENT_ID.SCALAR &&
@@ -100,14 +115,21 @@ class YamlReader {
       );
     this.#nextEventIndex = 1;
     const value = this.#readNode(1);
-    if (this.#events.length > this.#nextEventIndex + 1) this.#rejectSecondDocument();
+    const hasMoreEvents = this.#events.length > this.#nextEventIndex + 1;
+    if (hasMoreEvents && !this.#isLastDocumentEmpty()) this.#rejectSecondDocument();
     return { value, anchors: this.#anchors as ReadonlyMap<string, Anchor> };
+  }
+
+  /** Whether the only other document is a final `---` without content, which many generators write. */
+  #isLastDocumentEmpty(): boolean {
+    const [, , content, , ...others] = this.#events.slice(this.#nextEventIndex);
+    return others.length === 0 && isEmptyNode(content);
   }
 
   #rejectSecondDocument(): never {
     const markers = [...this.text.matchAll(/^(?:---|\.\.\.)(?=\s|$)/gm)].filter(({ index }) => index >= this.#offset);
     this.#offset = (markers.find(([marker]) => marker === '---') ?? markers[0])?.index ?? this.#offset;
-    return this.#fail('Another document starts here, but only one is allowed');
+    return this.#fail(secondDocumentMessage);
   }
 
   /** `level` is the nesting depth that the value has if it is a container. */

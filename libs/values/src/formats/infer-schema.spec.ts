@@ -1,0 +1,19 @@
+import { parseStored } from '../json/parse-json';
+import { inferSchema } from './infer-schema';
+
+it.each([
+  ['"text"', { type: 'string' }],
+  ['{"$template":"{{secret db}}"}', { type: 'string' }],
+  [
+    '{"a":1.0,"b":{"$secret":"db"},"c":null}',
+    { type: 'object', properties: { a: { type: 'number' }, b: { type: 'string' }, c: {} } },
+  ],
+  ['[]', { type: 'array' }],
+  ['[1,"a",null]', { type: 'array', items: { type: ['number', 'string', 'null'] } }],
+  [
+    '[{"a":true},{"b":{}}]',
+    { type: 'array', items: { type: 'object', properties: { a: { type: 'boolean' }, b: { type: 'object' } } } },
+  ],
+])('infers only the types of %s', (json, schema) => {
+  expect(inferSchema(parseStored(json))).toEqual(schema);
+});
