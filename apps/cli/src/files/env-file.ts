@@ -26,8 +26,11 @@ interface Entry {
 const blankOrComment = /[ \t]*(?:#[^\n]*)?(?:\n|$)/y;
 const assignment = /[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*=[ \t]*/y;
 const quoted = /'([^']*)'|"((?:[^"\\]|\\[^])*)"|`([^`]*)`/y;
-/** Matches up to a comment. The value is empty if the comment comes first. */
-const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?=[ \t]*(?:[ \t]#[^\n]*)?(?:\n|$)))/y;
+/**
+ * Matches up to a comment. The value is empty if the comment comes first, or if nothing matches. The second lookbehind
+ * keeps the time linear in a long run of spaces.
+ */
+const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?<![ \t])(?=[ \t]*(?:[ \t]#[^\n]*)?(?:\n|$)))/y;
 
 /** Reads and writes .env files compatibly with dotenv, Node and shells. Only flat objects can be represented. */
 export const envFile: FileFormat = {

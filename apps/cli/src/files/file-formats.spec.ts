@@ -53,6 +53,7 @@ it.each([
 it.each([
   ['.env', 'A=1\nB=${A}/x\nC=\'${A}\'\nD="${A:-1}"\n', [2, 4], 'stored literally'],
   ['a.properties', Buffer.from('a=1\nb=\xe9', 'latin1'), [2], 'ISO-8859-1'],
+  ['a.properties', 'a=1\nb\u00a0= 2', [2], 'part of the name'],
   ['-', '# local\n127.0.0.1 db\n', [1], 'without the comments'],
   ['a.conf', '', [1], 'empty'],
 ])('warns about %s with the content %j', (name, content, lines, message) => {

@@ -2,6 +2,7 @@
 import type { JsonObject } from '../json/json-value';
 import { setOwnField } from '../json/json-value';
 import { shorten } from '../text/shorten';
+import { specialSpaceInName } from '../text/special-spaces';
 import type { FileWarning } from './file-format-error';
 import { FileFormatError } from './file-format-error';
 
@@ -29,6 +30,9 @@ export function readProperties(text: string): { readonly value: JsonObject; read
     const earlierLine = lineByName.get(name);
     if (earlierLine !== undefined)
       warnings.push({ line, message: `${shorten(name)} is also set on line ${earlierLine}. The last value is used.` });
+    const space = specialSpaceInName(name);
+    if (space !== undefined)
+      warnings.push({ line, message: `The special space ${space} is part of the name. Use a regular space.` });
     lineByName.set(name, line);
     setOwnField(values, name, value);
   }
@@ -52,7 +56,8 @@ export function parseProperties(text: string): readonly PropertyEntry[] {
     open ??= { source: '', line, start: index, indent, firstLength: part.length };
     open.source += part;
     const end = index + whole.length;
-    if (isContinued && end < text.length) continue;
+    // For a last line with only a backslash, Java adds an empty name or nothing, depending on the line ending.
+    if (isContinued && (end < text.length || open.source === '')) continue;
     const { nameEnd, valueStart } = splitEntry(open.source);
     const hasPrefix = nameEnd < valueStart && valueStart <= open.firstLength;
     entries.push({
