@@ -140,9 +140,16 @@ module.exports = {
       comment: 'The adapters use peer dependencies; the console and the CLI are bundled.',
       from: {
         path: '^(apps|libs)/',
-        pathNot: '(\\.spec\\.ts$|^libs/[^/]+/test/|^libs/(nestjs|openfeature)/|^apps/(console|cli)/)',
+        pathNot: '(\\.spec\\.ts$|^libs/[^/]+/test/|^libs/(nestjs|openfeature|values/src/formats)/|^apps/(console|cli)/)',
       },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
+    },
+    {
+      name: 'file-formats-are-only-bundled',
+      comment: 'The TOML parser is a development dependency, so it is not installed with the server.',
+      severity: 'error',
+      from: { path: '^(apps/server|libs)/', pathNot: ['\\.spec\\.ts$', '^libs/values/src/formats/'] },
+      to: { path: '^libs/values/src/formats/(?!file-)' },
     },
     {
       name: 'command-line-and-server-meet-at-the-api',
