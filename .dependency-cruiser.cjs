@@ -140,7 +140,8 @@ module.exports = {
       comment: 'The adapters use peer dependencies; the console and the CLI are bundled.',
       from: {
         path: '^(apps|libs)/',
-        pathNot: '(\\.spec\\.ts$|^libs/[^/]+/test/|^libs/(nestjs|openfeature|values/src/formats)/|^apps/(console|cli)/)',
+        pathNot:
+          '(\\.spec\\.ts$|^libs/[^/]+/test/|^libs/(nestjs|openfeature|values/src/formats)/|^apps/(console|cli)/)',
       },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
     },

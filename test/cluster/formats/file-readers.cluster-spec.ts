@@ -32,7 +32,10 @@ function orNull<Result>(read: () => Result): Result | null {
 describe('java.util.Properties', () => {
   // We deliberately ignore a last line with only a backslash, which Java may read as a property with an empty name.
   const files = fc
-    .tuple(propertiesTexts.filter((text) => !/(?:^|[\r\n])[ \t\f]*\\[\r\n]?$/.test(text)), fc.constantFrom('utf8', 'latin1'))
+    .tuple(
+      propertiesTexts.filter((text) => !/(?:^|[\r\n])[ \t\f]*\\[\r\n]?$/.test(text)),
+      fc.constantFrom('utf8', 'latin1'),
+    )
     .map(([text, encoding]) => Buffer.from(text, encoding))
     .filter((bytes) => !bytes.includes(0));
 
