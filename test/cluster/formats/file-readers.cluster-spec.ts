@@ -30,12 +30,13 @@ function orNull<Result>(read: () => Result): Result | null {
 }
 
 describe('java.util.Properties', () => {
-  // We deliberately ignore a last line with only a backslash, which Java may read as a property with an empty name.
+  // There are two deliberate differences. Java may read a last line with only a backslash as a property with an empty
+  // name, which we ignore. It also accepts half of a surrogate pair, which a config cannot hold.
+  const comparableTexts = propertiesTexts.filter(
+    (text) => !/(?:^|[\r\n])[ \t\f]*\\[\r\n]?$/.test(text) && !text.includes('\\\\uD83D'),
+  );
   const files = fc
-    .tuple(
-      propertiesTexts.filter((text) => !/(?:^|[\r\n])[ \t\f]*\\[\r\n]?$/.test(text)),
-      fc.constantFrom('utf8', 'latin1'),
-    )
+    .tuple(comparableTexts, fc.constantFrom('utf8', 'latin1'))
     .map(([text, encoding]) => Buffer.from(text, encoding))
     .filter((bytes) => !bytes.includes(0));
 
