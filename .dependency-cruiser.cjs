@@ -77,8 +77,14 @@ module.exports = {
       name: 'values-import-nothing',
       comment: 'The server, the CLI and the browser share this code.',
       severity: 'error',
-      from: { path: '^libs/values/src/', pathNot: ['\\.spec\\.ts$', '^libs/values/src/yaml/'] },
-      to: { pathNot: '^libs/values/src/(?!yaml/)' },
+      from: { path: '^libs/values/src/', pathNot: ['\\.spec\\.ts$', '^libs/values/src/(yaml|formats)/'] },
+      to: { pathNot: '^libs/values/src/(?!yaml/|formats/(?!file-))' },
+    },
+    {
+      name: 'values-in-formats-import-one-library',
+      severity: 'error',
+      from: { path: '^libs/values/src/formats/', pathNot: '\\.spec\\.ts$' },
+      to: { pathNot: ['^libs/values/src/(?!yaml/)', '^node_modules/toml-eslint-parser/'] },
     },
     {
       name: 'values-in-yaml-import-one-library',
@@ -113,7 +119,7 @@ module.exports = {
       to: {
         path: '^libs/[^/]+/src/',
         pathNot:
-          '^libs/([^/]+/src/index|values/src/yaml/index|client/src/(event-parser|outgoing-request|proxies))\\.ts$',
+          '^libs/([^/]+/src/index|values/src/(yaml|formats)/index|client/src/(event-parser|outgoing-request|proxies))\\.ts$',
       },
     },
     {
@@ -134,9 +140,17 @@ module.exports = {
       comment: 'The adapters use peer dependencies; the console and the CLI are bundled.',
       from: {
         path: '^(apps|libs)/',
-        pathNot: '(\\.spec\\.ts$|^libs/[^/]+/test/|^libs/(nestjs|openfeature)/|^apps/(console|cli)/)',
+        pathNot:
+          '(\\.spec\\.ts$|^libs/[^/]+/test/|^libs/(nestjs|openfeature|values/src/formats)/|^apps/(console|cli)/)',
       },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
+    },
+    {
+      name: 'file-formats-are-only-bundled',
+      comment: 'The TOML parser is a development dependency, so it is not installed with the server.',
+      severity: 'error',
+      from: { path: '^(apps/server|libs)/', pathNot: ['\\.spec\\.ts$', '^libs/values/src/formats/'] },
+      to: { path: '^libs/values/src/formats/(?!file-)' },
     },
     {
       name: 'command-line-and-server-meet-at-the-api',

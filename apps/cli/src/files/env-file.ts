@@ -6,6 +6,7 @@ import {
   referencedSecretName,
   setOwnField,
   specialSpaceInValue,
+  templateText,
 } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
@@ -25,8 +26,11 @@ interface Entry {
 const blankOrComment = /[ \t]*(?:#[^\n]*)?(?:\n|$)/y;
 const assignment = /[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*=[ \t]*/y;
 const quoted = /'([^']*)'|"((?:[^"\\]|\\[^])*)"|`([^`]*)`/y;
-/** Matches up to a comment. The value is empty if the comment comes first. */
-const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?=[ \t]*(?:[ \t]#[^\n]*)?(?:\n|$)))/y;
+/**
+ * Matches up to a comment. The value is empty if the comment comes first, or if nothing matches. The second lookbehind
+ * keeps the time linear in a long run of spaces.
+ */
+const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?<![ \t])(?=[ \t]*(?:[ \t]#[^\n]*)?(?:\n|$)))/y;
 
 /** Reads and writes .env files compatibly with dotenv, Node and shells. Only flat objects can be represented. */
 export const envFile: FileFormat = {
@@ -64,6 +68,18 @@ export const envFile: FileFormat = {
     return edited;
   },
   lineOf: (text, [name]) => lineAt(text, parseEntries(text).find((entry) => entry.name === name)?.offset ?? 0),
+  warnings(text) {
+    let [line, countedUpTo] = [1, 0];
+    // Single quotes are the usual way to ask for the literal text.
+    return parseEntries(text)
+      .filter(({ value, from }) => text[from] !== "'" && /\$\{[A-Za-z_]\w*[}:?+=-]/.test(value))
+      .map(({ name, offset }) => {
+        line += lineAt(text.slice(countedUpTo, offset), Infinity) - 1;
+        countedUpTo = offset;
+        const message = `The value of ${name} contains \${...}, which is stored literally, although most .env parsers expand it. Write the final value, or put it in single quotes.`;
+        return { line, message };
+      });
+  },
 };
 
 function parseEntries(text: string): readonly Entry[] {
@@ -147,6 +163,11 @@ function toVariables(value: JsonValue): Readonly<Record<string, string>> {
     throw new FormatError(
       `/${secret} is a secret reference, which NAME=value files do not support. Store this config as JSON or YAML.`,
     );
+  const template = nested.find((name) => templateText(getOwnField(value, name)) !== undefined);
+  if (template !== undefined)
+    throw new FormatError(
+      `/${template} is a template, which NAME=value files do not support. Store this config as JSON or YAML.`,
+    );
   if (nested[0] !== undefined)
     throw new FormatError(`/${nested[0]} is nested, but NAME=value files only support scalar values.`);
   if (invalidNames[0] !== undefined) throw new FormatError(`"${invalidNames[0]}" is not a valid variable name.`);
@@ -177,7 +198,7 @@ export function toEnvVariables(value: JsonObject): EnvVariables {
 }
 
 /** Converts a scalar to a string. Returns undefined for an object or array. */
-function scalarToString(value: JsonValue): string | undefined {
+export function scalarToString(value: JsonValue): string | undefined {
   if (typeof value === 'string') return value;
   if (value === null) return '';
   return typeof value === 'object' && !(value instanceof RawNumber) ? undefined : jsonText(value);

@@ -1,0 +1,30 @@
+import { isJsonObject } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { editToml, lineOfToml, readToml, writeToml } from '@config-guardian/values/formats';
+import type { FileFormat } from './file-format';
+import { cannotEditInPlaceMessage, FormatError, parsesTo, withFormatErrors } from './file-format';
+
+export const tomlFile: FileFormat = {
+  read(text) {
+    const value = withFormatErrors(() => readToml(text));
+    // A truncated file must not empty a config.
+    if (Object.keys(value).length === 0) throw new FormatError('The file contains no keys or tables.');
+    return value;
+  },
+  write(value) {
+    rejectEmpty(value);
+    return withFormatErrors(() => writeToml(value));
+  },
+  edit(text, value) {
+    rejectEmpty(value);
+    const edited = withFormatErrors(() => editToml(text, value));
+    if (!parsesTo(tomlFile, edited, value)) throw new FormatError(cannotEditInPlaceMessage);
+    return edited;
+  },
+  lineOf: (text, tokens) => withFormatErrors(() => lineOfToml(text, tokens)),
+};
+
+function rejectEmpty(value: JsonValue): void {
+  if (isJsonObject(value) && Object.keys(value).length === 0)
+    throw new FormatError('An empty object cannot be written as TOML.');
+}

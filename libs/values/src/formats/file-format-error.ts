@@ -1,0 +1,20 @@
+/** A file that cannot be read, or a value that a format cannot hold. The message consists of full sentences. */
+export class FileFormatError extends Error {
+  constructor(
+    message: string,
+    /** One-based. Undefined if the error concerns the whole file. */
+    readonly line?: number,
+  ) {
+    super(message);
+  }
+}
+
+/** The file is valid in its format, but has a value that cannot be stored. */
+export class UnsupportedValueError extends FileFormatError {}
+
+/** Something in a readable file that its author may not have intended. */
+export interface FileWarning {
+  /** One-based. */
+  readonly line: number;
+  readonly message: string;
+}
