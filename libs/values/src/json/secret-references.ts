@@ -1,6 +1,7 @@
 import { appendToken } from './json-pointer';
 import type { JsonValue } from './json-value';
 import { isJsonArray, isJsonObject } from './json-value';
+import { parseTemplate, templateText } from './templates';
 
 /** The name in a `{"$secret": "name"}` reference, which must have no other fields. Undefined for any other value. */
 export function referencedSecretName(value: JsonValue | undefined): string | undefined {
@@ -12,16 +13,23 @@ export function referencedSecretName(value: JsonValue | undefined): string | und
 export interface SecretReferenceSite {
   readonly pointer: string;
   readonly name: string;
+  /** Set for a placeholder. `pointer` then addresses the template that contains it. */
+  readonly isInTemplate?: true;
 }
 
 /**
- * Finds the secret references in a value. They are references only in a project that uses secrets; elsewhere they are
- * ordinary content.
+ * Finds the secret references in a value, and the secrets that each template names. They are references only in a
+ * project that uses secrets; elsewhere they are ordinary content.
  */
 export function* findSecretReferences(value: JsonValue, pointer = ''): Generator<SecretReferenceSite> {
   const name = referencedSecretName(value);
+  const template = templateText(value);
   if (name !== undefined) yield { pointer, name };
-  else if (isJsonArray(value))
+  else if (template !== undefined) {
+    const names = new Set<string>();
+    for (const part of parseTemplate(template)) if (part.kind === 'secret') names.add(part.name);
+    for (const used of names) yield { pointer, name: used, isInTemplate: true };
+  } else if (isJsonArray(value))
     for (const [index, item] of value.entries()) yield* findSecretReferences(item, appendToken(pointer, index));
   else if (isJsonObject(value))
     for (const [field, inner] of Object.entries(value)) yield* findSecretReferences(inner, appendToken(pointer, field));
