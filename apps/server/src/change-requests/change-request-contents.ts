@@ -78,7 +78,7 @@ export function toChangeInput(
       guards: { isScheduled: publishAt !== null, expected: guards },
     };
   const [content, schemaId] = [new JsonText(item.content ?? 'null'), item.schemaId ?? ''];
-  const target = { projectId, key, ...baseVersionField(item) };
+  const target = { projectId, key, ...baseVersionField(item), hasTemplates: item.hasTemplates === true };
   switch (operation) {
     case 'create':
       return { ...target, operation, schemaId, content, ...(expectedVersion > 0 && { expectedVersion }) };

@@ -16,7 +16,7 @@ import { RequestItemEntity } from './core/request-item.entity';
 
 /** With `$2` false, selects only the items that a change of a secret can make invalid. */
 const itemsSql = `SELECT place FROM request_items
-  WHERE index = $1 AND content IS NOT NULL AND ($2 OR strpos(content, '"$secret"') > 0) ORDER BY place`;
+  WHERE index = $1 AND content IS NOT NULL AND ($2 OR has_templates OR strpos(content, '"$secret"') > 0) ORDER BY place`;
 
 /** Detects pending change requests that a later change of a schema or secret has made invalid. */
 @Injectable()

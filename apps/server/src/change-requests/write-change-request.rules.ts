@@ -12,6 +12,7 @@ import { checkProjectRole } from '../projects/projects.permissions';
 import type { RoleName } from '../roles/role.entity';
 import { includesRole } from '../roles/role.rules';
 import { removeRollout } from '../rollouts/core/rollout.rules';
+import { templatesField } from '../secrets/core/secret.rules';
 import { changeRequestItems } from './change-request-items.table';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
@@ -127,6 +128,7 @@ function toItemRow({ projectId, key, operation, expectedVersion, baseVersion, ..
     content: 'content' in item ? item.content : null,
     schemaId: 'schemaId' in item ? item.schemaId : null,
     targetVersion: ('targetVersion' in item && item.targetVersion) || null,
+    ...('content' in item && templatesField(item)),
     ...('patch' in item && { patch: item.patch, guards: item.guards }),
   };
 }

@@ -7,6 +7,7 @@ import type { ConfigName } from '../configs/change-validator';
 import type { BaseVersionField } from '../configs/config-base.rules';
 import type { RevisionOperation } from '../configs/config-revision.entity';
 import type { WriteOptions } from '../configs/config.rules';
+import type { TemplatesField } from '../configs/template-activation';
 import { enforceChangesetLimits } from './changeset-size';
 import { ChangesetItemRequestDto } from './changesets.dto';
 import type { PatchInput } from './patch-content';
@@ -23,6 +24,7 @@ export interface PlannedFields {
 export type ChangeInput = ConfigName &
   BaseVersionField &
   PlannedFields &
+  TemplatesField &
   (
     | {
         readonly operation: 'create';

@@ -16,6 +16,7 @@ import { hasSameContentAs } from '../configs/config.rules';
 import { configs, configTombstones } from '../configs/configs.table';
 import type { StateView } from '../consensus/state/state';
 import { environmentOf } from '../projects/environment.rules';
+import { hasTemplates } from '../secrets/core/secret.rules';
 import type { ChangesetItemEntity } from './changeset-item.entity';
 import type { ChangesetEntity } from './changeset.entity';
 
@@ -54,7 +55,8 @@ export const lastVersionOf = (state: StateView, { projectId, key }: ConfigName):
 /**
  * Returns whether the item is a no-op: the config already has this content and schema. An item with the same content
  * still needs a new version if it changes `baseVersion` in an environment, takes over a temporary value, or activates a
- * secret reference that was stored as plain JSON because the project had no secrets at the time.
+ * secret reference that was stored as plain JSON because the project had no secrets at the time, or turns a
+ * `$template` from plain data into a template or back.
  */
 export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
   if (item.operation !== 'update' && item.operation !== 'rollback') return false;
@@ -66,6 +68,7 @@ export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
     current.schemaId === item.schemaId &&
     !changesBaseVersion &&
     !activatesSecretRefs &&
+    hasTemplates(item) === hasTemplates(current) &&
     !changesOwnership(state, item)
   );
 }

@@ -1,5 +1,6 @@
-import { sliceWellFormed } from '@config-guardian/values';
+import { parseTemplate, sliceWellFormed } from '@config-guardian/values';
 import { TimeSlicer } from '../common/time-slicer';
+import { templatePrefix } from '../secrets/core/templates';
 
 /** Matches the strings and numbers in canonical JSON. Everything else is punctuation, true, false or null. */
 const tokenPattern = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
@@ -51,9 +52,13 @@ function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
   return { parts, excerpt };
 }
 
+/** Escapes each `{{secret` that a replacement has formed, so that it never creates a placeholder. */
+const escapeConstructs = (literal: string): string => literal.replaceAll(/\{\{secret(?![\w-])/g, '{{"{{secret"}}');
+
 /**
  * Replaces a substring in all string values of a canonical JSON text. A number is replaced only if it matches exactly
- * and the replacement is also a number. Field names and secret references are not changed. Returns undefined if nothing
+ * and the replacement is also a number. Field names, secret references and placeholders are not
+ * changed. Returns undefined if nothing
  * changes, and null if the result would be longer than `maxLength`. Calls `onPartialMatch` for each string in which
  * it replaces part of a longer word or number.
  */
@@ -75,12 +80,18 @@ export async function replaceInJson(
     if (isString ? !token.includes(escapedFind) : !canReplaceNumbers || token !== find) continue;
     const isReference = isString && content[end] === '}' && content.endsWith(secretRefPrefix, start);
     if (content[end] === ':' || isReference) continue;
-    const { parts, excerpt } = splitAtMatches(isString ? (JSON.parse(token) as string) : token, replacement);
-    if (excerpt !== undefined) onPartialMatch?.(excerpt);
-    // Check the length before building the result, which can be a thousand times longer than the input.
-    resultLength += (parts.length - 1) * (replace.length - find.length);
-    if (resultLength > maxLength) return null;
-    result += content.slice(copiedUpTo, start) + (isString ? JSON.stringify(parts.join(replace)) : replace);
+    const text = isString ? (JSON.parse(token) as string) : token;
+    const isTemplate = isString && content[end] === '}' && content.endsWith(templatePrefix, start);
+    let replaced = '';
+    for (const { kind, source } of isTemplate ? parseTemplate(text) : [{ kind: 'literal', source: text }]) {
+      const { parts, excerpt } = kind === 'literal' ? splitAtMatches(source, replacement) : { parts: [source] };
+      if (excerpt !== undefined) onPartialMatch?.(excerpt);
+      // Check the length before building the result, which can be a thousand times longer than the input.
+      resultLength += (parts.length - 1) * (replace.length - find.length);
+      if (resultLength > maxLength) return null;
+      replaced += isTemplate && parts.length > 1 ? escapeConstructs(parts.join(replace)) : parts.join(replace);
+    }
+    result += content.slice(copiedUpTo, start) + (isString ? JSON.stringify(replaced) : replace);
     copiedUpTo = end;
   }
   result += content.slice(copiedUpTo);

@@ -10,13 +10,15 @@ import { projectRole } from '../roles/roles.permissions';
 import { schemaName } from '../schemas/named-schema';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { SecretValidation, withRedactedErrors } from '../secrets/core/secret-validation';
-import { secretVersionsOf } from '../secrets/core/secret.rules';
+import { secretNamesOf } from '../secrets/core/secret.rules';
 import type { TruncatedResult } from '../schemas/truncate-result';
 import { truncateResult } from '../schemas/truncate-result';
 import { ConfigHistory } from './config-history';
 import { contentsAfterExpiries } from './expiring-contents';
 import type { PlannedWrite } from './expiring-contents';
 import { enforceReferenceLimits } from './secret-usage';
+import { decideTemplates } from './template-activation';
+import type { TemplatesField } from './template-activation';
 import type { ValidatedContent } from './config.rules';
 import { requireConfig } from './config.rules';
 
@@ -52,18 +54,21 @@ export class ChangeValidator {
   /** Validates content against the config's schema without storing anything. */
   async validate({ projectId, key }: ConfigName, content: JsonValue): Promise<TruncatedResult> {
     const { schemaId } = requireConfig(this.consensus.state, projectId, key);
-    const result = await this.secrets.validateWithPlaceholders(projectId, this.checks.contentText(content), (text) =>
-      this.checks.validate(schemaId, text),
+    const text = this.checks.contentText(content);
+    const hasTemplates = await decideTemplates(this.consensus.state, this.history, { projectId, key }, text);
+    const result = await this.secrets.validateWithPlaceholders(projectId, text, hasTemplates, (resolved) =>
+      this.checks.validate(schemaId, resolved),
     );
     return truncateResult(result);
   }
 
-  async prepareCreate({ projectId, key }: ConfigName, schemaId: string, content: SerializedContent) {
-    return { projectId, key, ...(await this.#validateContent({ projectId, key }, schemaId, content)) };
+  async prepareCreate(write: ConfigName & TemplatesField, schemaId: string, content: SerializedContent) {
+    const { projectId, key } = write;
+    return { projectId, key, ...(await this.#validateContent(write, schemaId, content)) };
   }
 
   async prepareUpdate(
-    write: PlannedWrite,
+    write: PlannedWrite & TemplatesField,
     content: SerializedContent,
     requestedSchemaId: string | undefined,
     caller: RequestContext,
@@ -72,7 +77,7 @@ export class ChangeValidator {
     const config = requireConfig(this.consensus.state, projectId, key);
     const schemaId = requestedSchemaId ?? config.schemaId;
     if (schemaId !== config.schemaId) this.consensus.checkPermission(projectRole('admin'), caller, { projectId });
-    const validated = await this.#validateContent({ projectId, key }, schemaId, content);
+    const validated = await this.#validateContent(write, schemaId, content);
     await this.#requireExpiriesFit(write, validated, caller);
     return { projectId, key, ...validated, namesSchema: requestedSchemaId !== undefined };
   }
@@ -86,12 +91,15 @@ export class ChangeValidator {
   ) {
     requireConfig(this.consensus.state, projectId, key);
     const target = await this.history.requireContent(projectId, key, targetVersion, context);
-    const { content: text, baseVersion } = target;
+    const { content: text, baseVersion, hasTemplates } = target;
     // Read after the history query, because the config's schema may have changed in the meantime.
     const { schemaId } = withSchema ? target : requireConfig(this.consensus.state, projectId, key);
     if (schemaName(this.consensus.state, schemaId) === null)
       reject('schema-not-found', `The schema used by version ${targetVersion} has been deleted.`);
-    const validated = await this.#validateContent({ projectId, key }, schemaId, { value: new JsonText(text), text });
+    const validated = await this.#validateContent({ projectId, key, hasTemplates }, schemaId, {
+      value: new JsonText(text),
+      text,
+    });
     await this.#requireExpiriesFit({ projectId, key, baseVersion }, validated, context);
     const isInEnvironment = environmentOf(this.consensus.state, projectId) !== undefined;
     return { projectId, key, targetVersion, ...validated, ...(isInEnvironment && { baseVersion }) };
@@ -109,7 +117,10 @@ export class ChangeValidator {
         : (await this.history.revision(parentId, key, version, context)).content;
     for await (const { requestId, content } of contentsAfterExpiries(state, write, validated.content, readBase)) {
       try {
-        await this.#validateContent(write, validated.schemaId, { value: new JsonText(content), text: content });
+        await this.#validateContent({ projectId, key }, validated.schemaId, {
+          value: new JsonText(content),
+          text: content,
+        });
       } catch (error) {
         if (!(error instanceof Rejected) || !error.detail.errors) throw error;
         const reason = `once the temporary change ${requestId} has expired; expire it before switching the schema, or make its values permanent`;
@@ -120,20 +131,16 @@ export class ChangeValidator {
   }
 
   async #validateContent(
-    configName: ConfigName,
+    write: ConfigName & TemplatesField,
     schemaId: string,
     { value, text }: SerializedContent,
   ): Promise<ValidatedContent> {
+    const hasTemplates = await decideTemplates(this.consensus.state, this.history, write, text);
     const slicer = new TimeSlicer();
-    const resolved = this.secrets.resolve(configName.projectId, text);
+    const resolved = this.secrets.resolve(write.projectId, text, hasTemplates);
     if (!resolved) return { schemaId, content: text, closure: await this.checks.requireValid(schemaId, value) };
     await slicer.next();
-    await enforceReferenceLimits(
-      this.consensus.state,
-      configName,
-      Object.keys(secretVersionsOf(resolved)),
-      text.length,
-    );
+    await enforceReferenceLimits(this.consensus.state, write, secretNamesOf(resolved), text.length);
     const validation = this.checks.requireValid(schemaId, new JsonText(resolved.text));
     return { schemaId, content: text, closure: await withRedactedErrors(text, validation), secrets: resolved.secrets };
   }

@@ -5,6 +5,7 @@ import type { Repository } from 'typeorm';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import type { RequestContext } from '../common/http/request-context';
+import { Deadline } from '../common/deadline';
 import { previewDiff, maxPreviewDiffBytes, maxPreviewChanges } from './diff/diff-preview';
 import { TimeSlicer } from '../common/time-slicer';
 import { TextDiff } from './diff/text-diff';
@@ -25,6 +26,13 @@ import { lastChangeIndexOf } from './config.rules';
  * in memory.
  */
 const maxDiffContentBytes = 50_000;
+
+/** Selects those of the `$template` values in `$3` that a version without templates contains. */
+const plainTemplatesSql = String.raw`SELECT DISTINCT found[1] AS template
+  FROM (SELECT content FROM config_revisions
+    WHERE project_id = ANY($1) AND key = $2 AND has_templates IS NULL AND strpos(content, '{"$template":') > 0) AS plain,
+  regexp_matches(content, '\{"\$template":"(?:[^"\\]|\\.)*"\}', 'g') AS found
+  WHERE found[1] = ANY($3)`;
 
 /** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
 @Injectable()
@@ -137,9 +145,22 @@ export class ConfigHistory implements OnModuleDestroy {
   /** Loads a version, rejecting if it is a deletion. */
   async requireContent(projectId: string, key: string, version: number, context: RequestContext) {
     const revision = await this.revision(projectId, key, version, context);
-    const { content, schemaId, schemaVersion, baseVersion = null } = revision;
+    const { content, schemaId, schemaVersion, baseVersion = null, hasTemplates = null } = revision;
     if (content === null) reject('revision-not-found', `Version ${version} is a deletion and has no content.`);
-    return { content, schemaId, schemaVersion, baseVersion };
+    return { content, schemaId, schemaVersion, baseVersion, hasTemplates };
+  }
+
+  /** Returns those of the `$template` values, given as JSON, that a version of the key has stored as plain data. */
+  async findPlainTemplates(
+    projectIds: readonly string[],
+    key: string,
+    templates: readonly string[],
+  ): Promise<readonly string[]> {
+    const deadline = Deadline.after(this.settings.requestTimeoutMs);
+    const rows = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<{ template: string }[]>(plainTemplatesSql, [projectIds, key, templates]),
+    );
+    return rows.map(({ template }) => template);
   }
 
   async revision(projectId: string, key: string, version: number, context: RequestContext) {
@@ -159,7 +180,7 @@ export class ConfigHistory implements OnModuleDestroy {
     return this.history.at(index, deadline, (transaction) => query(transaction.getRepository(ConfigRevisionEntity)));
   }
 
-  #toDto({ baseVersion, ...revision }: ConfigRevisionEntity, context: RequestContext) {
+  #toDto({ baseVersion, hasTemplates, ...revision }: ConfigRevisionEntity, context: RequestContext) {
     const { state } = this.consensus;
     const { projectId, schemaId, createdBy, content } = revision;
     return {
@@ -167,6 +188,7 @@ export class ConfigHistory implements OnModuleDestroy {
       schemaName: schemaName(state, schemaId),
       createdByName: actorName(state, context, createdBy, [projectId]),
       ...(typeof baseVersion === 'number' && { baseVersion }),
+      ...(hasTemplates && { hasTemplates }),
       content: toResponseContent(content),
     };
   }

@@ -59,4 +59,12 @@ export class ConfigRevisionEntity {
     comment: 'In an environment, the version of the base config that was promoted.',
   })
   readonly baseVersion?: number | null;
+
+  @Column({
+    name: 'has_templates',
+    type: 'boolean',
+    nullable: true,
+    comment: 'True if each $template in the content is a template; null if it is plain data.',
+  })
+  readonly hasTemplates?: boolean | null;
 }

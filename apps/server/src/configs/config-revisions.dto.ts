@@ -12,7 +12,13 @@ import { VersionsQuery } from '../schemas/version-page';
 import type { RevisionOperation } from './config-revision.entity';
 import type { BooleanString } from '../common/http/boolean-string';
 import { BooleanStringProperty } from '../common/http/boolean-string';
-import { baseVersionDescription, configContentProperty, keyProperty, versionProperty } from './configs.dto';
+import {
+  hasTemplatesProperty,
+  baseVersionDescription,
+  configContentProperty,
+  keyProperty,
+  versionProperty,
+} from './configs.dto';
 
 export class RollbackDto extends ChangeIntentDto {
   @ApiProperty({
@@ -69,6 +75,9 @@ export class RevisionDto {
 
   @AnyJson(revisionContentProperty)
   readonly content: JsonValue;
+
+  @ApiPropertyOptional(hasTemplatesProperty)
+  readonly hasTemplates?: boolean;
 
   @ApiProperty({ example: exampleSchemaId })
   readonly schemaId: string;

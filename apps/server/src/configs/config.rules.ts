@@ -14,7 +14,7 @@ import type { StateView } from '../consensus/state/state';
 import type { WritableState } from '../consensus/state/transaction';
 import { requireSchema, requireUnchanged } from '../schemas/schema.rules';
 import type { SchemaVersionRef } from '../schemas/schema.rules';
-import { requireCurrentSecrets } from '../secrets/core/secret.rules';
+import { requireCurrentSecrets, templatesField } from '../secrets/core/secret.rules';
 import { baseVersionOf, storeBaseVersion } from './config-base.rules';
 import type { BaseVersionField } from './config-base.rules';
 import type { ConfigRevisionEntity } from './config-revision.entity';
@@ -22,7 +22,7 @@ import type { ConfigEntity } from './config.entity';
 import { configRevisions, configs, configTombstones } from './configs.table';
 
 /** A config without its content. Command results use this type, because they must not include the content. */
-export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'>;
+export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'> & { readonly hasTemplates?: true };
 
 /** The optional fields of every command that writes a config. */
 export interface WriteOptions extends IntentFields, BaseVersionField, OwnershipFields, ExactUndoField {}
@@ -106,7 +106,7 @@ export function putNextVersion(
  */
 export function appendRevision(
   state: WritableState,
-  config: Pick<ConfigEntity, 'projectId' | 'key' | 'version' | 'schemaId' | 'schemaVersion'>,
+  config: Pick<ConfigEntity, 'projectId' | 'key' | 'version' | 'schemaId' | 'schemaVersion' | 'secrets'>,
   change: Pick<ConfigRevisionEntity, 'operation' | 'content'> &
     WriteOptions & { readonly before: ConfigEntity | undefined; readonly targetVersion?: number },
   context: AuthorizedContext,
@@ -146,17 +146,18 @@ export function appendRevision(
     targetVersion,
     ...stamp,
     ...noteOf(change),
+    ...(content !== null && templatesField(config)),
     ...storeBaseVersion(state, config, change, index),
   });
 }
 
 /** Removes the internal columns. */
 export function toPublicConfig({
-  secrets: _secrets,
+  secrets,
   sameSince: _since,
   ...config
 }: ConfigEntity): ConfigSummary & { readonly content: string } {
-  return config;
+  return { ...config, ...templatesField({ secrets: secrets ?? null }) };
 }
 
 export function configSummary(row: ConfigEntity): ConfigSummary {

@@ -142,6 +142,14 @@ export class ListConfigsQuery extends PageQuery {
   readonly deleted?: boolean;
 }
 
+export const hasTemplatesProperty = {
+  type: Boolean,
+  example: true,
+  description:
+    'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its ' +
+    'secrets filled in. Otherwise such a value is plain data.',
+} as const;
+
 class ConfigMetadataDto extends StampedDto {
   @ApiProperty({ example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' })
   readonly projectId: string;
@@ -173,6 +181,9 @@ class ConfigMetadataDto extends StampedDto {
 
   @ApiProperty(nameProperty)
   readonly updatedByName: string | null;
+
+  @ApiPropertyOptional(hasTemplatesProperty)
+  readonly hasTemplates?: true;
 }
 
 export class ConfigDto extends ConfigMetadataDto {

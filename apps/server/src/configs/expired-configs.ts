@@ -6,10 +6,12 @@ import { parseContent, parseInverse, serializeOrNull } from '../change-requests/
 import type { StateView } from '../consensus/state/state';
 import { environments } from '../projects/projects.table';
 import { secretNamesIn } from '../secrets/core/secret-references';
+import { serializeSecretVersions } from '../secrets/core/secret.rules';
 import { secrets } from '../secrets/core/secrets.table';
 import type { ConfigVersions, VersionLookup } from './config-versions';
 import type { ConfigEntity } from './config.entity';
 import { configBases, configs } from './configs.table';
+import { presumesTemplates } from './template-activation';
 
 /** The fields of a config that a schema change is checked against. */
 export interface CheckedConfig extends Pick<ConfigEntity, 'projectId' | 'key' | 'content' | 'secrets'> {
@@ -20,6 +22,9 @@ export interface CheckedConfig extends Pick<ConfigEntity, 'projectId' | 'key' | 
   /** Set if that content depends on a promotion that arrived during the temporary change. */
   readonly followsPromotion?: boolean;
 }
+
+/** Selects the contents that use a schema, or those of a project. */
+type Scope = { readonly schemaId: string } | { readonly projectId: string };
 
 /** Returns the base config's versions then and now, if a promotion has arrived since the temporary change began. */
 function promotedVersionsOf(state: StateView, { projectId, key, ...row }: TemporaryValuesEntity) {
@@ -32,36 +37,38 @@ function promotedVersionsOf(state: StateView, { projectId, key, ...row }: Tempor
 /** Like `configsAfterExpiries`, but with the promoted values that the expiries return to. */
 export async function loadConfigsAfterExpiries(
   state: StateView,
-  schemaId: string,
+  scope: Scope,
   versions: ConfigVersions,
 ): Promise<readonly CheckedConfig[]> {
   const listNeeded = () =>
     [...state.withDeleted(temporaryValues).all()]
-      .filter((row) => usesSchema(state, row, schemaId))
+      .filter((row) => isInScope(state, row, scope))
       .flatMap((row) => promotedVersionsOf(state, row));
   for (;;) {
     const needed = listNeeded();
-    if (needed.length === 0) return [...configsAfterExpiries(state, schemaId)];
+    if (needed.length === 0) return [...configsAfterExpiries(state, scope)];
     const lookUp = await versions.readAll(needed);
     // Another promotion may have arrived while the versions were read.
-    if (isDeepStrictEqual(needed, listNeeded())) return [...configsAfterExpiries(state, schemaId, lookUp)];
+    if (isDeepStrictEqual(needed, listNeeded())) return [...configsAfterExpiries(state, scope, lookUp)];
   }
 }
 
-/** Returns whether the config uses the schema now, or after one of its expiries. */
-const usesSchema = (state: StateView, { projectId, key }: TemporaryValuesEntity, schemaId: string): boolean =>
-  [
-    state.withDeleted(configs).get(projectId, key),
-    ...state.withDeleted(temporaryValues).list('byConfig', [projectId, key]),
-  ].some((row) => row?.schemaId === schemaId);
+/** A config is in a schema's scope if it uses the schema now, or after one of its expiries. */
+const isInScope = (state: StateView, { projectId, key }: TemporaryValuesEntity, scope: Scope): boolean =>
+  'projectId' in scope
+    ? projectId === scope.projectId
+    : [
+        state.withDeleted(configs).get(projectId, key),
+        ...state.withDeleted(temporaryValues).list('byConfig', [projectId, key]),
+      ].some((row) => row?.schemaId === scope.schemaId);
 
 /**
- * Yields each content that expiries will write under the schema, including in soft-deleted projects. Without `lookUp`,
+ * Yields each content that expiries will write in the scope, including in soft-deleted projects. Without `lookUp`,
  * it ignores the values of promotions.
  */
 export function* configsAfterExpiries(
   state: StateView,
-  schemaId: string,
+  scope: Scope,
   lookUp?: VersionLookup,
 ): Generator<CheckedConfig> {
   const table = state.withDeleted(temporaryValues);
@@ -69,7 +76,7 @@ export function* configsAfterExpiries(
     Date.parse(state.withDeleted(changeRequests).get(requestId)?.until ?? '');
   const names = new Map(Array.from(table.all(), (row) => [`${row.projectId} ${row.key}`, row]));
   for (const name of names.values()) {
-    if (!usesSchema(state, name, schemaId)) continue;
+    if (!isInScope(state, name, scope)) continue;
     const { projectId, key } = name;
     const current = state.withDeleted(configs).get(projectId, key);
     const rows = [...table.list('byConfig', [projectId, key])];
@@ -81,13 +88,13 @@ export function* configsAfterExpiries(
       const isFollowed = inverse !== undefined && value !== undefined && bases.length > 0;
       value = applyInverse(isFollowed ? followBase(inverse, bases[0], bases[1]) : inverse, value);
       schemaIdThen = row.schemaId ?? schemaIdThen;
-      const content = schemaIdThen === schemaId ? serializeOrNull(value) : null;
+      const content = 'projectId' in scope || schemaIdThen === scope.schemaId ? serializeOrNull(value) : null;
       if (content !== null)
         yield {
           projectId,
           key,
           content,
-          secrets: currentSecretsOf(state, projectId, content),
+          secrets: currentSecretsOf(state, name, content),
           afterExpiryOf: row.requestId,
           followsPromotion,
         };
@@ -95,10 +102,9 @@ export function* configsAfterExpiries(
   }
 }
 
-function currentSecretsOf(state: StateView, projectId: string, content: string): string | null {
-  const versions = secretNamesIn(content).map((name) => [
-    name,
-    state.withDeleted(secrets).get(projectId, name)?.version,
-  ]);
-  return versions.length === 0 ? null : JSON.stringify(Object.fromEntries(versions));
+function currentSecretsOf(state: StateView, config: TemporaryValuesEntity, content: string): string | null {
+  const hasTemplates = presumesTemplates(state, config, content);
+  const names = secretNamesIn(content, hasTemplates);
+  const versionOf = (name: string) => state.withDeleted(secrets).get(config.projectId, name)?.version;
+  return names.length === 0 && !hasTemplates ? null : serializeSecretVersions(names, versionOf, hasTemplates);
 }

@@ -62,7 +62,10 @@ export function impactVisibilityFor(
     secrets || (followsPromotion && hasSecrets(projectId)) ? roleIn(projectId) === 'admin' : roleIn(projectId) !== null;
   const unreadable = new Set<string>();
   for (const schemaId of schemaIds)
-    for (const rows of [state.withDeleted(configs).list('bySchema', [schemaId]), configsAfterExpiries(state, schemaId)])
+    for (const rows of [
+      state.withDeleted(configs).list('bySchema', [schemaId]),
+      configsAfterExpiries(state, { schemaId }),
+    ])
       for (const config of rows) if (!mayRead(config)) unreadable.add(`${config.projectId} ${config.key}`);
   const unreadableCount = unreadable.size;
   if (unreadableCount === 0) return fullVisibility;

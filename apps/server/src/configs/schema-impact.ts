@@ -16,6 +16,8 @@ import { SchemaValidator } from '../schemas/validation/schema-validator';
 import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
 import { redactSecretErrors } from '../secrets/core/secret-validation';
 import { SecretValues } from '../secrets/core/secret-values';
+import { hasTemplates } from '../secrets/core/secret.rules';
+import { hideTemplates } from '../secrets/core/templates';
 import { ConfigVersions } from './config-versions';
 import { configs } from './configs.table';
 import { loadConfigsAfterExpiries } from './expired-configs';
@@ -199,7 +201,7 @@ export class SchemaImpact {
   /** Temporary changes and rollouts are few, so every round checks all of them. */
   async *#chunksWithPending(schemaId: string, since: number): AsyncGenerator<readonly CheckedConfig[]> {
     yield* this.#chunks(schemaId, since);
-    yield* this.#inChunks(await loadConfigsAfterExpiries(this.consensus.state, schemaId, this.versions));
+    yield* this.#inChunks(await loadConfigsAfterExpiries(this.consensus.state, { schemaId }, this.versions));
     const rolledOut = [...this.consensus.state.of(candidates).all()].filter((row) => row.schemaId === schemaId);
     yield* this.#inChunks(rolledOut.map((row) => ({ ...row, candidateOf: row.requestId })));
   }
@@ -221,10 +223,12 @@ export class SchemaImpact {
     } while (after !== undefined);
   }
 
+  /** Every config passes through here, so this is where templates are hidden from the schema. */
   *#inChunks(rows: Iterable<CheckedConfig>): Generator<readonly CheckedConfig[]> {
     let chunk: CheckedConfig[] = [];
     let characters = 0;
-    for (const config of rows) {
+    for (const row of rows) {
+      const config = hasTemplates(row) ? { ...row, content: hideTemplates(row.content) } : row;
       chunk.push(config);
       characters += (this.secrets.tryResolve(config) ?? config).content.length;
       if (chunk.length < maxChunkConfigs && characters <= maxChunkCharacters) continue;

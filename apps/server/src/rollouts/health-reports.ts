@@ -5,8 +5,9 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { ApiKeys } from '../projects/api-keys';
 import { SecretValues } from '../secrets/core/secret-values';
 import type { SecretEntity } from '../secrets/core/secret.entity';
-import { secretVersionsOf } from '../secrets/core/secret.rules';
+import { hasTemplates, secretVersionsOf } from '../secrets/core/secret.rules';
 import { secrets } from '../secrets/core/secrets.table';
+import { applyFilter, placeholdersIn } from '../secrets/core/templates';
 import { haltOnEvidence } from './commands/conduct-rollout.command';
 import type { Rollout } from './core/rollout.entity';
 import { activeRolloutOf } from './core/rollout.rules';
@@ -75,9 +76,18 @@ export class HealthReports {
     const valuesOf = (rows: readonly SecretEntity[]): readonly string[] =>
       rows.flatMap((row) => (row.sealed === null ? [] : (this.secretValues.tryDecrypt(row) ?? [])));
     const all = [...state.of(secrets).list('byProject', [projectId])];
-    const used = new Set(
-      [...state.of(candidates).list('byRequest', [requestId])].flatMap((row) => Object.keys(secretVersionsOf(row))),
-    );
-    return sanitizeReason(reason, valuesOf(all), valuesOf(all.filter(({ name }) => used.has(name))));
+    const rows = [...state.of(candidates).list('byRequest', [requestId])];
+    const used = new Set(rows.flatMap((row) => Object.keys(secretVersionsOf(row))));
+    const placeholders = rows.filter(hasTemplates).flatMap(({ content }) => [...placeholdersIn(content)]);
+    const usedForms = all
+      .filter(({ name }) => used.has(name))
+      .flatMap((row) => {
+        const filters = new Set(placeholders.flatMap(({ name, filter }) => (name === row.name && filter) || []));
+        return valuesOf([row]).flatMap((value) => [
+          value,
+          ...Array.from(filters, (filter) => applyFilter(value, filter)),
+        ]);
+      });
+    return sanitizeReason(reason, valuesOf(all), usedForms);
   }
 }

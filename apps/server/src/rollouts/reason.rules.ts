@@ -1,3 +1,6 @@
+import { sliceWellFormed } from '@config-guardian/values';
+import { filteredFormsOf } from '../secrets/core/templates';
+
 const maxReasonLength = 500;
 /** A client may have cut its text off in the middle of a secret. Shorter beginnings would match ordinary text. */
 const minPrefixLength = 4;
@@ -42,7 +45,9 @@ export function sanitizeReason(
 ): string {
   const isSecret = new Uint8Array(reason.length);
   for (const at of findExcerpts(reason, candidateSecrets)) isSecret.fill(1, at, at + minExcerptLength);
-  for (const form of new Set(secretValues.flatMap(formsOf))) {
+  // Filters never shorten a value, so the rest of it cannot be in the reason. Base64 encodes groups of three bytes.
+  const filteredForms = secretValues.flatMap((value) => filteredFormsOf(sliceWellFormed(value, 0, reason.length + 3)));
+  for (const form of new Set([...secretValues.flatMap(formsOf), ...filteredForms])) {
     const start = form.slice(0, minPrefixLength);
     for (let at = reason.indexOf(start); start !== '' && at >= 0; at = reason.indexOf(start, at + 1))
       if (form.startsWith(reason.slice(at, at + form.length))) isSecret.fill(1, at, at + form.length);

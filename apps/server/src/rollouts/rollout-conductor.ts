@@ -9,6 +9,7 @@ import { Rejected } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import { LeaderTasks } from '../consensus/leader-tasks';
 import type { LeaderTask } from '../consensus/leader-tasks';
+import { hasTemplates } from '../secrets/core/secret.rules';
 import { finishRollout, haltOnEvidence, updateRollout } from './commands/conduct-rollout.command';
 import type { UpdateRollout } from './commands/conduct-rollout.command';
 import type { PendingChangeset } from './commands/start-rollout.command';
@@ -91,13 +92,14 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
   }
 
   /** Validates the candidate again, because its schema and secrets may have new versions. */
-  async #toItem({ projectId, key, schemaId, content, item }: CandidateEntity): Promise<ChangesetItem> {
+  async #toItem({ projectId, key, schemaId, content, secrets, item }: CandidateEntity): Promise<ChangesetItem> {
     const input = {
       projectId,
       key,
       operation: 'update',
       schemaId,
       content: new JsonText(content),
+      hasTemplates: hasTemplates({ secrets }),
       expectedVersion: 0,
     } as const;
     return { ...(await this.validator.validateAsSystem(input)), ...(JSON.parse(item) as object) };

@@ -30,5 +30,5 @@ export async function findChangedSecrets(
     transaction.query<{ name: string }[]>(changedSecretsSql, [projectId, after, Math.min(upTo, appliedIndex)]),
   );
   const names = new Set(rows.map(({ name }) => name));
-  return (content) => (content === null ? [] : secretNamesIn(content).filter((name) => names.has(name)));
+  return (content) => (content === null ? [] : secretNamesIn(content, true).filter((name) => names.has(name)));
 }

@@ -25,7 +25,14 @@ async function aProject(schema: JsonValue) {
   const settings = parseSettings({});
   const checks = new SchemaChecks(consensus, validator, new SchemaHolds(consensus, machine.events), settings);
   const keys = { recheckIfNoUsableKey: () => Promise.resolve() };
-  const secrets = new SecretsService(consensus, secretsOf(consensus, machine.events).values, keys, checks, settings);
+  const secrets = new SecretsService(
+    consensus,
+    secretsOf(consensus, machine.events).values,
+    keys,
+    checks,
+    settings,
+    {} as ConfigVersions,
+  );
   const { schemas, configs, changes } = createServices(machine);
   const { id: schemaId } = await schemas.create(namedSchema('any', schema), aContext());
   const rejectionOf = (change: Promise<unknown>): Promise<Rejected> =>

@@ -9,7 +9,9 @@ import type { InputError } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { TimeSlicer } from '../common/time-slicer';
+import { ConfigVersions } from '../configs/config-versions';
 import { configs } from '../configs/configs.table';
+import { loadConfigsAfterExpiries } from '../configs/expired-configs';
 import { findReferencingCandidates, findReferencingConfigs } from '../configs/secret-usage';
 import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
@@ -17,14 +19,14 @@ import { KeyComparison } from '../encryption/key-comparison';
 import { actorName } from '../roles/actor-name.rules';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { validateAndPropose } from '../schemas/validate-and-propose';
-import { deleteSecret } from './commands/delete-secret.command';
+import { deleteSecret, rejectUseByExpiry } from './commands/delete-secret.command';
 import { putSecret } from './commands/put-secret.command';
 import type { SecretName } from './commands/put-secret.command';
 import { secretNamesIn } from './core/secret-references';
 import { withRedactedErrors } from './core/secret-validation';
 import { SecretValues } from './core/secret-values';
 import type { SecretEntity } from './core/secret.entity';
-import { secretNamePattern, secretOf, secretVersionsOf } from './core/secret.rules';
+import { hasTemplates, secretNamePattern, secretOf, secretVersionsOf, usesSecret } from './core/secret.rules';
 import { secrets } from './core/secrets.table';
 import type { PutSecretDto, SecretDto } from './secrets.dto';
 
@@ -49,6 +51,7 @@ export class SecretsService {
     @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'recheckIfNoUsableKey'>,
     private readonly checks: SchemaChecks,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+    private readonly versions: ConfigVersions,
   ) {}
 
   async list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Promise<Page<SecretDto>> {
@@ -86,7 +89,19 @@ export class SecretsService {
   async delete(secret: SecretName, expectedVersion: number | undefined, context: RequestContext): Promise<void> {
     this.consensus.requireSupported(deleteSecret);
     const payload = { ...secret, expectedVersion: expectedVersion ?? null };
+    // The command's own rejections, such as a missing role, take precedence.
+    if (
+      !this.consensus.findRepeated(context) &&
+      this.consensus.dryRun(deleteSecret, payload, context).status !== 'rejected'
+    )
+      await this.#requireUnusedByPromotedValues(secret);
     await this.consensus.execute(deleteSecret, payload, context);
+  }
+
+  /** An expiry returns to the values that were promoted in the meantime. They are in the history, which `apply` lacks. */
+  async #requireUnusedByPromotedValues({ projectId, name }: SecretName): Promise<void> {
+    for (const config of await loadConfigsAfterExpiries(this.consensus.state, { projectId }, this.versions))
+      if (config.afterExpiryOf && usesSecret(config, name)) rejectUseByExpiry(config.key, config.afterExpiryOf);
   }
 
   /** Rejects the value unless every config that references the secret stays valid with it. */
@@ -99,9 +114,10 @@ export class SecretsService {
       ...findReferencingConfigs(state, projectId, name),
       ...findReferencingCandidates(state, projectId, name),
     ];
-    for (const { key, schemaId, content } of referencing) {
+    for (const config of referencing) {
+      const { key, schemaId, content } = config;
       try {
-        const text = this.values.resolveText(state, projectId, content, { [name]: value });
+        const text = this.values.resolveForValidation(state, config, { [name]: value });
         await withRedactedErrors(content, this.checks.requireValid(schemaId, new JsonText(text)));
       } catch (error) {
         if (!(error instanceof Rejected)) throw error;
@@ -128,7 +144,7 @@ export class SecretsService {
     const slicer = new TimeSlicer();
     for (const config of [...this.consensus.state.of(configs).list('byProject', [projectId])]) {
       const usedVersions = secretVersionsOf(config);
-      for (const name of secretNamesIn(config.content))
+      for (const name of secretNamesIn(config.content, hasTemplates(config)))
         usage.get(name)?.[Object.hasOwn(usedVersions, name) ? 'usedBy' : 'namedBy'].push(config.key);
       if (slicer.isOver) await slicer.next();
     }

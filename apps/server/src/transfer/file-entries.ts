@@ -11,7 +11,13 @@ import type { FilePart } from './file-part';
 /** A schema or config from an import file. */
 export type FileEntry =
   | { readonly kind: 'schema'; readonly name: string; readonly content: JsonValue }
-  | { readonly kind: 'config'; readonly key: string; readonly schema: string; readonly content: JsonValue };
+  | {
+      readonly kind: 'config';
+      readonly key: string;
+      readonly schema: string;
+      readonly content: JsonValue;
+      readonly hasTemplates?: true;
+    };
 
 const fileFieldsHint = 'the top-level fields are format, project, schemas and configs';
 const maxNameLength = 200;
@@ -100,19 +106,21 @@ function toConfigEntry(key: string, value: JsonValue): FileEntry {
     );
   if (!isJsonObject(value)) return rejectField('', `must be an object: ${configFieldsHint}`);
   const errors: InputError[] = Object.keys(value)
-    .filter((name) => name !== 'schema' && name !== 'content')
+    .filter((name) => name !== 'schema' && name !== 'content' && name !== 'hasTemplates')
     .map((name) => ({
       pointer: pointerOf([name]),
       keyword: 'unknown',
       message: `is an unknown field; ${configFieldsHint}`,
     }));
-  const { schema, content } = value;
+  const { schema, content, hasTemplates } = value;
+  if (hasTemplates !== undefined && hasTemplates !== true)
+    errors.push({ pointer: '/hasTemplates', message: 'must be true, or be left out' });
   if (typeof schema !== 'string')
     errors.push({ pointer: '/schema', keyword: 'required', message: 'must be the name of a schema' });
   if (content === undefined) errors.push({ pointer: '/content', keyword: 'required', message: 'is required' });
   if (errors.length > 0 || typeof schema !== 'string' || content === undefined)
     return reject('validation-failed', { errors });
-  return { kind: 'config', key, schema, content };
+  return { kind: 'config', key, schema, content, ...(hasTemplates === true && { hasTemplates }) };
 }
 
 const rejectField = (pointer: string, message: string): never =>

@@ -7,6 +7,8 @@ import { TimeSlicer } from '../common/time-slicer';
 import { configs } from '../configs/configs.table';
 import type { StateView } from '../consensus/state/state';
 import { schemas } from '../schemas/schemas.table';
+import { hasTemplates } from '../secrets/core/secret.rules';
+import { templatesIn } from '../secrets/core/templates';
 import { isSameValue } from './same-value';
 import type { SpooledConfig, SpooledConfigs } from './spooled-configs';
 
@@ -67,6 +69,7 @@ export class ImportPlan {
         key: config.key,
         schemaId: this.#schemaIdOf(config) ?? '',
         content: new JsonText(config.content),
+        hasTemplates: this.#hasTemplates(config),
       };
       // Keep the spread last. V8 creates a hidden class for every object that has properties after a spread, and frees
       // it only in a full garbage collection.
@@ -80,7 +83,8 @@ export class ImportPlan {
     const current = this.state().of(configs).get(this.projectId, config.key);
     if (!current) return createStep;
     const hasOtherSchema = current.schemaId !== this.#schemaIdOf(config);
-    if (!hasOtherSchema && isSameValue(current.content, config.content)) return skipStep;
+    const activatesTemplates = config.hasTemplates && !hasTemplates(current) && templatesIn(config.content).length > 0;
+    if (!hasOtherSchema && !activatesTemplates && isSameValue(current.content, config.content)) return skipStep;
     if (onConflict === 'skip') return skipStep;
     if (onConflict === 'fail' && this.#conflicts.length < maxErrors) {
       const conflict = hasOtherSchema
@@ -90,6 +94,15 @@ export class ImportPlan {
       this.#conflicts.push({ pointer: pointerOf(['configs', config.key]), message, currentVersion: current.version });
     }
     return current.version;
+  }
+
+  /**
+   * Files of earlier releases have no flag, so without it a `$template` is plain data. A config that already has
+   * templates is an exception: replacing it follows the rule for ordinary writes.
+   */
+  #hasTemplates(config: SpooledConfig): boolean | undefined {
+    if (config.hasTemplates) return true;
+    return hasTemplates(this.state().of(configs).get(this.projectId, config.key)) ? undefined : false;
   }
 
   /** A schema that is not stored yet is identified by its name. */

@@ -8,6 +8,7 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { parseProjectName } from '../projects/environment.rules';
 import { requireProject } from '../projects/project.rules';
 import { closureOf } from '../schemas/schema.rules';
+import { hasTemplates } from '../secrets/core/secret.rules';
 import type { FileFormat, ProjectFile } from './project-file';
 import { jsonFile, yamlFile } from './project-file';
 import type { YamlEntry } from './yaml-messages';
@@ -53,9 +54,9 @@ export class ProjectExport {
       [...usedSchemaIds].flatMap((id) => closureOf(state, id)).map(({ name, content }) => [name, content]),
     );
     const schemaNamesById = new Map([...usedSchemaIds].map((id) => [id, closureOf(state, id)[0]?.name ?? '']));
-    const configOf = ({ key, schemaId, content }: ConfigEntity): YamlEntry => [
+    const configOf = ({ key, schemaId, content, secrets = null }: ConfigEntity): YamlEntry => [
       key,
-      `{"schema":${JSON.stringify(schemaNamesById.get(schemaId))},"content":${content}}`,
+      `{"schema":${JSON.stringify(schemaNamesById.get(schemaId))},${hasTemplates({ secrets }) ? '"hasTemplates":true,' : ''}"content":${content}}`,
     ];
     return {
       project: parseProjectName(requireProject(state, projectId)).name,

@@ -115,7 +115,7 @@ export class ProjectImport {
       // The content is nested one level deep in its config entry.
       for await (const entry of parseEntries(parts, { maxDepth: this.settings.maxDepth, outerLevels: 1 })) {
         if (entry.kind === 'schema') schemas.add(entry.name, entry.content, this.checks.schemaText(entry.content));
-        else await configs.add(entry.key, entry.schema, entry.content);
+        else await configs.add(entry.key, entry.schema, entry.content, entry.hasTemplates);
         await timeSlicer.next();
       }
     } catch (error) {
@@ -185,7 +185,9 @@ export class ProjectImport {
       this.consensus.checkPermission(commandByOperation.create.requires, context, { projectId });
       const content = this.checks.contentText(item.content);
       const itemWithText = { ...item, content };
-      const resolved = new JsonText(this.secrets.resolve(projectId, content)?.text ?? content);
+      const resolved = new JsonText(
+        this.secrets.resolve(projectId, content, item.hasTemplates !== false)?.text ?? content,
+      );
       await withRedactedErrors(content, this.missingSchemas.requireValid(schema, resolved));
       const { state } = this.consensus;
       const before = state.of(configs).get(projectId, key);

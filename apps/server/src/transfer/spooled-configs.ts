@@ -11,6 +11,7 @@ export interface SpooledConfig {
   readonly schema: string;
   /** Canonical JSON. */
   readonly content: string;
+  readonly hasTemplates?: true;
 }
 
 const bufferBytes = 256 * 1024;
@@ -34,9 +35,9 @@ export class SpooledConfigs {
     return new SpooledConfigs(path, await open(path, 'wx+', 0o600));
   }
 
-  async add(key: string, schema: string, content: JsonValue): Promise<void> {
+  async add(key: string, schema: string, content: JsonValue, hasTemplates = false): Promise<void> {
     // JSON text contains no raw tabs, so a tab is a safe separator.
-    const line = `${JSON.stringify(key)}\t${JSON.stringify(schema)}\t${canonicalText(content)}\n`;
+    const line = `${JSON.stringify([key, schema, hasTemplates])}\t${canonicalText(content)}\n`;
     const length = Buffer.byteLength(line);
     if (this.#bufferedBytes + length > bufferBytes) await this.flush();
     if (length > bufferBytes) await this.file.appendFile(line);
@@ -52,12 +53,10 @@ export class SpooledConfigs {
 
   async *[Symbol.asyncIterator](): AsyncGenerator<SpooledConfig, void> {
     for await (const line of this.#lines()) {
-      const firstTab = line.indexOf(tab);
-      const secondTab = line.indexOf(tab, firstTab + 1);
-      const [key, schema] = [line.subarray(0, firstTab), line.subarray(firstTab + 1, secondTab)].map(
-        (bytes) => JSON.parse(bytes.toString()) as string,
-      );
-      yield { key: key ?? '', schema: schema ?? '', content: line.toString('utf8', secondTab + 1) };
+      const tabAt = line.indexOf(tab);
+      const [key, schema, hasTemplates] = JSON.parse(line.toString('utf8', 0, tabAt)) as [string, string, boolean];
+      const content = line.toString('utf8', tabAt + 1);
+      yield hasTemplates ? { key, schema, content, hasTemplates } : { key, schema, content };
     }
   }
 

@@ -51,4 +51,12 @@ export class RequestItemEntity {
 
   @Column({ type: 'text', nullable: true, comment: 'JSON list of what each operation of the patch expects to find.' })
   readonly guards?: string | null;
+
+  @Column({
+    name: 'has_templates',
+    type: 'boolean',
+    nullable: true,
+    comment: 'True if each $template in the content is a template; null if it is plain data.',
+  })
+  readonly hasTemplates?: boolean | null;
 }

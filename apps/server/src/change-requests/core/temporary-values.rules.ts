@@ -6,6 +6,8 @@ import type { ApplyContext, VersionChain } from '../../consensus/command';
 import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
 import { environmentOf } from '../../projects/environment.rules';
+import { secretNamesIn } from '../../secrets/core/secret-references';
+import { templatePrefix } from '../../secrets/core/templates';
 import { changeRequests, takeovers, temporaryChanges, temporaryValues } from './change-request.table';
 import type { OriginalValues, TemporaryValuesEntity } from './temporary-values.entity';
 import type { ConfigWrite } from './write-policy.rules';
@@ -224,15 +226,20 @@ function putOrDelete(state: WritableState, row: TemporaryValuesEntity): void {
   else if (current?.inverse !== row.inverse || current.schemaId !== row.schemaId) state.of(temporaryValues).put(row);
 }
 
-/** Returns the temporary values of a project whose expiry would restore a reference to the secret. */
+/**
+ * Returns the temporary values of a project whose expiry would restore a reference to the secret, or a placeholder.
+ * Values that arrived by a promotion are not in memory, so `SecretsService` checks those.
+ */
 export function expiriesUsingSecret(
   state: StateView,
   projectId: string,
   name: string,
 ): readonly TemporaryValuesEntity[] {
-  const reference = JSON.stringify({ $secret: name });
-  return [...state.of(temporaryValues).list('byProject', [projectId])].filter(({ inverse }) =>
-    inverse?.includes(reference),
+  // Where one template replaced another, the inverse holds only the text.
+  const usesSecret = (inverse: string): boolean =>
+    secretNamesIn(inverse.replaceAll('{"$template":{"value":', templatePrefix), true).includes(name);
+  return [...state.of(temporaryValues).list('byProject', [projectId])].filter(
+    ({ inverse }) => inverse !== null && usesSecret(inverse),
   );
 }
 

@@ -15,8 +15,9 @@ export interface HistoricalConfig extends ConfigSummary {
   readonly bytes: number;
 }
 
-interface Row extends Omit<HistoricalConfig, 'projectId' | 'modIndex' | 'createdAt' | 'updatedAt'> {
+interface Row extends Omit<HistoricalConfig, 'projectId' | 'modIndex' | 'createdAt' | 'updatedAt' | 'hasTemplates'> {
   readonly operation: string;
+  readonly hasTemplates: true | null;
   readonly modIndex: string;
   readonly createdAt: Date | string | null;
   readonly updatedAt: Date | string;
@@ -58,7 +59,8 @@ const revisionsAtIndexSql = `
   SELECT requested.key, revision.*, creation.* FROM unnest($2::text[], $3::integer[], $4::boolean[]) AS requested(key, lower_bound, needs_creator),
   LATERAL (
     SELECT operation, version, schema_id AS "schemaId", schema_version AS "schemaVersion", base_version AS "baseVersion",
-        mod_index AS "modIndex", created_at AS "updatedAt", created_by AS "updatedBy", octet_length(content) AS bytes
+        mod_index AS "modIndex", created_at AS "updatedAt", created_by AS "updatedBy", octet_length(content) AS bytes,
+        has_templates AS "hasTemplates"
       FROM config_revisions
       WHERE project_id = $1 AND key = requested.key AND version >= lower_bound AND version < lower_bound + ${scanWindow} AND mod_index <= $5
       ORDER BY version DESC LIMIT 1
@@ -109,7 +111,7 @@ export class HistoricalConfigs {
     const currentByKey = new Map(
       keysToLookUp.flatMap((entry) => ('changed' in entry ? [[entry.key, entry.changed] as const] : [])),
     );
-    for (const { operation: _operation, createdAt, createdBy, ...row } of await this.#lookUp(
+    for (const { operation: _operation, createdAt, createdBy, hasTemplates, ...row } of await this.#lookUp(
       projectId,
       pointInTime,
       keysToLookUp,
@@ -120,6 +122,7 @@ export class HistoricalConfigs {
       configsByKey.set(row.key, {
         projectId,
         ...row,
+        ...(hasTemplates && { hasTemplates }),
         modIndex: Number(row.modIndex),
         updatedAt: toIsoString(row.updatedAt),
         createdAt: creation.createdAt,

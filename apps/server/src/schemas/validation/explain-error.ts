@@ -11,6 +11,7 @@ import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { shortenError } from '../../common/problems/input-errors';
 import { numberText } from './exact-numbers';
 import { compilePattern } from './keyword-semantics';
+import { isUnknownString } from './unknown-strings';
 import type { ValidationError } from './validation.types';
 
 /** A failed keyword, as reported by either engine. */
@@ -40,6 +41,10 @@ function toErrors(failure: Failure): ValidationError[] {
   const limit = schema === undefined ? undefined : getOwnField(schema, keyword);
   const fieldErrors = schema === undefined ? undefined : explainFieldErrors(failure, schema, limit ?? null);
   if (fieldErrors) return fieldErrors;
+  if (isUnknownString(value)) {
+    const message = `is a template, which gives a string, but ${JSON.stringify(keyword)} in the schema allows none here`;
+    return [{ pointer, keyword, message }];
+  }
   const message = describe(keyword, limit ?? null, schema ?? {}, value);
   if (fieldName !== undefined)
     return [{ pointer, keyword, message: `the field name ${formatValue(fieldName)} ${message}` }];

@@ -7,6 +7,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { formatCheck } from './formats';
 import { isMultipleOf } from './exact-numbers';
 import { compilePattern, hasUniqueItems, createLimitCheck, numberKeywords, createEnumCheck } from './keyword-semantics';
+import { addUndecidedKeywords } from './undecided-keywords';
 
 const keywordId = (name: string): string => `https://json-schema.org/keyword/${name}`;
 const formatIds = [
@@ -72,6 +73,7 @@ export function addCustomKeywords(): void {
   }
   addKeyword(patternProperties);
   addKeyword(additionalProperties);
+  addUndecidedKeywords(formatIds);
 }
 
 function numberKeyword(name: string, keyword: keyof typeof numberKeywords): Keyword<(value: number) => boolean> {

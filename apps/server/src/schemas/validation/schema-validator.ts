@@ -5,6 +5,7 @@ import { workerEntry } from '../../common/threads/worker-entry';
 import { toPoolRejection } from '../../common/threads/pool-rejection';
 import { JobLimitError, WorkerPool } from '../../common/threads/worker-pool';
 import { FastPath } from './fast-path';
+import { hasUnknownStrings } from './unknown-strings';
 import type {
   InspectRequest,
   ValidateManyRequest,
@@ -101,7 +102,8 @@ export class SchemaValidator {
   ): Promise<ValidationResult> {
     const key = keyOf(bundle);
     const fastResult = this.fastPath.validate(key, bundle, content, maxErrors);
-    if (fastResult) return fastResult;
+    // The fast path takes unknown strings literally, so it cannot reject them.
+    if (fastResult && (fastResult.valid || !hasUnknownStrings(canonicalText(content)))) return fastResult;
     const request = { kind: 'validate', key, bundle: undefined, content: canonicalText(content), maxErrors } as const;
     const reply = await this.send(request, bundle);
     return reply.kind === 'verdict' ? reply.verdict : rejectReply(reply);

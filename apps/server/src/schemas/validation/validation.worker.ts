@@ -15,6 +15,7 @@ import type {
   ValidationReply,
   ValidationRequest,
 } from './validation-messages';
+import { hasUnknownStrings } from './unknown-strings';
 import type { ValidationResult } from './validation.types';
 
 /**
@@ -90,11 +91,16 @@ async function validateMany(request: ValidateManyRequest, nextPhase: () => void)
 
 /** Returns undefined if the schema is not cached and the request has no bundle. */
 async function validatorOf(
-  { key, bundle }: ValidateRequest | ValidateManyRequest,
+  request: ValidateRequest | ValidateManyRequest,
   nextPhase: () => void,
 ): Promise<Validate | undefined> {
+  const { bundle } = request;
+  const contents = request.kind === 'validate' ? [request.content] : request.contents;
+  const allowsUnknown = contents.some(hasUnknownStrings);
+  const key = request.key !== null && allowsUnknown ? `${request.key} with unknown strings` : request.key;
   const cached = key === null ? undefined : validatorCache.get(key);
-  const validator = cached ?? (bundle && (await compile(linkSchema(linkRequest(bundle)))));
+  const compileLinked = allowsUnknown ? compileForUnknownStrings : compile;
+  const validator = cached ?? (bundle && (await compileLinked(linkSchema(linkRequest(bundle)))));
   if (validator && key !== null) validatorCache.set(key, validator);
   if (bundle) nextPhase();
   return validator;
@@ -110,4 +116,18 @@ function compile(linked: LinkedSchema): Promise<Validate> {
   return compileOrReject(() =>
     linked.engine === 'ajv' ? compileWithAjv(linked.resources) : compileWithHyperjump(linked.resources),
   );
+}
+
+/**
+ * Only Hyperjump treats unknown strings as such. Ajv is faster and goes first: it takes them literally, and if it
+ * accepts that text, then a string is allowed there.
+ */
+async function compileForUnknownStrings(linked: LinkedSchema): Promise<Validate> {
+  const validate = await compile({ ...linked, engine: 'hyperjump' });
+  if (linked.engine === 'hyperjump') return validate;
+  const validateLiterally = await compile(linked);
+  return (content, maxErrors) => {
+    const result = validateLiterally(content, maxErrors);
+    return result.valid || !hasUnknownStrings(JSON.stringify(content)) ? result : validate(content, maxErrors);
+  };
 }

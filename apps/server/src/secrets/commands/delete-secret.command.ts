@@ -30,11 +30,7 @@ export const deleteSecret = defineCommand<DeleteSecret, { readonly version: numb
     const [candidate] = findReferencingCandidates(state, projectId, name);
     if (candidate) reject('secret-in-use', `${candidate.key} references it in the rollout ${candidate.requestId}.`);
     const [expiry] = expiriesUsingSecret(state, projectId, name);
-    if (expiry)
-      reject(
-        'secret-in-use',
-        `${expiry.key} references it again when the temporary change ${expiry.requestId} expires. Make that change permanent first.`,
-      );
+    if (expiry) rejectUseByExpiry(expiry.key, expiry.requestId);
     const version = current.version + 1;
     state.of(secrets).put({ ...current, version, sealed: null, ...stampChange(context) });
     return { version };
@@ -46,3 +42,10 @@ export const deleteSecret = defineCommand<DeleteSecret, { readonly version: numb
     versionAfter: result?.version,
   }),
 });
+
+export function rejectUseByExpiry(key: string, requestId: string): never {
+  return reject(
+    'secret-in-use',
+    `${key} references it again when the temporary change ${requestId} expires. Make that change permanent first.`,
+  );
+}

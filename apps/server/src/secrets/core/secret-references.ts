@@ -1,6 +1,7 @@
 import { canonicalText } from '@config-guardian/values';
 import type { ValueLocation } from '../../common/json/shortened-pointers';
 import { findValues } from '../../common/json/shortened-pointers';
+import { placeholdersIn } from './templates';
 
 /**
  * Matches `{"$secret":"name"}` in canonical JSON. It cannot match inside a string, where the quotes would be escaped.
@@ -12,10 +13,11 @@ const unescapeName = (escaped: string): string =>
 
 export const mayReferenceSecrets = (content: string): boolean => content.includes('{"$secret":"');
 
-/** Returns the distinct names of the referenced secrets, sorted. */
-export function secretNamesIn(content: string): readonly string[] {
-  if (!mayReferenceSecrets(content)) return [];
-  return [...new Set(referencesIn(content))].sort();
+/** Returns the distinct names of the referenced secrets, sorted. With `hasTemplates`, placeholders count too. */
+export function secretNamesIn(content: string, hasTemplates = false): readonly string[] {
+  const names = new Set(mayReferenceSecrets(content) ? referencesIn(content) : []);
+  if (hasTemplates) for (const { name } of placeholdersIn(content)) names.add(name);
+  return [...names].sort();
 }
 
 /** Returns the name of every reference, including duplicates. */

@@ -1,17 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import { isDeepStrictEqual } from 'node:util';
-import { JsonText } from '@config-guardian/values';
+import { JsonText, templateFilters } from '@config-guardian/values';
 import type { InputError } from '../../common/problems/rejected';
 import { describeErrors, reject, Rejected } from '../../common/problems/rejected';
 import { ErrorList, maxErrors } from '../../common/problems/input-errors';
 import { ConsensusService } from '../../consensus/consensus.service';
 import type { ValidationError, ValidationResult } from '../../schemas/validation/validation.types';
 import { mayReferenceSecrets, locateReferences, secretNamesIn, resolveReferences } from './secret-references';
-import { secretsEnabled, secretOf } from './secret.rules';
+import { secretsEnabled, secretOf, serializeSecretVersions } from './secret.rules';
 import { SecretValues } from './secret-values';
+import { hideTemplates, locateParts } from './templates';
 
 export interface ResolvedContent {
-  /** The content with secrets resolved. Must only be passed to the validator. */
+  /** The content with references resolved and templates hidden. Must only be passed to the validator. */
   readonly text: string;
   /** The names and versions of the secrets, as JSON for the command payload. */
   readonly secrets: string;
@@ -25,24 +26,22 @@ export class SecretValidation {
     private readonly values: SecretValues,
   ) {}
 
-  /** Returns undefined if the content has no secret references. Rejects if a referenced secret does not exist. */
-  resolve(projectId: string, content: string): ResolvedContent | undefined {
+  /**
+   * Returns undefined if the content has neither secret references nor templates. Rejects if a secret does not exist or
+   * a placeholder is malformed.
+   */
+  resolve(projectId: string, content: string, hasTemplates: boolean): ResolvedContent | undefined {
     const { state } = this.consensus;
-    if (!mayReferenceSecrets(content) || !secretsEnabled(state, projectId)) return undefined;
-    const missingSecretErrors = new ErrorList();
-    const names = secretNamesIn(content);
-    missingSecretErrors.addAll(this.#missingSecretErrors(projectId, content, names));
-    if (!missingSecretErrors.isEmpty) {
-      const errors = missingSecretErrors.isFull
-        ? missingSecretErrors.toTruncatedArray()
-        : missingSecretErrors.toArray();
+    if (!hasTemplates && !this.#hasReferences(projectId, content)) return undefined;
+    const errorList = new ErrorList();
+    errorList.addAll(this.#unresolvableErrors(projectId, content, hasTemplates));
+    if (!errorList.isEmpty) {
+      const errors = errorList.isFull ? errorList.toTruncatedArray() : errorList.toArray();
       reject('content-invalid', { detail: describeErrors(errors), errors });
     }
-    const versions = names.map((name) => [name, secretOf(state, projectId, name)?.version] as const);
-    return {
-      text: this.values.resolveText(state, projectId, content),
-      secrets: JSON.stringify(Object.fromEntries(versions)),
-    };
+    const versionOf = (name: string) => secretOf(state, projectId, name)?.version;
+    const secrets = serializeSecretVersions(secretNamesIn(content, hasTemplates), versionOf, hasTemplates);
+    return { text: this.values.resolveForValidation(state, { projectId, content, secrets }), secrets };
   }
 
   /**
@@ -51,14 +50,15 @@ export class SecretValidation {
    */
   async validateWithPlaceholders(
     projectId: string,
-    content: string,
+    original: string,
+    hasTemplates: boolean,
     validate: (content: JsonText) => Promise<ValidationResult>,
   ): Promise<ValidationResult> {
-    const { state } = this.consensus;
-    if (!mayReferenceSecrets(content) || !secretsEnabled(state, projectId)) return validate(new JsonText(content));
+    if (!hasTemplates && !this.#hasReferences(projectId, original)) return validate(new JsonText(original));
+    const content = hasTemplates ? hideTemplates(original) : original;
     const result = await validate(new JsonText(resolveReferences(content, () => 'a secret')));
     const secrets = secretsAt(content, result.errors);
-    const errors = this.#missingSecretErrors(projectId, content, secretNamesIn(content));
+    const errors = this.#unresolvableErrors(projectId, original, hasTemplates);
     // A truncated pointer may refer to a secret or to another value. To tell them apart, validate again with a
     // different placeholder: errors about other values stay the same.
     const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
@@ -72,20 +72,51 @@ export class SecretValidation {
     return { valid: errors.length === 0, errors };
   }
 
-  /** Returns errors for references to nonexistent secrets, up to one more than a response can list. */
-  #missingSecretErrors(projectId: string, content: string, names: readonly string[]): ValidationError[] {
+  #hasReferences(projectId: string, content: string): boolean {
+    return mayReferenceSecrets(content) && secretsEnabled(this.consensus.state, projectId);
+  }
+
+  /** Returns errors for nonexistent secrets and malformed placeholders, up to one more than a response can list. */
+  #unresolvableErrors(projectId: string, content: string, hasTemplates: boolean): ValidationError[] {
     const exists = (name: string): boolean => secretOf(this.consensus.state, projectId, name) !== undefined;
-    // Finding pointers costs more than finding names, and most contents have no missing secrets.
-    if (names.every(exists)) return [];
     const errors: ValidationError[] = [];
-    for (const { pointer, name } of locateReferences(content)) {
-      if (exists(name)) continue;
-      const message =
-        `references the secret ${JSON.stringify(name)}, which does not exist. Create it first; each environment ` +
-        'has its own secrets';
-      if (errors.push({ pointer: `/content${pointer}`, keyword: '$secret', message, missing: name }) > maxErrors) break;
-    }
+    for (const error of findUnresolvable(content, hasTemplates, exists)) if (errors.push(error) > maxErrors) break;
     return errors;
+  }
+}
+
+const missingSecretError = (pointer: string, name: string, where = ''): ValidationError => ({
+  pointer: `/content${pointer}`,
+  keyword: '$secret',
+  message:
+    `references the secret ${JSON.stringify(name)}${where}, which does not exist. Create it first; each environment ` +
+    'has its own secrets',
+  missing: name,
+});
+
+const placeholderHint =
+  `Write {{secret NAME}} or {{secret NAME | FILTER}} with one of the filters ${templateFilters.join(', ')}. ` +
+  'For the literal text, write {{"{{secret"}}';
+
+function* findUnresolvable(
+  content: string,
+  hasTemplates: boolean,
+  exists: (name: string) => boolean,
+): Generator<ValidationError, void> {
+  // Finding pointers costs more than finding names, and most contents have no missing secrets.
+  if (!secretNamesIn(content).every(exists))
+    for (const { pointer, name } of locateReferences(content))
+      if (!exists(name)) yield missingSecretError(pointer, name);
+  if (!hasTemplates) return;
+  const parts = locateParts(content, (part) =>
+    part.kind === 'secret' ? !exists(part.name) : part.kind === 'malformed',
+  );
+  for (const { pointer, line, part } of parts) {
+    if (part.kind === 'secret') yield missingSecretError(pointer, part.name, ` in line ${line}`);
+    else {
+      const message = `has a malformed placeholder in line ${line}. ${placeholderHint}`;
+      yield { pointer: `/content${pointer}`, keyword: '$template', message };
+    }
   }
 }
 

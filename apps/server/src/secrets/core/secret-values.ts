@@ -14,8 +14,9 @@ import { referencesIn, secretNamesIn, resolveReferences } from './secret-referen
 import type { SecretEntity } from './secret.entity';
 import { secretPut } from './secret.events';
 import type { SecretVersionsField } from './secret.rules';
-import { secretOf, secretVersionsOf } from './secret.rules';
+import { hasTemplates, secretOf, secretVersionsOf } from './secret.rules';
 import { secrets } from './secrets.table';
+import { createPlaceholderLookup, hideTemplates, placeholdersIn, resolveTemplates } from './templates';
 
 /** The parts of a config version needed to resolve its secret references. */
 interface ConfigWithSecrets extends SecretVersionsField {
@@ -83,7 +84,7 @@ export class SecretValues {
   }
 
   /**
-   * Returns the config with its references resolved to the secret versions that it was stored with. Returns the same
+   * Returns the config with its references and templates resolved to the secret versions that it was stored with. Returns the same
    * row if it has no references. Rejects if an encryption key is missing.
    */
   resolve<Row extends ConfigWithSecrets>(row: Row): Row {
@@ -92,7 +93,7 @@ export class SecretValues {
     if (cached) return cached as Row;
     const versions = secretVersionsOf(row);
     const values = new Map(
-      secretNamesIn(row.content).map((name) => [
+      secretNamesIn(row.content, hasTemplates(row)).map((name) => [
         name,
         this.decrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0)),
       ]),
@@ -101,7 +102,10 @@ export class SecretValues {
       ...row,
       // Computed on each access and never cached: a config of a few hundred bytes can expand to a megabyte.
       get content(): string {
-        return resolveReferences(row.content, (name) => values.get(name) ?? '');
+        const valueOf = (name: string): string => values.get(name) ?? '';
+        // Values are inserted as JSON strings, in which neither step can match.
+        const content = resolveReferences(row.content, valueOf);
+        return hasTemplates(row) ? resolveTemplates(content, createPlaceholderLookup(valueOf)) : content;
       },
     };
     this.#resolved.set(row, resolved);
@@ -125,11 +129,14 @@ export class SecretValues {
 
   #growsBeyond(row: ConfigWithSecrets, maxGrowth: number): boolean {
     const versions = secretVersionsOf(row);
+    const textOf = createPlaceholderLookup((name) =>
+      this.decrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0)),
+    );
     let growth = 0;
-    for (const name of referencesIn(row.content)) {
-      growth += this.decrypt(this.#findVersion(row.projectId, name, versions[name] ?? 0)).length;
-      if (growth > maxGrowth) return true;
-    }
+    for (const name of referencesIn(row.content)) if ((growth += textOf({ name }).length) > maxGrowth) return true;
+    if (!hasTemplates(row)) return false;
+    for (const placeholder of placeholdersIn(row.content))
+      if ((growth += textOf(placeholder).length) > maxGrowth) return true;
     return false;
   }
 
@@ -156,25 +163,26 @@ export class SecretValues {
   }
 
   /**
-   * Resolves references with the current values, or with `pending` values that are about to be stored. Rejects a result
-   * over the content size limit, because a few references can expand to gigabytes.
+   * Returns the text to validate: references are resolved with the current values, or with `pending` values that are
+   * about to be stored, and templates are hidden. Rejects if services would get more than the content size limit,
+   * because a few references or placeholders can expand to gigabytes.
    */
-  resolveText(
+  resolveForValidation(
     state: StateView,
-    projectId: string,
-    content: string,
+    config: ConfigWithSecrets,
     pending: Readonly<Record<string, string>> = {},
   ): string {
+    const pendingValues = new Map(Object.entries(pending));
+    const textOf = createPlaceholderLookup(
+      (name) => pendingValues.get(name) ?? this.#currentValue(state, config.projectId, name),
+    );
     let characters = 0;
-    const values = new Map(Object.entries(pending));
-    const text = resolveReferences(content, (name) => {
-      const value = values.get(name) ?? this.#currentValue(state, projectId, name);
-      values.set(name, value);
-      characters += value.length;
-      if (characters > this.#maxContentBytes) this.#rejectTooLarge();
-      return value;
-    });
-    return Buffer.byteLength(text) > this.#maxContentBytes ? this.#rejectTooLarge() : text;
+    const count = (text: string): string =>
+      (characters += text.length) > this.#maxContentBytes ? this.#rejectTooLarge() : text;
+    const text = resolveReferences(config.content, (name) => count(textOf({ name })));
+    const served = hasTemplates(config) ? resolveTemplates(text, (placeholder) => count(textOf(placeholder))) : text;
+    if (Buffer.byteLength(served) > this.#maxContentBytes) this.#rejectTooLarge();
+    return hasTemplates(config) ? hideTemplates(text) : text;
   }
 
   #currentValue(state: StateView, projectId: string, name: string): string {

@@ -1,4 +1,5 @@
 import { reject } from '../../common/problems/rejected';
+import type { VersionChain } from '../../consensus/command';
 import type { StateView } from '../../consensus/state/state';
 import { environmentOf, environmentsOf } from '../../projects/environment.rules';
 import { mayReferenceSecrets } from './secret-references';
@@ -8,12 +9,42 @@ import { secrets } from './secrets.table';
 /** The same format as a config key. */
 export const secretNamePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
 
-/** The version of each secret that a config references, by name. Stored as JSON in the config's row. */
+/**
+ * The version of each secret that a config references, by name. Stored as JSON in the config's row. It also contains
+ * `templatesMarker` if the config has templates.
+ */
 export type SecretVersions = Readonly<Record<string, number>>;
 
 export interface SecretVersionsField {
   readonly secrets?: string | null;
 }
+
+/** No secret can have this name. */
+export const templatesMarker = '$templates';
+
+export const templateSupport = { since: 4 } as const satisfies VersionChain;
+
+/** Returns whether each `{"$template": "..."}` in this version is a template. Otherwise it is plain data. */
+export const hasTemplates = (row: SecretVersionsField | undefined): boolean =>
+  row?.secrets?.includes(`"${templatesMarker}":`) ?? false;
+
+/** For spreading into a row or response. The field is never false, so those of earlier releases stay the same. */
+export const templatesField = (row: SecretVersionsField): { readonly hasTemplates?: true } =>
+  hasTemplates(row) ? { hasTemplates: true } : {};
+
+/** Returns the `secrets` column of a config. */
+export const serializeSecretVersions = (
+  names: readonly string[],
+  versionOf: (name: string) => number | undefined,
+  withTemplates: boolean,
+): string =>
+  JSON.stringify({
+    ...(withTemplates && { [templatesMarker]: 1 }),
+    ...Object.fromEntries(names.map((name) => [name, versionOf(name)])),
+  });
+
+export const secretNamesOf = (row: SecretVersionsField): readonly string[] =>
+  Object.keys(secretVersionsOf(row)).filter((name) => name !== templatesMarker);
 
 export const secretVersionsOf = ({ secrets: versionsJson }: SecretVersionsField): SecretVersions =>
   versionsJson ? (JSON.parse(versionsJson) as SecretVersions) : {};
@@ -59,5 +90,5 @@ export function requireCurrentSecrets(
   if (versionsJson === undefined && mayReferenceSecrets(content) && secretsEnabled(state, projectId))
     reject('schema-changed');
   for (const [name, version] of Object.entries(secretVersionsOf({ secrets: versionsJson ?? null })))
-    if (secretOf(state, projectId, name)?.version !== version) reject('schema-changed');
+    if (name !== templatesMarker && secretOf(state, projectId, name)?.version !== version) reject('schema-changed');
 }

@@ -1,0 +1,103 @@
+// Decides whether the `$template` values of a write are templates or plain data. Earlier releases stored them as data,
+// and such data must never start to publish a secret because of an edit, an undo or a promotion.
+import { reject } from '../common/problems/rejected';
+import type { StateView } from '../consensus/state/state';
+import { environmentOf, environmentsOf } from '../projects/environment.rules';
+import { hasTemplates, secretsEnabled, templateSupport } from '../secrets/core/secret.rules';
+import { hasConstructs, templatesIn } from '../secrets/core/templates';
+import type { ConfigHistory } from './config-history';
+import { configs, configTombstones } from './configs.table';
+
+export interface TemplatesField {
+  /**
+   * Set by the server if the content comes with its own record, as a revision, a change request or an import file does.
+   * Null means false.
+   */
+  readonly hasTemplates?: boolean | null | undefined;
+}
+
+interface ConfigName {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** Promotions copy values between these projects. */
+function relatedProjectsOf(state: StateView, projectId: string): readonly string[] {
+  const parentId = environmentOf(state, projectId)?.parentId ?? projectId;
+  return [parentId, ...Array.from(environmentsOf(state, parentId), (environment) => environment.projectId)];
+}
+
+/** Returns the `$template` values that the config currently holds as plain data. */
+function currentPlainData(state: StateView, { projectId, key }: ConfigName): readonly string[] {
+  const current = state.withDeleted(configs).get(projectId, key);
+  return current && !hasTemplates(current) ? templatesIn(current.content) : [];
+}
+
+/**
+ * The part of the rule that needs no history. A `{{secret` asks for templates. Without one, they start with the
+ * project's first secret, as references do, and a config that holds plain data keeps it.
+ */
+function asksForTemplates(state: StateView, name: ConfigName, content: string): boolean {
+  const templates = templatesIn(content);
+  if (templates.length === 0) return false;
+  if (templates.some(hasConstructs)) return true;
+  if (state.clusterVersion < templateSupport.since) return false;
+  const projectIds = relatedProjectsOf(state, name.projectId);
+  if (projectIds.some((projectId) => hasTemplates(state.of(configs).get(projectId, name.key)))) return true;
+  return secretsEnabled(state, name.projectId) && currentPlainData(state, name).length === 0;
+}
+
+/** Predicts `decideTemplates` from the in-memory state, for content that an expiry will restore. */
+export const presumesTemplates = (state: StateView, name: ConfigName, content: string): boolean =>
+  asksForTemplates(state, name, content) && currentPlainData(state, name).length === 0;
+
+/** Returns whether the version that a write creates has templates. Rejects a write that mixes them with plain data. */
+export async function decideTemplates(
+  state: StateView,
+  history: Pick<ConfigHistory, 'findPlainTemplates'>,
+  write: ConfigName & TemplatesField,
+  content: string,
+): Promise<boolean> {
+  const isActive =
+    write.hasTemplates === undefined
+      ? asksForTemplates(state, write, content) && !(await keepsPlainData(state, history, write, content))
+      : write.hasTemplates === true && templatesIn(content).length > 0;
+  if (isActive && state.clusterVersion < templateSupport.since)
+    reject('cluster-upgrading', {
+      detail: 'Some nodes run an older release that cannot resolve templates. Try again after the upgrade is complete.',
+      retryAfterSeconds: 5,
+    });
+  return isActive;
+}
+
+async function keepsPlainData(
+  state: StateView,
+  history: Pick<ConfigHistory, 'findPlainTemplates'>,
+  { projectId, key }: ConfigName,
+  content: string,
+): Promise<boolean> {
+  const current = state.of(configs).get(projectId, key);
+  const currentTemplates = new Set(current && hasTemplates(current) ? templatesIn(current.content) : []);
+  const templates = [...new Set(templatesIn(content))];
+  const added = templates.filter((template) => !currentTemplates.has(template));
+  const projectIds = relatedProjectsOf(state, projectId).filter(
+    (id) => state.of(configs).get(id, key) ?? state.of(configTombstones).get(id, key),
+  );
+  if (added.length === 0 || projectIds.length === 0) return false;
+  const plainData = new Set(await history.findPlainTemplates(projectIds, key, added));
+  // A changed text cannot be told from a new template, so it is not activated while the old one could be its source.
+  if (plainData.size === 0 && !currentPlainData(state, { projectId, key }).some(hasConstructs)) return false;
+  const requested = templates.filter((template) => !plainData.has(template));
+  if (requested.some((template) => currentTemplates.has(template) || hasConstructs(template))) rejectMixture();
+  return true;
+}
+
+function rejectMixture(): never {
+  const message =
+    'cannot have templates together with, or in place of, a "$template" that an earlier version stored as plain data. ' +
+    'Remove that data in a separate change first, or put the template in another config';
+  return reject('content-invalid', {
+    detail: `The content ${message}.`,
+    errors: [{ pointer: '/content', keyword: '$template', message }],
+  });
+}
