@@ -59,3 +59,17 @@ export const secretSteps: readonly GoldenStep[] = [
   step('secret-gone-twice', deleteSecret, { ...secret, expectedVersion: null }, 'root'),
   step('secret-back', putSecret, put(4), 'root'),
 ];
+
+const templateConfig = (version: number) => ({
+  ...config(version),
+  key: 'url',
+  content: '{"$template":"pg://shop:{{secret db | url}}@db"}',
+  secrets: JSON.stringify({ $templates: 1, db: version }),
+});
+
+export const templateSteps: readonly GoldenStep[] = [
+  step('template-outdated', createConfig, templateConfig(3), 'root'),
+  step('template', createConfig, templateConfig(4), 'root'),
+  step('template-rotated', putSecret, put(5), 'root'),
+  step('template-in-use', deleteSecret, { ...secret, expectedVersion: null }, 'root'),
+];

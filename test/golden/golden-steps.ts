@@ -35,7 +35,7 @@ import { deletionSteps } from './golden-deletion-steps';
 import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
-import { secretSteps } from './golden-secret-steps';
+import { secretSteps, templateSteps } from './golden-secret-steps';
 import { rolloutSteps } from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
@@ -374,4 +374,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...valueChangeSteps,
   ...sharedRequestSteps,
   ...rolloutSteps,
+  ...templateSteps,
 ];

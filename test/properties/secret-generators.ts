@@ -1,6 +1,7 @@
 import { deleteSecret } from '../../apps/server/src/secrets/commands/delete-secret.command';
 import { putSecret } from '../../apps/server/src/secrets/commands/put-secret.command';
 import { reencryptSecrets } from '../../apps/server/src/secrets/core/commands/reencrypt-secrets.command';
+import { serializeSecretVersions, templateSupport } from '../../apps/server/src/secrets/core/secret.rules';
 import { secrets as secretRows } from '../../apps/server/src/secrets/core/secrets.table';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
@@ -18,10 +19,15 @@ const versionOf = (context: GeneratorContext, { projectId, name }: ReturnType<ty
 const expectedVersion = (context: GeneratorContext): number | null =>
   context.pick.chance(0.8) ? null : context.pick.below(3);
 
-/** The payload fields of a config that references a secret, usually at its current version. */
+/** The payload fields of a config that references a secret or has a template, usually at its current version. */
 export function secretReferenceFields(context: GeneratorContext, projectId: string) {
   const name = context.pick.of(secretNames);
   const version = versionOf(context, { projectId, name }) || 1;
+  if (context.state.clusterVersion >= templateSupport.since && version % 2 === 0)
+    return {
+      content: `{"$template":"password={{secret ${name}}}"}`,
+      secrets: serializeSecretVersions([name], () => version, true),
+    };
   return { content: `{"password":{"$secret":"${name}"}}`, secrets: JSON.stringify({ [name]: version }) };
 }
 

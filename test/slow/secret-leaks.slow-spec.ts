@@ -149,9 +149,12 @@ it('canaries are found in every encoding of a value, and in parts of it', () => 
 it("services get the secret values, and so does the SDK's cache file, which only its owner can read", async () => {
   for (const project of [shop, live]) {
     const { content } = (await (await readAsService(node.url, project)).json()) as {
-      readonly content: { readonly password: string };
+      readonly content: { readonly password: string; readonly template: string };
     };
     expect(content.password).toBe(secretCanary.value(project === shop ? 'after a crash' : 'unapproved'));
+    expect(content.template.startsWith(`${content.password}\n`)).toBe(true);
+    // The search must be able to find each filtered form.
+    for (const form of content.template.split('\n').slice(-4)) expect(secretCanary.foundIn(form)).not.toEqual([]);
   }
   const cacheFile = join(directory.path, 'cache.json');
   const warnings: string[] = [];

@@ -135,6 +135,20 @@ describe('during a rollout', () => {
     expect(await suite.served()).toEqual(expected);
   });
 
+  it("a candidate's template is resolved for its holders, and stays one when it is published", async () => {
+    const { world, shop, rollouts } = suite;
+    const path = `/v1/projects/${shop.id}/secrets/code`;
+    await world.asAdmin('put', path).send({ value: 'one' }).expect(200);
+    const id = await suite.roll({ $template: '?code={{secret code | url}}' });
+    await world.asAdmin('put', path).send({ value: 't/o' }).expect(200);
+    await eventually((seen) =>
+      seen(JSON.stringify(rollouts.holders[0]?.held?.candidates[0]?.content ?? null)).includes('"?code=t%2Fo"'),
+    );
+    expectProblem(await world.asAdmin('delete', path), 409, 'secret-in-use');
+    await rollouts.control(id, 'finish').expect(200);
+    expect(await suite.served()).toMatchObject({ discount: '?code=t%2Fo' });
+  });
+
   it('a schema change must accept the candidate', async () => {
     const { world, menu, rollouts } = suite;
     const schema = await world.aSchema({});

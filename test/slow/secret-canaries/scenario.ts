@@ -17,6 +17,11 @@ export interface Scenario {
   readonly publicCanary: Canary;
 }
 
+/** Contains the secret in the form of each filter. */
+const template = {
+  $template: ['', ' | url', ' | json', ' | xml', ' | base64'].map((filter) => `{{secret db${filter}}}`).join('\n'),
+};
+
 const loginSchema = {
   type: 'object',
   properties: { password: { type: 'string', maxLength: 500 }, list: { uniqueItems: true } },
@@ -48,6 +53,7 @@ export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess
   const content = (extraFields: object = {}) => ({
     note: publicCanary.value('note'),
     password: reference,
+    template,
     ...extraFields,
   });
 
@@ -85,7 +91,7 @@ export async function writeEverywhere(scenario: Scenario): Promise<ProjectAccess
   await admin.request('post', `${path}/configs/login/rollback`, { targetVersion: 1, expectedVersion: 3 });
 
   for (const rule of rejectingRules) {
-    const strictSchema = { properties: { password: rule }, $defs: { none: false } };
+    const strictSchema = { properties: { password: rule, template: rule }, $defs: { none: false } };
     await admin.request('post', `/v1/schemas/${schema.id}/impact`, { content: strictSchema }, 200);
     await admin.request('put', `/v1/schemas/${schema.id}`, { content: strictSchema, expectedVersion: 1 }, 409);
     await admin.request('post', `${path}/configs/login/validate`, { content: content() }, 200);
@@ -139,7 +145,7 @@ async function changeProtectedProject(
 ): Promise<void> {
   const path = `/v1/projects/${id}`;
   await admin.request('put', `${path}/protection`, { approvals: 1 });
-  const content = { note: publicCanary.value('asked'), password: { $secret: 'db' } };
+  const content = { note: publicCanary.value('asked'), password: { $secret: 'db' }, template };
   const item = { projectId: id, key: 'login', operation: 'update', content, expectedVersion: 1 };
   const { id: request } = await admin.request('post', '/v1/requests', { title: 'Log in', items: [item] });
   const { hash } = await admin.request('get', `/v1/requests/${String(request)}`);

@@ -11,6 +11,8 @@ import { ConfigHistory } from '../configs/config-history';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { TextMerge } from '../environments/merge/text-merge';
+import { hasTemplates } from '../secrets/core/secret.rules';
+import { templatesIn } from '../secrets/core/templates';
 import { baseVersionField, toChangeInput } from './change-request-contents';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import type { RequestItemEntity } from './core/request-item.entity';
@@ -104,6 +106,9 @@ export class ChangeRequestRebaser {
       ];
     if (mergedContent === null || (mergedContent === current.content && schemaId === null)) return undefined;
     const target = { projectId, key, ...baseVersionField(item), ...(schemaId !== null && { schemaId }) };
-    return { ...target, operation: 'update', content: new JsonText(mergedContent), expectedVersion: current.version };
+    // The item's plain `$template` data is in no version yet, so the rule for ordinary writes would activate it.
+    const isPlainData = !item.hasTemplates && !hasTemplates(current) && templatesIn(content).length > 0;
+    const update = { operation: 'update', content: new JsonText(mergedContent), expectedVersion: current.version } as const;
+    return { ...target, ...update, ...(isPlainData && { hasTemplates: false }) };
   }
 }

@@ -25,8 +25,9 @@ export class ReplacementsController {
     description:
       'Searches the projects where you have a role and returns the resulting changes without applying them. ' +
       'Submit them as a changeset or a change request. Substrings are replaced in string values. A number is ' +
-      'replaced only if it matches exactly and the replacement is also a number. Keys, field names and secret ' +
-      'references are not changed, and neither is a match inside text that already equals the replacement.',
+      'replaced only if it matches exactly and the replacement is also a number. Keys, field names, secret ' +
+      'references and the placeholders of templates are not changed, and neither is a match inside text that already ' +
+      'equals the replacement.',
   })
   @Reads(ProposedReplacementDto, { problems: [...bodyProblems, 'project-not-found', 'cluster-upgrading'] })
   propose(@Body() dto: ReplaceDto, @Ctx() context: RequestContext) {

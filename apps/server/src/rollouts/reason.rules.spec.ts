@@ -7,6 +7,8 @@ describe("an instance's reason", () => {
     ['as it is', `bad ${secret}!`],
     ['as JSON', `bad ${JSON.stringify(secret).slice(1, -1)}!`],
     ['in a URL', `bad ${encodeURIComponent(secret)}!`],
+    ['in XML', 'bad p@ss &quot;word&quot;&#10;second line!'],
+    ['in Base64', `bad ${Buffer.from(secret).toString('base64')}!`],
     ['by one line', 'bad second line!'],
   ])('does not quote a secret %s', (_form, reason) => {
     expect(sanitizeReason(reason, [secret])).toBe('bad ***!');

@@ -56,7 +56,8 @@ export class TransferController {
       'Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. ' +
       'The whole file is validated first and then applied as a series of atomic changesets. Requires the ' +
       '`editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a ' +
-      'system administrator imports them.',
+      'system administrator imports them. A `$template` is a template only in a config with `"hasTemplates": true`, ' +
+      'as an export writes it.',
   })
   @AcceptsStream(['application/json', 'application/yaml'], ImportDto, {
     problems: [

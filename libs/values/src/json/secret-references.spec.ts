@@ -20,3 +20,10 @@ it('finds references at any depth, including the root', () => {
   ]);
   expect([...findSecretReferences({ $secret: 'all' })]).toEqual([{ pointer: '', name: 'all' }]);
 });
+
+it('finds each secret of a template once, at the pointer of the template', () => {
+  expect([...findSecretReferences({ url: { $template: '{{secret a}}:{{secret b | url}}@{{secret a}}' } })]).toEqual([
+    { pointer: '/url', name: 'a', isInTemplate: true },
+    { pointer: '/url', name: 'b', isInTemplate: true },
+  ]);
+});

@@ -1,0 +1,43 @@
+import { canonicalText } from '@config-guardian/values';
+import fc from 'fast-check';
+import { applyFilter, createPlaceholderLookup, resolveTemplates } from './templates';
+
+const anyText = fc.string({ unit: fc.oneof(fc.string({ unit: 'binary', maxLength: 1 }), fc.constantFrom(...`"'\\<&\n$!*(`)) });
+const resolve = (content: unknown, value: string): unknown =>
+  JSON.parse(resolveTemplates(JSON.stringify(content), createPlaceholderLookup(() => value)));
+
+describe('filters', () => {
+  it('are reversible, and leave no character that could end the surrounding syntax', () => {
+    fc.assert(
+      fc.property(anyText, (value) => {
+        expect(applyFilter(value, 'url')).toMatch(/^[\w.~%-]*$/);
+        expect(decodeURIComponent(applyFilter(value, 'url'))).toBe(value);
+        expect(JSON.parse(`"${applyFilter(value, 'json')}"`)).toBe(value);
+        expect(Buffer.from(applyFilter(value, 'base64'), 'base64').toString()).toBe(value);
+      }),
+    );
+    expect(applyFilter(`<a b="c" d='&amp;'>\r\n\tü`, 'xml')).toBe(
+      '&lt;a b=&quot;c&quot; d=&#39;&amp;amp;&#39;&gt;&#13;&#10;&#9;ü',
+    );
+  });
+});
+
+describe('templates', () => {
+  it('insert any value between any texts', () => {
+    fc.assert(
+      fc.property(anyText, anyText, (text, value) => {
+        expect(resolve([{ $template: `${text} {{secret a}} ${text}` }], value)).toEqual([`${text} ${value} ${text}`]);
+      }),
+    );
+  });
+
+  it('keep other braces, and turn the escape into text', () => {
+    expect(resolve({ $template: '{{ .Name }} {{"{{secret"}} a}}' }, 'x')).toBe('{{ .Name }} {{secret a}}');
+  });
+
+  it('are not found in strings, or in objects with other fields', () => {
+    const template = { $template: '{{secret a}}' };
+    const content = [canonicalText(template), { ...template, other: 1 }, { other: '{', ...template }, { $template: 1 }];
+    expect(resolve(content, 'x')).toEqual(content);
+  });
+});

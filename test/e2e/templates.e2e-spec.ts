@@ -1,0 +1,248 @@
+import { LogClock } from '../../apps/server/src/consensus/log-clock';
+import { ChangeRequests } from '../support/change-requests';
+import { EventStream } from '../support/event-stream';
+import { eventually } from '../support/eventually';
+import { expectProblem } from '../support/problem';
+import { replace, ValueChanges } from '../support/value-changes';
+import { aWorld } from '../support/world';
+import type { TestSchema, World } from '../support/world';
+
+let world: World;
+let anySchema: TestSchema;
+let requests: ChangeRequests;
+let app: ValueChanges;
+
+/** The node's clock stands still, so that a busy machine cannot make a step late. */
+let nowMs = Date.now();
+const inMinutes = (minutes: number): string => new Date(nowMs + minutes * 60_000).toISOString();
+const skipMinutes = (minutes: number): void => void (nowMs += minutes * 60_000);
+
+beforeAll(async () => {
+  jest.spyOn(LogClock.prototype, 'now', 'get').mockImplementation(() => nowMs);
+  world = await aWorld({ ACCESS_TOKEN_TTL: '24h' });
+  anySchema = await world.aSchema({});
+  requests = new ChangeRequests(world, anySchema);
+});
+afterAll(() => world.close());
+beforeEach(async () => {
+  app = await aConfigName();
+  await putSecret('db', 'p@ss/1');
+});
+
+const template = (text: string) => ({ $template: text });
+const url = template('pg://shop:{{secret db | url}}@db');
+const resolvedUrl = 'pg://shop:p%40ss%2F1@db';
+
+const aConfigName = async () => new ValueChanges(world, await world.aProject());
+const projectPath = ({ project }: ValueChanges = app): string => `/v1/projects/${project.id}`;
+const putSecret = (name: string, value: string, config = app, status = 200) =>
+  world.asAdmin('put', `${projectPath(config)}/secrets/${name}`).send({ value }).expect(status);
+const deleteSecret = (name: string, config = app) => world.asAdmin('delete', `${projectPath(config)}/secrets/${name}`);
+const served = async ({ project, key }: ValueChanges = app): Promise<unknown> =>
+  (await world.http('get', `/v1/read/${project.apiKey}/${key}`).expect(200)).body.content;
+const promote = (config: ValueChanges) => world.asAdmin('post', `${projectPath(config)}/promotions`).send({});
+const rollBack = async (targetVersion: number) =>
+  world.asAdmin('post', `${app.path}/rollback`).send({ targetVersion, expectedVersion: (await app.read()).version }).expect(200);
+const put = async (content: unknown) => expect(await app.put(content)).toMatchObject({ status: 200 });
+
+async function anEnvironment(): Promise<ValueChanges> {
+  const { body } = await world.asAdmin('post', `${projectPath()}/environments`).send({ name: 'live' }).expect(201);
+  return new ValueChanges(world, body);
+}
+
+async function copyByExport(format: string): Promise<ValueChanges> {
+  const copy = await aConfigName();
+  await putSecret('db', 'copy', copy);
+  const { text } = await world.asAdmin('get', `${projectPath()}/export?format=${format}`).buffer().expect(200);
+  await world.asAdmin('post', `${projectPath(copy)}/import`).type(`application/${format}`).send(text).expect(200);
+  return copy;
+}
+
+describe('a template', () => {
+  it('is resolved for services, shown to users, and published again by a rotation', async () => {
+    await app.create({ url, note: template('no {{placeholder}}'), password: { $secret: 'db' } }, anySchema.id);
+    expect(await served()).toEqual({ url: resolvedUrl, note: 'no {{placeholder}}', password: 'p@ss/1' });
+    const before = inMinutes(0);
+    skipMinutes(1);
+    const service = await EventStream.open(`${world.url}/v1/watch`, { headers: { 'X-API-Key': app.project.apiKey } });
+    await putSecret('db', '{{secret db}}');
+    await service.first(1);
+    service.close();
+    const content = { url: 'pg://shop:%7B%7Bsecret%20db%7D%7D@db', password: '{{secret db}}' };
+    expect(service.events).toMatchObject([{ data: { version: 2, content } }]);
+    for (const path of ['', '/revisions/1', '/revisions/2', `?at=${before}`])
+      expect((await world.asAdmin('get', app.path + path)).body).toMatchObject({ hasTemplates: true, content: { url } });
+    const restoration = await world.asAdmin('post', `${projectPath()}/restorations`).send({ at: before });
+    expect(restoration.body.changedSecrets).toEqual(['db']);
+  });
+
+  it('can be the whole content, uses its secrets, and is searched as written', async () => {
+    await app.create(url, anySchema.id);
+    expect(await served()).toBe(resolvedUrl);
+    expect((await world.asAdmin('get', `${projectPath()}/secrets`)).body.items).toMatchObject([{ usedBy: [app.key] }]);
+    expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
+    const search = async (text: string) =>
+      (await world.asAdmin('get', `${projectPath()}/configs`).query({ q: text }).expect(200)).body.items.length;
+    expect([await search('pg://shop'), await search('p%40ss')]).toEqual([1, 0]);
+  });
+
+  it('reports missing secrets and malformed placeholders with pointer and line', async () => {
+    await app.create({}, anySchema.id);
+    const content = { list: [url, template('a\n{{secret mail}}\n{{secret db | hex}}')] };
+    const errors = [
+      { pointer: '/content/list/1', keyword: '$secret', missing: 'mail', message: expect.stringContaining('line 2') },
+      { pointer: '/content/list/1', keyword: '$template', message: expect.stringContaining('line 3') },
+    ];
+    expect(expectProblem(await app.put(content), 422, 'content-invalid').errors).toEqual(errors);
+    expect((await world.asAdmin('post', `${app.path}/validate`).send({ content })).body).toEqual({ valid: false, errors });
+  });
+
+  it('is never judged by its result in a write, a rotation or a schema change', async () => {
+    const schemaWith = (rule: object) => ({ properties: { url: rule, password: { minLength: 4 } } });
+    const schema = await world.aSchema(schemaWith({ type: 'string', format: 'regex' }));
+    await app.create({ url: template('[z-{{secret db}}]'), password: { $secret: 'db' } }, schema.id);
+    await putSecret('db', '((((');
+    await putSecret('db', 'abc', app, 422);
+    const change = (rule: object) =>
+      world.asAdmin('put', `/v1/schemas/${schema.id}`).send({ content: schemaWith(rule), expectedVersion: 1 });
+    expect((await change({ type: 'integer' }).expect(409)).text).toContain('is a template');
+    await change({ pattern: '^x' }).expect(200);
+  });
+
+  it('must fit the size limit after its filters, also after a rotation', async () => {
+    await app.create(template('{{secret db | url}}'.repeat(6)), anySchema.id);
+    await putSecret('db', '/'.repeat(60_000), app, 413);
+    await putSecret('db', 'a'.repeat(60_000));
+    expectProblem(await app.put(template('{{secret db}}'.repeat(50_000))), 413, 'payload-too-large');
+  });
+
+  it('survives rollback, undo, deletion, export and import', async () => {
+    await app.create({ url }, anySchema.id);
+    await put({ url: 'none' });
+    await rollBack(1);
+    expect(await served()).toEqual({ url: resolvedUrl });
+    await world.asAdmin('delete', app.path).expect(204);
+    await app.undo(await app.lastIndex());
+    expect(await served()).toEqual({ url: resolvedUrl });
+    for (const format of ['json', 'yaml'])
+      expect(await served(await copyByExport(format))).toEqual({ url: 'pg://shop:copy@db' });
+  });
+
+  it("is promoted as written, and resolved with the environment's secret", async () => {
+    await app.create({ url }, anySchema.id);
+    const live = await anEnvironment();
+    expectProblem(await promote(live), 422, 'content-invalid');
+    await putSecret('db', 'live', live);
+    await promote(live).expect(200);
+    expect(await served(live)).toEqual({ url: 'pg://shop:live@db' });
+  });
+
+  it('is published by an approved schedule, which is invalid while its secret is missing', async () => {
+    await app.create({ url: 'none' }, anySchema.id);
+    await requests.protect(app.project).expect(200);
+    expect((await app.put({ url })).status).toBe(409);
+    const item = { projectId: app.project.id, key: app.key, operation: 'update', content: { url }, expectedVersion: 1 } as const;
+    const { id } = (await requests.open(world.admin, [item], { publishAt: inMinutes(1) }).expect(201)).body;
+    await deleteSecret('db').expect(204);
+    const { body } = await world.asAdmin('get', `/v1/requests?projectId=${app.project.id}`).expect(200);
+    expect(body.items).toMatchObject([{ id, isInvalid: true }]);
+    await putSecret('db', 'new');
+    await requests.decide(id, 'approve', await world.aMember(app.project, 'editor'));
+    skipMinutes(1);
+    await eventually(async (seen) => seen(await app.read()).version === 2);
+    expect(await served()).toEqual({ url: 'pg://shop:new@db' });
+  });
+
+  it.each([['none'], [template('other')]])('keeps its secret while a temporary change replaces it with %j', async (value) => {
+    await app.create({ url }, anySchema.id);
+    const id = await app.open([replace('/url', value)], { until: inMinutes(1) });
+    expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
+    skipMinutes(1);
+    await app.waitForState(id, 'ended');
+    expect(await served()).toEqual({ url: resolvedUrl });
+  });
+});
+
+it.each([[{ $secret: 'db' }], [template('{{secret db}}')]])(
+  'a secret is in use if an expiry will return to the promoted value %j',
+  async (value) => {
+    await app.create({ url: 'first' }, anySchema.id);
+    const live = await anEnvironment();
+    await putSecret('db', 'live', live);
+    await promote(live).expect(200);
+    const id = await live.open([replace('/url', 'temporary')], { until: inMinutes(1) });
+    await put({ url: value });
+    await promote(live).expect(200);
+    await put({ url: 'not promoted' });
+    expect(expectProblem(await deleteSecret('db', live), 409, 'secret-in-use').detail).toContain(id);
+    skipMinutes(1);
+    await live.waitForState(id, 'ended');
+    expect(await served(live)).toEqual({ url: 'live' });
+  },
+);
+
+describe.each(['hello {{name}}', 'hello {{secret db}}'])('the plain data {"$template": "%s"}', (text) => {
+  const data = template(text);
+  /** The export of an earlier release has no flag. Importing it stores the same rows as that release did. */
+  const importData = (query = '') =>
+    world
+      .asAdmin('post', `${projectPath()}/import${query}`)
+      .send({ format: 1, configs: { [app.key]: { schema: anySchema.name, content: { data, password: { $secret: 'db' } } } } })
+      .expect(200);
+  const expectPlain = async (config = app) => {
+    expect(await served(config)).toMatchObject({ data });
+    expect(await config.read()).not.toHaveProperty('hasTemplates');
+  };
+
+  it('stays data through rotation, edits, undo, rollback, expiry, deletion, promotion and export', async () => {
+    await importData();
+    await putSecret('db', 'second');
+    await expectPlain();
+    await put({ data, other: 1 });
+    await expectPlain();
+    await put({ data: url.$template });
+    await app.undo(await app.lastIndex());
+    await expectPlain();
+    await put({});
+    await put({ url });
+    await rollBack(1);
+    await expectPlain();
+    const id = await app.open([replace('/data', 1)], { until: inMinutes(1) });
+    skipMinutes(1);
+    await app.waitForState(id, 'ended');
+    await expectPlain();
+    await world.asAdmin('delete', app.path).expect(204);
+    await app.undo(await app.lastIndex());
+    await expectPlain();
+    const live = await anEnvironment();
+    await putSecret('db', 'live', live);
+    await promote(live).expect(200);
+    await expectPlain(live);
+    await expectPlain(await copyByExport('json'));
+  });
+
+  it('stays data in a change request', async () => {
+    const { body } = await importData('?request=true');
+    await requests.decide(body.requests[0], 'publish', world.admin);
+    await expectPlain();
+  });
+
+  it('cannot be mixed with a template', async () => {
+    await importData();
+    expect(expectProblem(await app.put({ data, url }), 422, 'content-invalid').detail).toContain('plain data');
+  });
+});
+
+describe('a program that stores "$template" as its own data', () => {
+  it('gets it back in a project without secrets, and in the same config afterwards', async () => {
+    app = await aConfigName();
+    await app.create(template('hello {{name}}'), anySchema.id);
+    expect(await served()).toEqual(template('hello {{name}}'));
+    expectProblem(await app.put(template('{{secret db}}')), 422, 'content-invalid');
+    await putSecret('db', 'one');
+    await put(template('bye {{name}}'));
+    expect(await served()).toEqual(template('bye {{name}}'));
+    await put(template('{{secret db}}'));
+    expect(await served()).toBe('one');
+  });
+});
