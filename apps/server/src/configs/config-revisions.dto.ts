@@ -152,6 +152,29 @@ export class ChangeDto {
   readonly isCut?: boolean;
 }
 
+class LineHunkDto {
+  @ApiProperty({ type: 'integer', example: 11, description: "The one-based number of the hunk's first line in the old text." })
+  readonly beforeLine: number;
+
+  @ApiProperty({ type: 'integer', example: 11, description: "The one-based number of the hunk's first line in the new text." })
+  readonly afterLine: number;
+
+  @ApiProperty({
+    type: [String],
+    example: [' server {\n', '-  listen 80;\n', '+  listen 8080;\n'],
+    description:
+      'Each line starts with a space (unchanged), `-` (removed) or `+` (added), and keeps its line ending. Only ' +
+      'the last line of a text can lack one.',
+  })
+  readonly lines: readonly string[];
+
+  @ApiPropertyOptional({
+    example: true,
+    description: 'Present if a line of this hunk was shortened, or if further lines or hunks were omitted after it.',
+  })
+  readonly isCut?: boolean;
+}
+
 /** A change in a shortened diff preview. */
 export class ShownChangeDto extends OmitType(ChangeDto, ['isCut']) {
   @ApiProperty({
@@ -161,6 +184,14 @@ export class ShownChangeDto extends OmitType(ChangeDto, ['isCut']) {
       'the revision for the full data.',
   })
   readonly isCut: boolean;
+
+  @ApiPropertyOptional({
+    type: [LineHunkDto],
+    description:
+      'A unified diff of up to 40 lines. Present if both values are strings or templates, or one is absent, and ' +
+      'one of them has a line feed. Empty if a string became a template with the same text, or the reverse.',
+  })
+  readonly hunks?: readonly LineHunkDto[];
 }
 
 export class RevisionsQuery extends VersionsQuery {

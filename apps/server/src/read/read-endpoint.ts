@@ -54,7 +54,7 @@ export class ReadEndpoint {
     request: ContextRequest,
     response: Response,
     { apiKey, key }: ReadTarget,
-    { raw, keys }: ReadConfigQuery,
+    { raw, format, keys }: ReadConfigQuery,
     isUnchanged: boolean,
   ): void | Promise<void> {
     response.setHeader('X-Config-Index', this.consensus.appliedIndex);
@@ -70,7 +70,7 @@ export class ReadEndpoint {
     if (partial) return sendResponse(request, response.vary('X-Config-Partial'), partial);
     const result =
       key !== null
-        ? this.reads.config(projectId, key, raw === 'true' ? 'raw' : 'plain')
+        ? this.reads.config(projectId, key, format ?? (raw === 'true' ? 'raw' : 'plain'))
         : selectedKeys
           ? this.reads.selection(projectId, selectedKeys, ifNoneMatch)
           : this.reads.project(projectId, ifNoneMatch);
@@ -84,7 +84,7 @@ function labelLongPoll(request: ContextRequest): void {
   request.route = { path: `${path}?waitIndex` };
 }
 
-const singleConfigParameters = ['raw', 'waitIndex', 'wait'] as const;
+const singleConfigParameters = ['raw', 'format', 'waitIndex', 'wait'] as const;
 const projectParameters = ['keys'] as const;
 
 function rejectInapplicable(

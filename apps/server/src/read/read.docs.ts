@@ -32,6 +32,8 @@ const config = { $ref: getSchemaPath(ReadConfigDto) };
 const project = { $ref: getSchemaPath(ReadSnapshotDto) };
 const raw = { description: 'With `raw=true`, only the content, which can be any JSON value.' };
 
+const text = { 'text/plain': { schema: { type: 'string' as const, description: 'With `format=text`, the text.' } } };
+
 const responseSchemas = {
   config: [config, raw],
   project: [project],
@@ -67,13 +69,13 @@ export function ReadRoute({ operationId, summary, description, returns, credenti
       schema: { type: 'string' },
     }),
     ...(returns === 'config' ? [] : [ApiHeader(partialHeader)]),
-    ApiResponse({ status: 200, description: 'OK', headers, content: { 'application/json': { schema } } }),
+    ApiResponse({ status: 200, description: 'OK', headers, content: { 'application/json': { schema }, ...(returns !== 'project' && text) } }),
     ApiResponse({ status: 304, description: 'Not modified. The response has no body.', headers }),
     Problems(
       'secrets-key-missing',
       'validation-failed',
       'invalid-api-key',
-      ...(returns === 'project' ? [] : (['config-not-found'] as const)),
+      ...(returns === 'project' ? [] : (['config-not-found', 'config-not-text'] as const)),
       'rate-limited',
       'internal-error',
       'no-leader',

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsOptional, Matches } from 'class-validator';
+import { IsIn, IsOptional, Matches } from 'class-validator';
 import { indexPattern, ReadQuery } from '../common/http/read-query';
 import { keyPattern } from '../configs/config.rules';
 import type { BooleanString } from '../common/http/boolean-string';
@@ -25,6 +25,16 @@ export class ReadProjectQuery extends ReadQuery {
 export class ReadConfigQuery extends ReadProjectQuery {
   @BooleanStringProperty('false', 'If true, returns only the content of a single config, without its key and version.')
   readonly raw?: BooleanString;
+
+  @ApiPropertyOptional({
+    enum: ['text'],
+    description:
+      'With `text`, returns the exact bytes of a config whose content is a string, as `text/plain` in UTF-8. Any ' +
+      'other content is rejected with `config-not-text`. Takes precedence over `raw`.',
+  })
+  @IsOptional()
+  @IsIn(['text'], { message: 'format must be text' })
+  readonly format?: 'text';
 
   @ApiPropertyOptional({
     type: 'integer',

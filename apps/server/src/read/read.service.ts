@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { listsEtag } from '../common/http/etag';
+import { reject } from '../common/problems/rejected';
 import { requireConfig } from '../configs/config.rules';
 import type { ConfigEntity } from '../configs/config.entity';
 import { configs } from '../configs/configs.table';
@@ -42,7 +43,10 @@ export class ReadService {
 
   config(projectId: string, key: string, representation: Representation): CachedResponse {
     const config = requireConfig(this.consensus.state, projectId, key);
-    return this.cache.config(this.servedConfigs.resolve(config), representation);
+    return (
+      this.cache.config(this.servedConfigs.resolve(config), representation) ??
+      reject('config-not-text', `The content of ${key} is not text. Read it without format=text.`)
+    );
   }
 
   project(projectId: string, ifNoneMatch?: string): CachedResponse | LargeResponse {

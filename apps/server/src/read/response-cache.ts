@@ -13,13 +13,24 @@ export interface CachedResponse {
   readonly etag: string;
   readonly body: Buffer;
   readonly compressed: CompressedBodies;
+  /** The body is plain text instead of JSON. */
+  readonly isText?: boolean;
 }
 
 /** The fields of a config that appear in responses. */
 export type ServedConfig = Pick<ConfigEntity, 'key' | 'version' | 'content' | 'modIndex'>;
 
 /** `plain` wraps the content in an object with its key and version. `raw` is the content alone. */
-export type Representation = 'plain' | 'raw';
+type JsonRepresentation = 'plain' | 'raw';
+
+/** `text` is the bytes of a content that is a string. */
+export type Representation = JsonRepresentation | 'text';
+
+export const contentTypeOf = ({ isText }: Pick<CachedResponse, 'isText'>): string =>
+  isText ? 'text/plain; charset=utf-8' : 'application/json; charset=utf-8';
+
+/** Sent with text in addition to the general policy, because an editor can store HTML or a script as a text config. */
+export const textSecurityPolicy = ['Content-Security-Policy', "default-src 'none'; sandbox"] as const;
 
 const mebibyte = 1024 ** 2;
 const maxCacheBytes = 64 * mebibyte;
@@ -41,12 +52,12 @@ class BoundedCache<Key extends object> {
     return this.#entries.get(key);
   }
 
-  add(key: Key, etag: string, body: Buffer): CachedResponse {
+  add(key: Key, etag: string, body: Buffer, isText = false): CachedResponse {
     const onGrown = (): void => {
       // lru-cache recomputes the size only when it is given a new object.
       if (this.#entries.peek(key)?.body === body) this.#entries.set(key, { ...response });
     };
-    const response = { etag, body, compressed: new CompressedBodies(body, this.compressor, onGrown) };
+    const response = { etag, body, compressed: new CompressedBodies(body, this.compressor, onGrown), isText };
     this.#entries.set(key, response);
     return response;
   }
@@ -63,6 +74,7 @@ export class ResponseCache {
   readonly #configs: Readonly<Record<Representation, BoundedCache<ServedConfig>>> = {
     plain: new BoundedCache(this.#compressor),
     raw: new BoundedCache(this.#compressor),
+    text: new BoundedCache(this.#compressor),
   };
 
   readonly #projects = new BoundedCache<object>(this.#compressor);
@@ -73,10 +85,17 @@ export class ResponseCache {
 
   readonly #emptyCompressed = new CompressedBodies(emptyBody, this.#compressor, () => undefined);
 
-  config(row: ServedConfig, representation: Representation): CachedResponse {
+  /** Returns undefined if text is requested and the content is not a string that UTF-8 can encode. */
+  config(row: ServedConfig, representation: JsonRepresentation): CachedResponse;
+  config(row: ServedConfig, representation: Representation): CachedResponse | undefined;
+  config(row: ServedConfig, representation: Representation): CachedResponse | undefined {
     const cache = this.#configs[representation];
     const cached = cache.get(row);
     if (cached) return cached;
+    if (representation === 'text') {
+      const text = row.content.startsWith('"') ? (JSON.parse(row.content) as string) : undefined;
+      return text?.isWellFormed() ? cache.add(row, `"${row.modIndex}-text"`, unpooledFromString(text), true) : undefined;
+    }
     return representation === 'raw'
       ? cache.add(row, `"${row.modIndex}-raw"`, unpooledFromString(row.content))
       : cache.add(row, `"${row.modIndex}"`, unpooledFromString(toConfigJson(row)));

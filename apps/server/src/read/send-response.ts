@@ -7,6 +7,7 @@ import { createCompressionStream } from './compression/compressor';
 import { awaitRepresentation, readyRepresentation } from './compression/representation';
 import type { LargeResponse } from './large-response';
 import type { CachedResponse } from './response-cache';
+import { contentTypeOf, textSecurityPolicy } from './response-cache';
 
 /** Sends 304 if the client has the current version, and otherwise the body in an encoding that the client accepts. */
 export function sendResponse(
@@ -18,7 +19,7 @@ export function sendResponse(
   const accepted = acceptedCodings(request.headers['accept-encoding']);
   if (!('body' in result)) return sendLarge(request, response, result, accepted, isUnchanged);
   const send = ({ etag, coding, body }: { etag: string; coding: Coding | null; body: Buffer }): void => {
-    if (response.headersSent || !writeHeaders(request, response, result.etag, { etag, coding }, isUnchanged)) return;
+    if (response.headersSent || !writeHeaders(request, response, result, { etag, coding }, isUnchanged)) return;
     response.setHeader('Content-Length', body.length).end(body);
   };
   const ready = readyRepresentation(result, accepted);
@@ -29,17 +30,19 @@ export function sendResponse(
 function writeHeaders(
   request: Request,
   response: Response,
-  plainEtag: string,
+  result: Pick<CachedResponse, 'etag' | 'isText'>,
   { etag, coding }: { readonly etag: string; readonly coding: Coding | null },
   isUnchanged: boolean,
 ): boolean {
-  const matchedEtag = matchEtag(request.headers['if-none-match'], plainEtag, etag) ?? (isUnchanged ? etag : undefined);
+  const matchedEtag = matchEtag(request.headers['if-none-match'], result.etag, etag) ?? (isUnchanged ? etag : undefined);
   response.setHeader('ETag', matchedEtag ?? etag);
+  // A 304 needs it too, because it updates the headers of the cached response.
+  if (result.isText) response.append(...textSecurityPolicy);
   if (matchedEtag !== undefined) {
     response.status(304).end();
     return false;
   }
-  response.status(200).setHeader('Content-Type', 'application/json; charset=utf-8');
+  response.status(200).setHeader('Content-Type', contentTypeOf(result));
   if (coding !== null) response.setHeader('Content-Encoding', coding);
   return true;
 }
@@ -54,7 +57,7 @@ function sendLarge(
   // Prefer gzip, whose chunks are cached for the next client. Brotli would have to compress again for each client.
   const coding = preferred.includes('gzip') ? 'gzip' : (preferred[0] ?? null);
   const { etag } = result;
-  if (!writeHeaders(request, response, etag, { etag: etagWithCoding(etag, coding), coding }, isUnchanged)) return;
+  if (!writeHeaders(request, response, result, { etag: etagWithCoding(etag, coding), coding }, isUnchanged)) return;
   if (request.method === 'HEAD') return void response.end();
   // Backpressure ensures that each chunk is built only after the client has read the previous one.
   const chunks = Readable.from(coding === 'gzip' ? result.gzip() : result.text());

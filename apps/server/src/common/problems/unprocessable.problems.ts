@@ -51,6 +51,13 @@ export const unprocessableProblems = {
       'The upload is not a Config Guardian backup, is truncated or modified, or requires a newer release; the ' +
       'detail says which. Nothing was changed.',
   },
+  'config-not-text': {
+    status: 422,
+    title: 'Config is not text',
+    explanation:
+      'A read with `format=text` needs a config whose content is a string of well-formed Unicode. Read any other ' +
+      'config as JSON, without `format`.',
+  },
   'value-not-representable': {
     status: 422,
     title: 'Value not representable',

@@ -8,6 +8,7 @@ import { tracing } from '../../common/tracing';
 import { acceptedCodings } from '../compression/accepted-codings';
 import { readyRepresentation } from '../compression/representation';
 import type { CachedResponse, ResponseCache } from '../response-cache';
+import { contentTypeOf, textSecurityPolicy } from '../response-cache';
 import { ResponseWriter } from './response-writer';
 import { SharedConfirmation, confirmationTimeoutMs } from './shared-confirmation';
 import type { FastTarget } from './fast-target';
@@ -52,7 +53,6 @@ interface FastRead {
 }
 
 const cacheControl = ['Cache-Control', 'private, no-cache'];
-const contentType = 'application/json; charset=utf-8';
 
 /**
  * Serves simple reads before they reach Express. This fast path uses the same read barrier, authentication, body and
@@ -142,9 +142,10 @@ export class FastReads {
       matchedEtag ?? representation.etag,
     ];
     for (const [name, value] of limitHeaders) headers.push(name, value);
+    if (cached.isText) headers.push(...textSecurityPolicy);
     if (target.level === 'local') headers.push('X-Config-Age', formatConfigAge(this.source.ageMs));
     if (matchedEtag === undefined)
-      headers.push('Content-Type', contentType, 'Content-Length', String(representation.body.length));
+      headers.push('Content-Type', contentTypeOf(cached), 'Content-Length', String(representation.body.length));
     if (matchedEtag === undefined && representation.coding !== null)
       headers.push('Content-Encoding', representation.coding);
     const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : representation.body;

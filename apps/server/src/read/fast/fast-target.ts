@@ -32,6 +32,8 @@ const plain: ReadOptions = { level: 'linearizable', representation: 'plain' };
 const raw: ReadOptions = { level: 'linearizable', representation: 'raw' };
 const localPlain: ReadOptions = { level: 'local', representation: 'plain' };
 const localRaw: ReadOptions = { level: 'local', representation: 'raw' };
+const text: ReadOptions = { level: 'linearizable', representation: 'text' };
+const localText: ReadOptions = { level: 'local', representation: 'text' };
 const queries: ReadonlyMap<string | undefined, ReadOptions> = new Map([
   [undefined, plain],
   ['consistency=linearizable', plain],
@@ -39,6 +41,9 @@ const queries: ReadonlyMap<string | undefined, ReadOptions> = new Map([
   ['raw=true', raw],
   ['raw=true&consistency=local', localRaw],
   ['consistency=local&raw=true', localRaw],
+  ['format=text', text],
+  ['format=text&consistency=local', localText],
+  ['consistency=local&format=text', localText],
 ]);
 
 /**
@@ -50,7 +55,7 @@ export function parseFastTarget({ method, url = '', headers }: IncomingMessage):
   const [match, first, second, query] = urlPattern.exec(url) ?? [];
   const options = match === undefined ? undefined : parseQuery(query);
   const path = options && parsePath(headers['x-api-key'], first, second);
-  if (!options || !path || (path.key === null && options.representation === 'raw')) return undefined;
+  if (!options || !path || (path.key === null && options.representation !== 'plain')) return undefined;
   return { ...path, ...options };
 }
 
