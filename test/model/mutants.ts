@@ -65,8 +65,8 @@ export const mutants: readonly ModelMutant[] = [
   {
     name: 'returns an extended temporary change to the temporary value',
     file: ownership,
-    find: 'serializeOrNull(inverseOf(original, after))',
-    replace: 'serializeOrNull(inverseOf(before, after))',
+    find: 'inverseOf(original, after)',
+    replace: 'inverseOf(before, after)',
     seed: 2,
   },
   {

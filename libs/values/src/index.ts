@@ -59,3 +59,7 @@ export { escapedPlaceholderStart, parseTemplate, templateFilters, templateText, 
 export type { TemplateFilter, TemplatePart } from './json/templates';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';
+export { moveLines, textWriteOf } from './merge/inverse';
+export { mergeTextContents } from './merge/merge-lines';
+export { mergesByLines } from './merge/text-values';
+export { countLines } from './diff/text-edits';

@@ -14,7 +14,7 @@ import { TimeSlicer } from '../common/time-slicer';
 import { ConfigHistory } from '../configs/config-history';
 import { ConfigVersions } from '../configs/config-versions';
 import type { VersionLookup } from '../configs/config-versions';
-import { previewDiff, maxPreviewDiffBytes, maxPreviewChanges } from '../configs/diff/diff-preview';
+import { maxPreviewChanges } from '../configs/diff/diff-preview';
 import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
@@ -158,12 +158,8 @@ export class ActivityService {
     let hasMore = false;
     for (const item of items) {
       const [before, after] = [versions({ ...item, version: item.previousVersion }), versions(item)];
-      const contents = [before?.content ?? null, after?.content ?? null] as const;
-      const diff = previewDiff(
-        await this.configHistory.diffContents(...contents, maxPreviewDiffBytes),
-        contents,
-        remaining,
-      );
+      const contents = { before: before?.content ?? null, after: after?.content ?? null };
+      const diff = await this.configHistory.previewDiff({ ...contents, limit: remaining });
       remaining -= diff.changes.length;
       hasMore ||= diff.hasMore;
       dtos.push({ ...item, changes: diff.changes });

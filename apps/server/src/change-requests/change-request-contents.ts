@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import type { ChangeInput } from '../changesets/change-input';
+import type { PatchInput } from '../changesets/patch-content';
 import type { Deadline } from '../common/deadline';
 import type { BaseVersionField } from '../configs/config-base.rules';
 import { ConsensusService } from '../consensus/consensus.service';
@@ -63,10 +64,16 @@ export class ChangeRequestContents {
 export const baseVersionField = ({ baseVersion }: Pick<RequestItemEntity, 'baseVersion'>): BaseVersionField =>
   baseVersion === null ? {} : { baseVersion: baseVersion || null };
 
+/** Returns the guards that a stored patch is applied with. */
+export const guardsOf = (
+  { guards }: Pick<RequestItemEntity, 'guards'>,
+  { publishAt }: Pick<ChangeRequestEntity, 'publishAt'>,
+): PatchInput['guards'] => (guards ? { isScheduled: publishAt !== null, expected: guards } : undefined);
+
 /** Converts a stored item to a changeset item. */
 export function toChangeInput(
   item: RequestItemEntity,
-  { publishAt }: Pick<ChangeRequestEntity, 'publishAt'>,
+  changeRequest: Pick<ChangeRequestEntity, 'publishAt'>,
 ): ChangeInput {
   const { projectId, key, operation, expectedVersion, patch, guards } = item;
   if (patch && guards)
@@ -75,7 +82,7 @@ export function toChangeInput(
       key,
       operation: 'patch',
       patch: new JsonText(patch),
-      guards: { isScheduled: publishAt !== null, expected: guards },
+      guards: guardsOf(item, changeRequest),
     };
   const [content, schemaId] = [new JsonText(item.content ?? 'null'), item.schemaId ?? ''];
   const target = { projectId, key, ...baseVersionField(item) };

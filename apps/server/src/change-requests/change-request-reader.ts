@@ -7,6 +7,7 @@ import { ChangesetItemEntity } from '../changesets/changeset-item.entity';
 import { ChangesetWriter } from '../changesets/changeset-writer';
 import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
 import { ContentWorker } from '../changesets/content-worker';
+import { isTextGuard, replacementPatch } from '../changesets/patch-content';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
 import type { RequestContext } from '../common/http/request-context';
@@ -30,7 +31,7 @@ import { allowsStages, safeguardsOf } from '../rollouts/core/safeguards.rules';
 import { namedSchema } from '../schemas/named-schema';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
-import { toChangeInput, ChangeRequestContents } from './change-request-contents';
+import { guardsOf, toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
 import type { ChangeRequestView } from './change-request-view';
 import type { OwnedValuesDto } from './change-request.dto';
@@ -41,6 +42,7 @@ import { changeRequests, temporaryChanges, temporaryValues } from './core/change
 import { ClosedRequestEntity } from './core/closed-request.entity';
 import { RequestEventEntity } from './core/request-event.entity';
 import { RequestItemEntity } from './core/request-item.entity';
+import { temporaryValuesOf } from './core/temporary-values.rules';
 import { rewordEventNote, filterEventNote, withVisibleProblem } from './event-notes';
 
 interface ItemView {
@@ -144,14 +146,16 @@ export class ChangeRequestReader {
       const current = state.of(configs).get(projectId, key);
       const preview =
         pending && patch && outdatedReasons[position] === undefined && current
-          ? await this.#preview(item, current)
+          ? await this.#preview(item, pending, current)
           : undefined;
       const { expectedVersion, content } = preview ?? item;
+      // A client that sends the patch again must not revert the lines that others have edited in the meantime.
+      const shownPatch = preview && isTextGuard(item.guards) ? replacementPatch(preview.content) : patch;
       const before = preview
         ? current
         : replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
       const changes = await this.configHistory.diffContents(before?.content ?? null, content, budget.remaining);
-      budget.spend([changes, new JsonText(content ?? 'null'), new JsonText(patch ?? 'null')]);
+      budget.spend([changes, new JsonText(content ?? 'null'), new JsonText(shownPatch ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
       // A secret rotation does not make the item outdated.
       const currentVersion = isUnchangedSince(state, item, expectedVersion)
@@ -168,7 +172,7 @@ export class ChangeRequestReader {
         previousSchema: before && before.content !== null ? namedSchema(state, before) : null,
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
         content: new JsonText(content ?? 'null'),
-        ...(patch && { patch: new JsonText(patch) }),
+        ...(shownPatch && { patch: new JsonText(shownPatch) }),
         changes,
         errors: dryRun?.item.errors.filter((error) => !isSatisfiedBy(state, pending, projectId, error)) ?? [],
         ...(owned && { owned }),
@@ -184,16 +188,18 @@ export class ChangeRequestReader {
     const row = state.of(temporaryValues).get(projectId, key, requestId);
     if (!row) return undefined;
     const content = state.of(configs).get(projectId, key)?.content ?? null;
-    const paths = await this.worker.run('findOwnedPaths', { inverse: row.inverse, content });
+    const isShared = temporaryValuesOf(state, row).length > 1;
+    const paths = await this.worker.run('findOwnedPaths', { inverse: row.inverse, content, isShared });
     return { paths, schema: row.schemaId !== null };
   }
 
   /** Returns undefined if the patch does not fit the current content. */
-  async #preview({ patch }: RequestItemEntity, { content, version }: ConfigEntity) {
+  async #preview(item: RequestItemEntity, changeRequest: ChangeRequestEntity, { content, version }: ConfigEntity) {
     const result = await this.worker.run('patchContent', {
       content,
-      patch: patch ?? '',
+      patch: item.patch ?? '',
       maxDepth: this.settings.maxDepth,
+      guards: guardsOf(item, changeRequest),
     });
     return 'error' in result ? undefined : { expectedVersion: version, content: result.content };
   }

@@ -3,6 +3,7 @@ import { JsonText, shorten } from '@config-guardian/values';
 import type { ChangeInput } from '../changesets/change-input';
 import { findBaseItem, isUnchangedSince } from '../changesets/changeset.rules';
 import { ItemValidator } from '../changesets/item-validator';
+import { isTextGuard, replacementPatch } from '../changesets/patch-content';
 import type { RequestContext } from '../common/http/request-context';
 import { ErrorList } from '../common/problems/input-errors';
 import { Rejected, reject } from '../common/problems/rejected';
@@ -35,16 +36,19 @@ export class ChangeRequestRebaser {
     const rebasedItems: ChangeInput[] = [];
     const baseItems = new Set(items.map((item) => findBaseItem(this.consensus.state, item, items)));
     for (const [position, item] of items.entries()) {
-      const conflict = item.patch && (await this.#findPatchConflict(toChangeInput(item, changeRequest), context));
-      if (conflict) {
+      const patched = item.patch && (await this.#rebasePatch(item, changeRequest, context));
+      if (patched && 'conflict' in patched) {
         errors.add({
           pointer: `/items/${position}`,
-          message: `${item.key}: ${conflict}; withdraw the change request and open a new one`,
+          message: `${item.key}: ${patched.conflict}; withdraw the change request and open a new one`,
         });
         continue;
       }
-      // A patch whose guards hold applies to any version.
-      const isBehind = !item.patch && !isUnchangedSince(this.consensus.state, item, item.expectedVersion);
+      if (patched) {
+        if (patched.change) rebasedItems.push(patched.change);
+        continue;
+      }
+      const isBehind = !isUnchangedSince(this.consensus.state, item, item.expectedVersion);
       if (isBehind && baseItems.has(item)) {
         const message = `${item.key} has changed in the base project; withdraw the change request and open a new one`;
         errors.add({ pointer: `/items/${position}`, message });
@@ -60,14 +64,29 @@ export class ChangeRequestRebaser {
     return rebasedItems;
   }
 
-  /** A patch must not overwrite a value that someone else has changed, or hit another list entry. */
-  async #findPatchConflict(patch: ChangeInput, context: RequestContext): Promise<string | undefined> {
+  /**
+   * A patch must not overwrite a value that someone else has changed, or hit another list entry. If its guards hold, it
+   * applies to any version. Only the edit of a text is rewritten, because its patch contains the other lines too.
+   */
+  async #rebasePatch(
+    item: RequestItemEntity,
+    changeRequest: ChangeRequestEntity,
+    context: RequestContext,
+  ): Promise<{ readonly conflict: string } | { readonly change?: ChangeInput }> {
+    const change = toChangeInput(item, changeRequest);
     try {
-      await this.validator.validate(patch, undefined, context, []);
-      return undefined;
+      const merged = await this.validator.validate(change, undefined, context, []);
+      if (!isTextGuard(item.guards) || merged.operation !== 'update') return { change };
+      const { projectId, key, content, expectedVersion } = merged;
+      const isMade = content === this.consensus.state.of(configs).get(projectId, key)?.content;
+      if (isMade && changeRequest.publishAt === null) return {};
+      const patch = new JsonText(replacementPatch(content));
+      return { change: { projectId, key, operation: 'patch', patch, ...(expectedVersion && { expectedVersion }) } };
     } catch (error) {
-      if (error instanceof Rejected && error.code === 'version-conflict') return error.detail.errors?.[0]?.message;
-      throw error;
+      if (!(error instanceof Rejected) || error.code !== 'version-conflict') throw error;
+      const conflict = error.detail.errors?.[0]?.message;
+      if (conflict === undefined) throw error;
+      return { conflict };
     }
   }
 
@@ -90,6 +109,7 @@ export class ChangeRequestRebaser {
       base: base?.content ?? null,
       parent: current.content,
       current: content,
+      byLines: true,
     });
     if (kept.length > 0)
       return kept.map(({ pointer }) => ({

@@ -10,6 +10,7 @@ import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { schemas } from '../schemas/schemas.table';
 import { secrets } from '../secrets/core/secrets.table';
+import { guardsOf } from './change-request-contents';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import { requiredRolesOf } from './core/change-request.rules';
 import { RequestItemEntity } from './core/request-item.entity';
@@ -43,15 +44,22 @@ export class InvalidItems {
     if (this.#validAt.get(changeRequest) === stamp) return false;
     // One item at a time, because the contents can be large.
     for (const { place } of await transaction.query<{ place: number }[]>(itemsSql, [index, schemaIndex > index]))
-      if (await this.#isInvalid(await transaction.findOneByOrFail(RequestItemEntity, { index, place }))) return true;
+      if (await this.#isInvalid(await transaction.findOneByOrFail(RequestItemEntity, { index, place }), changeRequest))
+        return true;
     this.#validAt.set(changeRequest, stamp);
     return false;
   }
 
-  async #isInvalid(item: RequestItemEntity): Promise<boolean> {
+  async #isInvalid(item: RequestItemEntity, changeRequest: ChangeRequestEntity): Promise<boolean> {
     const { patch, schemaId } = item;
     const current = this.consensus.state.of(configs).get(item.projectId, item.key);
-    const input = patch && current && { content: current.content, patch, maxDepth: this.settings.maxDepth };
+    const input = patch &&
+      current && {
+        content: current.content,
+        patch,
+        maxDepth: this.settings.maxDepth,
+        guards: guardsOf(item, changeRequest),
+      };
     const result = input ? await this.worker.run('patchContent', input) : item;
     // A patch that does not fit is reported as outdated.
     if ('error' in result || result.content === null || schemaId === null) return false;

@@ -75,7 +75,7 @@ export class OutdatedItems {
   async findVoidingWrite(
     transaction: EntityManager,
     { publishAt }: ChangeRequestEntity,
-    { index, projectId, key, schemaId, patch }: RequestItemEntity,
+    { index, projectId, key, schemaId, patch, guards }: RequestItemEntity,
   ): Promise<string | undefined> {
     if (!patch) return undefined;
     const current = this.consensus.state.of(configs).get(projectId, key);
@@ -90,7 +90,7 @@ export class OutdatedItems {
         before: write.before ?? 'null',
         after: write.after ?? 'null',
         namedPaths: JSON.parse(write.paths) as readonly string[],
-        patches: [patch],
+        patches: [{ patch, guards }],
       });
       if (typeof path === 'string') return `${key}: ${path || 'The content'} was set in an emergency. ${updateHint}`;
     }

@@ -85,7 +85,9 @@ export class ChangesetItemRequestDto {
     ...patchProperty,
     description:
       'A JSON Patch (RFC 6902). Required for `patch`. It is applied to the content that the config has when the ' +
-      'change is published, so it needs no `expectedVersion`. It takes over any temporary values that it names.',
+      'change is published, so it needs no `expectedVersion`. It takes over any temporary values that it names. ' +
+      'A single operation that replaces the text of a text config by another writes only the lines that differ; in a ' +
+      'change request, they are merged with later edits of other lines.',
   })
   @IsOptional()
   readonly patch?: JsonValue;

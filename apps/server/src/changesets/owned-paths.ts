@@ -17,6 +17,8 @@ export interface OwnedPathsInput {
   readonly inverse: string | null;
   /** The config's current content, or null if the change deleted it. */
   readonly content: string | null;
+  /** Whether other temporary changes own values of the same config. */
+  readonly isShared?: boolean;
 }
 
 /** Every path repeats the names of its parents, so the list could be far larger than the config. */
@@ -25,6 +27,8 @@ const maxCharacters = 256 * 1024;
 /** Returns the paths that a patch must name to take over all values of a temporary change, or null if there are too many. */
 export function findOwnedPaths(input: OwnedPathsInput): readonly string[] | null {
   const [inverse, current] = [parseInverse(input.inverse), parseContent(input.content)];
+  // A patch can name only a whole text, which would also take over the lines of the other changes.
+  if (input.isShared && inverse && 'lines' in inverse) return null;
   const documents = [applyInverse(inverse, current) ?? null, current ?? null];
   const paths: string[] = [];
   let characters = 0;

@@ -52,7 +52,37 @@ it.each([
   ['/servers', '/servers/-', false],
 ])('a write that names %s without changing it overlaps a patch of %s: %s', (named, path, overlaps) => {
   const [content, patches] = [JSON.stringify(original), [JSON.stringify([{ op: 'add', path, value: 1 }])]];
-  expect(findOverlaps({ before: content, after: content, namedPaths: [named], patches })).toEqual([
+  expect(findOverlaps({ before: content, after: content, namedPaths: [named], patches: patches.map((patch) => ({ patch })) })).toEqual([
     overlaps ? path : null,
   ]);
+});
+
+describe('the edit of a text', () => {
+  const patch = JSON.stringify([{ op: 'replace', path: '', value: 'A\nb\nc\n' }]);
+  const apply = (current: unknown, guards?: { isScheduled: boolean; expected?: string }) =>
+    patchContent({ content: JSON.stringify(current), patch, maxDepth: 10, guards });
+  const { guards: expected } = apply('a\nb\nc\n', { isScheduled: false }) as { guards: string };
+
+  it('names the whole text only if it changes nothing', () => {
+    expect([apply('a\nb\nc\n'), apply('A\nb\nc\n')]).toMatchObject([{ writtenPaths: [] }, { writtenPaths: [''] }]);
+  });
+
+  it('overwrites a later edit of its line only if it is scheduled', () => {
+    expect(apply('x\nb\nC\n', { isScheduled: true, expected })).toMatchObject({ content: '"A\\nb\\nC\\n"', guards: expected });
+    expect(apply('x\nb\nC\n', { isScheduled: false, expected })).toMatchObject({
+      error: { message: 'Line 1 has changed since the change request was opened' },
+    });
+  });
+
+  it('is not merged into a template', () => {
+    expect(apply({ $template: 'a\nb\nc\n' }, { isScheduled: true, expected })).toMatchObject({ code: 'version-conflict' });
+  });
+
+  it.each([
+    ['x\nb\nc\n', ''],
+    ['a\nb\nC\n', null],
+  ])('overlaps with the write of %j at %j', (after, path) => {
+    const contents = { before: JSON.stringify('a\nb\nc\n'), after: JSON.stringify(after) };
+    expect(findOverlaps({ ...contents, patches: [{ patch, guards: expected }] })).toEqual([path]);
+  });
 });

@@ -4,11 +4,15 @@ import {
   applyPatch,
   isJsonArray,
   isJsonObject,
+  isSameJsonValue,
   jsonText,
   maxQuotedLength,
+  mergesByLines,
+  mergeTextContents,
   parseStored,
   PatchMismatch,
   shorten,
+  textOf,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
@@ -36,6 +40,7 @@ export function patchContent({ content, patch, maxDepth, guards: guarding }: Pat
   const error = findPatchError(parsed);
   if (error) return { code: 'validation-failed', error };
   const steps = parsed as unknown as readonly PatchStep[];
+  if (isTextGuard(guarding?.expected)) return mergeTextEdit(content, steps, guarding.expected, guarding.isScheduled);
   const expected = guarding?.expected === undefined ? undefined : (JSON.parse(guarding.expected) as readonly string[]);
   const guards: string[] = [];
   const checkGuard = (document: JsonValue, step: PatchStep): void => {
@@ -45,6 +50,9 @@ export function patchContent({ content, patch, maxDepth, guards: guarding }: Pat
   };
   try {
     const { document, writtenPaths } = applyPatch(parseStored(content), steps, guarding && checkGuard);
+    // An edit of a text writes only the lines that it changes. Setting the same text again names all of them.
+    if (steps.length === 1 && isTextEdit(content, document))
+      return { content: jsonText(document), writtenPaths: [], guards: `${textGuardStart}${content}}` };
     if (!isDeeperThan(document, maxDepth))
       return { content: jsonText(document), writtenPaths, guards: JSON.stringify(guards) };
     const message = `would nest the content more than ${maxDepth} levels deep`;
@@ -57,6 +65,41 @@ export function patchContent({ content, patch, maxDepth, guards: guarding }: Pat
       error: { pointer: `/patch/${mismatch.position}/path`, message: `${path} ${mismatch.reason}` },
     };
   }
+}
+
+/** The guard of an edit of a text is the text that was edited, so that it can be merged with later edits. */
+const textGuardStart = '{"text":';
+
+export const isTextGuard = (guards: string | null | undefined): guards is string =>
+  guards?.startsWith(textGuardStart) ?? false;
+
+/** The patch that sets a whole content, which is given as JSON text. */
+export const replacementPatch = (content: string): string => `[{"op":"replace","path":"","value":${content}}]`;
+
+function isTextEdit(content: string, edited: JsonValue): boolean {
+  if (textOf(edited) === undefined) return false;
+  const original = parseStored(content);
+  return mergesByLines(original, edited) && !isSameJsonValue(original, edited);
+}
+
+/** Merges an edit into the content. The edit's lines win a conflict. Undefined if the content is another kind of value. */
+function mergeEdit(content: string, steps: readonly PatchStep[], guards: string) {
+  const base = guards.slice(textGuardStart.length, -1);
+  return mergeTextContents(parseStored(base), applyPatch(parseStored(base), steps).document, parseStored(content));
+}
+
+/** A scheduled edit replaces whatever its lines hold by then, as it does with a scalar. */
+function mergeTextEdit(
+  content: string,
+  steps: readonly PatchStep[],
+  guards: string,
+  isScheduled: boolean,
+): PatchResult {
+  const merged = mergeEdit(content, steps, guards);
+  const conflict = isScheduled ? undefined : merged?.conflicts[0];
+  if (merged && !conflict) return { content: jsonText(merged.content), writtenPaths: [], guards };
+  const message = `${conflict ? `Line ${conflict.line}` : 'The content'} has changed since the change request was opened`;
+  return { code: 'version-conflict', error: { pointer: '/patch/0/path', message } };
 }
 
 function findPatchError(patch: JsonValue): InputError | undefined {
@@ -118,8 +161,8 @@ export interface OverlapInput {
   readonly after: string;
   /** The paths that count as written even if their values stay the same. */
   readonly namedPaths?: readonly string[];
-  /** Valid patches as JSON text. */
-  readonly patches: readonly string[];
+  /** Valid patches and their guards as JSON text. */
+  readonly patches: readonly { readonly patch: string; readonly guards?: string | null | undefined }[];
 }
 
 const isWithin = (path: string, parent: string): boolean => path === parent || path.startsWith(`${parent}/`);
@@ -127,8 +170,15 @@ const isWithin = (path: string, parent: string): boolean => path === parent || p
 /** Returns for each patch the first path whose guarded value the write changes or names, or null. */
 export function findOverlaps({ before, after, namedPaths = [], patches }: OverlapInput): readonly (string | null)[] {
   const documents = [parseStored(before), parseStored(after)] as const;
-  return patches.map((patch) => {
-    const step = (parseStored(patch) as unknown as readonly PatchStep[]).find(({ op, path }) => {
+  return patches.map(({ patch, guards }) => {
+    const steps = parseStored(patch) as unknown as readonly PatchStep[];
+    if (isTextGuard(guards)) {
+      const [one, other] = [before, after].map((content) =>
+        mergeEdit(content, steps, guards)?.conflicts.map(({ theirs }) => theirs),
+      );
+      return namedPaths.length > 0 || JSON.stringify(one) !== JSON.stringify(other) ? '' : null;
+    }
+    const step = steps.find(({ op, path }) => {
       const isNamed = namedPaths.some((named) => isWithin(path, named) || isWithin(named, path));
       if (isNamed && op !== 'test' && !path.endsWith('/-')) return true;
       const [one, other] = documents.map((document) => guardOf(document, { op: 'remove', path }, false));

@@ -9,7 +9,7 @@ import type { AffectedRequestDto } from './changesets.dto';
 import { ContentWorker } from './content-worker';
 
 const itemsSql =
-  'SELECT index, patch FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3 ORDER BY index';
+  'SELECT index, patch, guards FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3 ORDER BY index';
 const maxAffectedRequests = 20;
 
 /** Finds the open and scheduled change requests that a write would interfere with. */
@@ -32,10 +32,14 @@ export class PendingChanges {
     if (open.length === 0) return {};
     const byIndex = new Map(open.map((changeRequest) => [changeRequest.contentIndex, changeRequest]));
     const items = await this.history.at(Math.max(...byIndex.keys()), deadline, (transaction) =>
-      transaction.query<{ index: string; patch: string | null }[]>(itemsSql, [[...byIndex.keys()], projectId, key]),
+      transaction.query<{ index: string; patch: string | null; guards: string | null }[]>(itemsSql, [
+        [...byIndex.keys()],
+        projectId,
+        key,
+      ]),
     );
     const patchItems = before === null || after === null ? [] : items.filter(({ patch }) => patch !== null);
-    const patches = patchItems.map(({ patch }) => patch ?? '');
+    const patches = patchItems.map(({ patch, guards }) => ({ patch: patch ?? '', guards }));
     const overlaps =
       patches.length === 0
         ? []

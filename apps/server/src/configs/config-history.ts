@@ -1,11 +1,11 @@
 import { Inject, Injectable, StreamableFile } from '@nestjs/common';
 import type { OnModuleDestroy } from '@nestjs/common';
-import { Between } from 'typeorm';
 import type { Repository } from 'typeorm';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import type { RequestContext } from '../common/http/request-context';
-import { previewDiff, maxPreviewDiffBytes, maxPreviewChanges } from './diff/diff-preview';
+import { maxPreviewChanges } from './diff/diff-preview';
+import type { DiffPreview, PreviewRequest } from './diff/diff-preview';
 import { TimeSlicer } from '../common/time-slicer';
 import { TextDiff } from './diff/text-diff';
 import type { JsonText } from '@config-guardian/values';
@@ -25,6 +25,16 @@ import { lastChangeIndexOf } from './config.rules';
  * in memory.
  */
 const maxDiffContentBytes = 50_000;
+/** Larger texts are diffed too, from the newest version on, until they add up to this size. */
+const maxDiffTextBytesPerPage = 24 * 1024 ** 2;
+
+const contentsSql = `SELECT version, content FROM (
+    SELECT version, content, octet_length(content) AS bytes,
+      sum(octet_length(content)) OVER (ORDER BY version DESC) AS total_bytes
+    FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4
+  ) AS revision
+  WHERE content IS NULL OR bytes <= ${maxDiffContentBytes} OR CASE WHEN total_bytes <= ${maxDiffTextBytesPerPage}
+    THEN left(content, 14) LIKE ANY (ARRAY ['"%', '{"$template":"']) END`;
 
 /** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
 @Injectable()
@@ -44,7 +54,7 @@ export class ConfigHistory implements OnModuleDestroy {
       ),
     );
     if (query.changes !== 'true') return page;
-    const contents = await this.#loadSmallContents(projectId, key, page.items, context);
+    const contents = await this.#loadContents(projectId, key, page.items, context);
     const items = [];
     const slicer = new TimeSlicer();
     for (const item of page.items) {
@@ -69,7 +79,7 @@ export class ConfigHistory implements OnModuleDestroy {
   /**
    * Loads the contents of these versions and the one before them, skipping any that are too large to diff in a list.
    */
-  async #loadSmallContents(
+  async #loadContents(
     projectId: string,
     key: string,
     versions: readonly { readonly version: number }[],
@@ -77,12 +87,12 @@ export class ConfigHistory implements OnModuleDestroy {
   ): Promise<ReadonlyMap<number, string | null>> {
     const [newest = 0, oldest = 0] = [versions[0]?.version, versions.at(-1)?.version];
     const rows = await this.#query(projectId, key, context, (revisions) =>
-      revisions
-        .createQueryBuilder('row')
-        .select(['row.version AS version', 'row.content AS content'])
-        .where({ projectId, key, version: Between(oldest - 1, newest) })
-        .andWhere('(row.content IS NULL OR octet_length(row.content) <= :maxBytes)', { maxBytes: maxDiffContentBytes })
-        .getRawMany<{ readonly version: number; readonly content: string | null }>(),
+      revisions.query<{ readonly version: number; readonly content: string | null }[]>(contentsSql, [
+        projectId,
+        key,
+        oldest - 1,
+        newest,
+      ]),
     );
     return new Map([[0, null], ...rows.map(({ version, content }) => [version, content] as const)]);
   }
@@ -92,11 +102,7 @@ export class ConfigHistory implements OnModuleDestroy {
     after: string | null | undefined,
   ): Promise<Pick<RevisionItemDto, 'changes' | 'hasMoreChanges'>> {
     if (before === undefined || after === undefined) return {};
-    const preview = previewDiff(
-      await this.diffContents(before, after, maxPreviewDiffBytes),
-      [before, after],
-      maxPreviewChanges,
-    );
+    const preview = await this.previewDiff({ before, after, limit: maxPreviewChanges });
     return { changes: preview.changes, hasMoreChanges: preview.hasMore };
   }
 
@@ -122,6 +128,10 @@ export class ConfigHistory implements OnModuleDestroy {
   /** Diffs two canonical JSON texts. `before` is null for a creation, and `after` is null for a deletion. */
   diffContents(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
     return this.#diff.changes(before, after, maxBytes);
+  }
+
+  previewDiff(request: PreviewRequest): Promise<DiffPreview> {
+    return this.#diff.preview(request);
   }
 
   /** The diff worker thread would otherwise keep the process alive. */

@@ -153,10 +153,18 @@ export class ChangeDto {
 }
 
 class LineHunkDto {
-  @ApiProperty({ type: 'integer', example: 11, description: "The one-based number of the hunk's first line in the old text." })
+  @ApiProperty({
+    type: 'integer',
+    example: 11,
+    description: "The one-based number of the hunk's first line in the old text.",
+  })
   readonly beforeLine: number;
 
-  @ApiProperty({ type: 'integer', example: 11, description: "The one-based number of the hunk's first line in the new text." })
+  @ApiProperty({
+    type: 'integer',
+    example: 11,
+    description: "The one-based number of the hunk's first line in the new text.",
+  })
   readonly afterLine: number;
 
   @ApiProperty({
@@ -211,7 +219,8 @@ export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {
     maxItems: 5,
     description:
       'The first few values changed by this version. Present only with `changes=true`, and omitted if this or ' +
-      'the previous content exceeds 50,000 bytes. Use `GET .../diff` for larger contents.',
+      'the previous content exceeds 50,000 bytes, unless it is one of the first 24 MiB of texts in the page. ' +
+      'Use `GET .../diff` for larger contents.',
   })
   readonly changes?: readonly ShownChangeDto[];
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { applyInverse, followBase } from '@config-guardian/values';
+import { applyInverse, followBase, moveLines } from '@config-guardian/values';
 import { changeRequests, temporaryValues } from '../change-requests/core/change-request.table';
 import type { TemporaryValuesEntity } from '../change-requests/core/temporary-values.entity';
 import { parseContent, parseInverse, serializeOrNull } from '../change-requests/core/temporary-values.rules';
@@ -74,12 +74,13 @@ export function* configsAfterExpiries(
     const current = state.withDeleted(configs).get(projectId, key);
     const rows = [...table.list('byConfig', [projectId, key])];
     const followsPromotion = rows.some((row) => promotedVersionsOf(state, row).length > 0);
-    let [value, schemaIdThen] = [parseContent(current?.content), current?.schemaId];
+    const currentValue = parseContent(current?.content);
+    let [value, schemaIdThen] = [currentValue, current?.schemaId];
     for (const row of rows.sort((a, b) => untilOf(a.requestId) - untilOf(b.requestId))) {
-      const inverse = parseInverse(row.inverse);
+      const inverse = moveLines(parseInverse(row.inverse), currentValue, value);
       const bases = lookUp ? promotedVersionsOf(state, row).map((ref) => parseContent(lookUp(ref)?.content)) : [];
       const isFollowed = inverse !== undefined && value !== undefined && bases.length > 0;
-      value = applyInverse(isFollowed ? followBase(inverse, bases[0], bases[1]) : inverse, value);
+      value = applyInverse(isFollowed ? followBase(inverse, bases[0], bases[1], value) : inverse, value);
       schemaIdThen = row.schemaId ?? schemaIdThen;
       const content = schemaIdThen === schemaId ? serializeOrNull(value) : null;
       if (content !== null)

@@ -1,4 +1,4 @@
-import { applyInverse, followBase, rebaseInverse } from '@config-guardian/values';
+import { applyInverse, followBase, moveLines, rebaseInverse } from '@config-guardian/values';
 import { changeRequests } from '../change-requests/core/change-request.table';
 import {
   parseContent,
@@ -35,13 +35,14 @@ export async function* contentsAfterExpiries(
   const baseVersion = write.baseVersion === undefined ? baseVersionOf(state, write) : write.baseVersion;
   let value = after;
   for (const row of rows) {
-    let { remaining } = rebaseInverse(parseInverse(row.inverse), before, after);
+    let remaining = moveLines(rebaseInverse(parseInverse(row.inverse), before, after).remaining, after, value);
     if (!remaining) continue;
     if (baseVersion !== row.baseVersion && baseVersion !== row.promotedVersion)
       remaining = followBase(
         remaining,
         parseContent(await readBase(row.baseVersion)),
         parseContent(await readBase(baseVersion)),
+        value,
       );
     value = applyInverse(remaining, value);
     const content = serializeOrNull(value);

@@ -37,6 +37,31 @@ describe('the read API', () => {
 
   afterEach(() => app.close());
 
+  describe('format=text', () => {
+    const text = '\ufeff<script>\r\nü 😀';
+
+    it('returns the exact bytes, with an ETag of their own', async () => {
+      addConfig(machine, 'shop', 'page', 's1', JSON.stringify(text));
+      const { body, headers } = await get(`/${apiKey}/page?format=text`).responseType('blob').expect(200);
+      expect(body).toEqual(Buffer.from(text));
+      expect(headers['content-type']).toBe('text/plain; charset=utf-8');
+      expect(headers['content-security-policy']).toContain("default-src 'none'; sandbox");
+      const revalidate = (query: string) => get(`/${apiKey}/page?${query}`).set('If-None-Match', headers['etag'] ?? '');
+      await revalidate('format=text').expect(304);
+      await revalidate('raw=true').expect(200);
+    });
+
+    it.each([
+      ['an object', '/app?format=text', 422, 'config-not-text'],
+      ['a lone surrogate', '/broken?format=text', 422, 'config-not-text'],
+      ['all configs', '?format=text', 400, 'validation-failed'],
+      ['another format', '/app?format=xml', 400, 'validation-failed'],
+    ])('rejects %s', async (_, path, status, code) => {
+      addConfig(machine, 'shop', 'broken', 's1', '"\\ud800"');
+      expect((await get(`/${apiKey}${path}`).expect(status)).body.code).toBe(code);
+    });
+  });
+
   describe('a minIndex far in the future', () => {
     const never = new Promise<number>(() => undefined);
     const path = (key: string) => `/${key}/app?minIndex=999999999999`;

@@ -43,6 +43,15 @@ export class LeftAloneDto {
     description: 'Whether a later write changed the value, deleted the config, or switched it to another schema.',
   })
   readonly reason: 'changed' | 'deleted' | 'schema-changed';
+
+  @ApiPropertyOptional({
+    type: [Number],
+    example: [12],
+    description:
+      'For a text config: the one-based numbers, in its current text, of up to 20 lines that are left alone. Its ' +
+      'other lines are undone.',
+  })
+  readonly lines?: readonly number[];
 }
 
 export class ProposedUndoDto extends ProposedChangesDto {

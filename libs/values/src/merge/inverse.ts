@@ -5,19 +5,27 @@ import { appendToken, tokensOf } from '../json/json-pointer';
 import { getOwnField, isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
 import { referencedSecretName } from '../json/secret-references';
+import { templateText, textOf } from '../json/templates';
+import { applyLineInverse, combineLineInverses, TextWrite } from './line-inverse';
+import type { LineInverse } from './line-inverse';
 import { mergeDocuments } from './merge-documents';
 import type { MaybeJson } from './merge-documents';
+import { areSameKindOfText, mergesByLines } from './text-values';
 
 /**
  * The edits that turn a document back into an earlier one. It is a tree rather than a list of paths, so it is never
  * much larger than the two documents. A leaf holds the earlier value, or none if the value did not exist. `position` is
- * where a removed field was in its object.
+ * where a removed field was in its object. Only the inverse of a whole content can consist of lines.
  *
  * The state machine stores inverses and rebases them, so released behavior of this file must not change.
  */
 export type Inverse =
   | { readonly fields: { readonly [name: string]: Inverse } }
-  | { readonly value?: JsonValue; readonly position?: number };
+  | { readonly value?: JsonValue; readonly position?: number }
+  | LineInverse;
+
+const isLineInverse = (inverse: Inverse | undefined): inverse is LineInverse =>
+  inverse !== undefined && 'lines' in inverse;
 
 const isSame = (a: MaybeJson, b: MaybeJson): boolean =>
   a === undefined || b === undefined ? a === b : isSameJsonValue(a, b);
@@ -33,14 +41,19 @@ function toFields(entries: readonly (readonly [string, Inverse | undefined])[]):
 }
 
 /** Returns the inverse that turns `changed` into `original`, or undefined if they are equal. */
-export function inverseOf(original: MaybeJson, changed: MaybeJson): Inverse | undefined {
-  const isReference = [original, changed].some((value) => referencedSecretName(value) !== undefined);
+export const inverseOf = (original: MaybeJson, changed: MaybeJson): Inverse | undefined =>
+  mergesByLines(original, changed) ? new TextWrite(original, changed).inverse : inverseOfValue(original, changed);
+
+function inverseOfValue(original: MaybeJson, changed: MaybeJson): Inverse | undefined {
+  const isReference = [original, changed].some(
+    (value) => (referencedSecretName(value) ?? templateText(value)) !== undefined,
+  );
   if (!isJsonObject(original) || !isJsonObject(changed) || isReference)
     return isSame(original, changed) ? undefined : original === undefined ? {} : { value: original };
   return toFields([
     ...Object.entries(original).map(
       ([name, value], position) =>
-        [name, Object.hasOwn(changed, name) ? inverseOf(value, changed[name]) : { value, position }] as const,
+        [name, Object.hasOwn(changed, name) ? inverseOfValue(value, changed[name]) : { value, position }] as const,
     ),
     ...Object.keys(changed).flatMap((name) => (Object.hasOwn(original, name) ? [] : [[name, {}] as const])),
   ]);
@@ -48,6 +61,7 @@ export function inverseOf(original: MaybeJson, changed: MaybeJson): Inverse | un
 
 export function applyInverse(inverse: Inverse | undefined, current: MaybeJson): MaybeJson {
   if (!inverse) return current;
+  if ('lines' in inverse) return applyLineInverse(inverse, current);
   if (!('fields' in inverse)) return inverse.value;
   const object = isJsonObject(current) ? current : {};
   const positionOf = (name: string): number => (inverse.fields[name] as { position?: number }).position ?? Infinity;
@@ -72,11 +86,19 @@ export function applyInverse(inverse: Inverse | undefined, current: MaybeJson): 
 }
 
 /** Applies several inverses of the same document. Where they overlap, the first one wins. */
-export const applyInverses = (inverses: readonly (Inverse | undefined)[], current: MaybeJson): MaybeJson =>
-  inverses.reduce<MaybeJson>(
+export function applyInverses(inverses: readonly (Inverse | undefined)[], current: MaybeJson): MaybeJson {
+  const present = inverses.filter((inverse) => inverse !== undefined);
+  if (present.length > 0 && present.every(isLineInverse))
+    return applyLineInverse(combineLineInverses(present), current);
+  return present.reduce<MaybeJson>(
     (restored, inverse) => applyInverse(rebaseInverse(inverse, current, restored).remaining, restored),
     current,
   );
+}
+
+/** Returns an inverse of `current` that also applies to `restored`, in which other inverses have moved its lines. */
+export const moveLines = (inverse: Inverse | undefined, current: MaybeJson, restored: MaybeJson): Inverse | undefined =>
+  isLineInverse(inverse) ? rebaseInverse(inverse, current, restored).remaining : inverse;
 
 /** Yields the JSON Pointer of each value that the inverse restores, and an inverse that restores only this value. */
 export function* leavesOf(inverse: Inverse | undefined, pointer = ''): Generator<readonly [string, Inverse]> {
@@ -89,9 +111,12 @@ export function* leavesOf(inverse: Inverse | undefined, pointer = ''): Generator
 
 /**
  * Updates an environment's inverse after a promotion: an earlier value that came from `oldBase` is replaced by its
- * counterpart in `newBase`. Otherwise restoring it would create an override.
+ * counterpart in `newBase`. Otherwise restoring it would create an override. `current` is the content that the
+ * inverse applies to.
  */
-export function followBase(inverse: Inverse, oldBase: MaybeJson, newBase: MaybeJson): Inverse {
+export function followBase(inverse: Inverse, oldBase: MaybeJson, newBase: MaybeJson, current?: MaybeJson): Inverse {
+  // A promotion treats a text as one value.
+  if ('lines' in inverse) return followBase({ value: applyLineInverse(inverse, current) }, oldBase, newBase);
   if ('fields' in inverse) {
     const entries = Object.entries(inverse.fields).map(
       ([name, field]) => [name, followBase(field, fieldOf(oldBase, name), fieldOf(newBase, name))] as const,
@@ -112,6 +137,23 @@ interface SplitInverse {
 export interface RebasedInverse extends SplitInverse {
   /** The paths that the write replaced with something other than their earlier value. */
   readonly conflicts: readonly string[];
+  /** For a conflict between lines of a text: their offsets in the text after the write. */
+  readonly conflictOffsets?: readonly number[];
+}
+
+/**
+ * Compares the texts of a write once, for all the inverses that are carried across it. `applied` is an inverse that the
+ * write may have applied. Returns undefined if the contents do not merge by lines.
+ */
+export function textWriteOf(
+  before: MaybeJson,
+  after: MaybeJson,
+  inverses: readonly (Inverse | undefined)[],
+  applied?: Inverse,
+): TextWrite | undefined {
+  const owners = inverses.filter(isLineInverse);
+  if (!(owners.length > 0 ? areSameKindOfText : mergesByLines)(before, after)) return undefined;
+  return new TextWrite(before, after, owners, isLineInverse(applied) ? applied : undefined);
 }
 
 /**
@@ -124,8 +166,23 @@ export function rebaseInverse(
   before: MaybeJson,
   after: MaybeJson,
   writtenPaths: readonly string[] = [],
-  { takesEqualEntries = false } = {},
+  { takesEqualEntries = false, textWrite }: { takesEqualEntries?: boolean; textWrite?: TextWrite | undefined } = {},
 ): RebasedInverse {
+  if (isLineInverse(inverse)) {
+    const write = writtenPaths.length > 0 ? undefined : (textWrite ?? textWriteOf(before, after, [inverse]));
+    const { conflicts = [0], ...parts } = write?.split(inverse, after) ?? {
+      overwritten: inverse,
+      conflicts: undefined,
+    };
+    // The lengths are compared first, because up to 20 inverses are carried across one write.
+    const growth = inverse.lines.reduce(
+      (sum, { start, end, value }) => sum + (textOf(value)?.length ?? 0) - end + start,
+      0,
+    );
+    const mayBeRestored = conflicts.length > 0 && (textOf(before)?.length ?? 0) + growth === textOf(after)?.length;
+    if (mayBeRestored && isSame(applyInverse(inverse, before), after)) return { overwritten: inverse, conflicts: [] };
+    return { ...parts, conflicts: conflicts.length > 0 ? [''] : [], ...(write && { conflictOffsets: conflicts }) };
+  }
   const rebase = new Rebase(takesEqualEntries);
   const written = writtenPaths.map((path) => tokensOf(path) ?? []);
   return {
@@ -233,7 +290,7 @@ class Rebase {
       const indexes = Array.from({ length: end - start }, (_, offset) => start + offset);
       const indexAfter = locate(start);
       if (isOneToOne(edit) && indexAfter !== undefined) {
-        const parts = this.split(inverseOf(entries[0], before[start]) ?? {}, {
+        const parts = this.split(inverseOfValue(entries[0], before[start]) ?? {}, {
           before: before[start],
           after: after[indexAfter],
           written: writtenAt(indexAfter),

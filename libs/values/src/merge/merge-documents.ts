@@ -1,6 +1,7 @@
 import { appendToken } from '../json/json-pointer';
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { isJsonObject, getOwnField, setOwnField } from '../json/json-value';
+import { templateText } from '../json/templates';
 import { StructuralIds } from '../diff/structural-ids';
 
 /** Undefined for a missing value. */
@@ -39,7 +40,12 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, derived: Mayb
   const ended: Override[] = [];
   const merge = (before: MaybeJson, parentValue: MaybeJson, value: MaybeJson, pointer: string): MaybeJson => {
     if (isSame(ids, value, before)) return parentValue;
-    if (isJsonObject(before) && isJsonObject(parentValue) && isJsonObject(value)) {
+    if (
+      isJsonObject(before) &&
+      isJsonObject(parentValue) &&
+      isJsonObject(value) &&
+      !mixesTemplates(before, parentValue, value)
+    ) {
       const merged: Record<string, JsonValue> = {};
       for (const name of namesOf(parentValue, value, before)) {
         const [baseField, parentField, derivedField] = [
@@ -70,7 +76,7 @@ export function overridesIn(base: MaybeJson, derived: MaybeJson): readonly Overr
   const overrides: Override[] = [];
   const compare = (parentValue: MaybeJson, value: MaybeJson, pointer: string): void => {
     if (isSame(ids, value, parentValue)) return;
-    if (isJsonObject(parentValue) && isJsonObject(value))
+    if (isJsonObject(parentValue) && isJsonObject(value) && !mixesTemplates(parentValue, value))
       for (const name of namesOf(parentValue, value))
         compare(getOwnField(parentValue, name), getOwnField(value, name), appendToken(pointer, name));
     else overrides.push({ pointer, value, parentValue });
@@ -78,6 +84,10 @@ export function overridesIn(base: MaybeJson, derived: MaybeJson): readonly Overr
   compare(base, derived, '');
   return overrides;
 }
+
+/** A template must not gain the fields of an ordinary object, or an object become a template by losing them. */
+const mixesTemplates = (...objects: readonly JsonObject[]): boolean =>
+  new Set(objects.map((object) => Object.hasOwn(object, '$template') && templateText(object) !== undefined)).size > 1;
 
 /** Ignores field order. Numbers are compared as written. */
 const isSame = (ids: StructuralIds, a: MaybeJson, b: MaybeJson): boolean =>

@@ -1,4 +1,8 @@
 import { lineEdits, splitLines } from '../diff/line-diff';
+import type { JsonValue } from '../json/json-value';
+import { textOf } from '../json/templates';
+import type { MaybeJson } from './merge-documents';
+import { mergesByLines, pemRange, textLike } from './text-values';
 
 /** Lines that both sides changed in different ways. */
 export interface LineConflict {
@@ -16,7 +20,8 @@ export interface MergedLines {
 
 /**
  * Three-way merge of texts by lines. Edits conflict if they overlap, or if one inserts lines directly next to the
- * other, because their order is then unclear. Unlike in git, replacements of adjacent lines do not conflict.
+ * other, because their order is then unclear. Unlike in git, replacements of adjacent lines do not conflict. Edits of
+ * PEM blocks always conflict, unless they are the same.
  */
 export function mergeLines(base: string, ours: string, theirs: string): MergedLines {
   const baseLines = splitLines(base);
@@ -24,11 +29,17 @@ export function mergeLines(base: string, ours: string, theirs: string): MergedLi
   const edits = ([0, 1] as const)
     .flatMap((side) => lineEdits(baseLines, sides[side]).map((edit) => ({ ...edit, side })))
     .sort((a, b) => a.start - b.start || a.end - b.end);
+  const pem = pemRange(base);
+  const [pemStart = 0, pemEnd = 0] = pem
+    ? [pem.start, pem.end].map((end) => splitLines(base.slice(0, end)).length)
+    : [];
+  const isInPem = ({ start, end }: { start: number; end: number }): boolean => start < pemEnd && end > pemStart;
   const groups: { start: number; end: number; endsWithInsertion: boolean; edits: typeof edits }[] = [];
   for (const edit of edits) {
     const group = groups.at(-1);
     const isInsertion = edit.start === edit.end;
-    if (group && (edit.start < group.end || (edit.start === group.end && (isInsertion || group.endsWithInsertion)))) {
+    const touches = edit.start === group?.end && (isInsertion || group.endsWithInsertion);
+    if (group && (edit.start < group.end || touches || (isInPem(group) && isInPem(edit)))) {
       if (edit.end >= group.end) [group.end, group.endsWithInsertion] = [edit.end, isInsertion];
       group.edits.push(edit);
     } else groups.push({ start: edit.start, end: edit.end, endsWithInsertion: isInsertion, edits: [edit] });
@@ -55,4 +66,15 @@ export function mergeLines(base: string, ours: string, theirs: string): MergedLi
     position = group.end;
   }
   return { text: text + baseLines.slice(position).join(''), conflicts };
+}
+
+/** Merges whole contents by lines. Returns undefined unless they are all strings or all templates, with a line feed. */
+export function mergeTextContents(
+  base: MaybeJson,
+  ours: MaybeJson,
+  theirs: MaybeJson,
+): { readonly content: JsonValue; readonly conflicts: readonly LineConflict[] } | undefined {
+  if (!mergesByLines(base, ours, theirs)) return undefined;
+  const { text, conflicts } = mergeLines(textOf(base) ?? '', textOf(ours) ?? '', textOf(theirs) ?? '');
+  return { content: textLike(base, text), conflicts };
 }

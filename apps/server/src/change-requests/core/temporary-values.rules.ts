@@ -1,5 +1,5 @@
 // A temporary change owns the values that it wrote, until it expires or another write takes them over.
-import { applyInverses, inverseOf, jsonText, parseStored, rebaseInverse } from '@config-guardian/values';
+import { applyInverses, inverseOf, jsonText, parseStored, rebaseInverse, textWriteOf } from '@config-guardian/values';
 import type { Inverse, MaybeJson } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext, VersionChain } from '../../consensus/command';
@@ -120,11 +120,14 @@ export function transferOwnership(
 ): Takeover | undefined {
   const { projectId, key, releases, restores, writtenPaths } = write;
   const { index, temporaryRequestId } = context;
+  const released = temporaryValuesOf(state, write).find(({ requestId }) => requestId === releases);
   if (releases !== undefined) release(state, write, releases);
   const rows = temporaryValuesOf(state, write);
   if (rows.length === 0 && temporaryRequestId === undefined && !restores) return undefined;
 
   const [before, after] = [parseContent(write.before?.content), parseContent(write.after?.content)];
+  const inverses = new Map(rows.map((row) => [row, parseInverse(row.inverse)]));
+  const textWrite = textWriteOf(before, after, [...inverses.values()], parseInverse(released?.inverse ?? null));
   const changesSchema = write.before?.schemaId !== write.after?.schemaId;
   const taken: OriginalValues[] = [];
   const { before: baseBefore, after: baseAfter } = write.baseVersions;
@@ -136,16 +139,11 @@ export function transferOwnership(
       if (!write.after || baseAfter !== baseBefore) release(state, row, requestId);
       continue;
     }
-    const { remaining, overwritten, conflicts } = rebaseInverse(
-      parseInverse(row.inverse),
-      before,
-      after,
-      writtenPaths,
-      {
-        // Equal list entries need a single owner. Otherwise one expiry would look like the removal of both.
-        takesEqualEntries: temporaryRequestId !== undefined,
-      },
-    );
+    const { remaining, overwritten, conflicts } = rebaseInverse(inverses.get(row), before, after, writtenPaths, {
+      // Equal list entries need a single owner. Otherwise one expiry would look like the removal of both.
+      takesEqualEntries: temporaryRequestId !== undefined,
+      textWrite,
+    });
     const [takenSchemaId, schemaId] = changesSchema ? [row.schemaId, null] : [null, row.schemaId];
     putOrDelete(state, { ...row, inverse: serializeOrNull(remaining), schemaId, modIndex: index });
     if (!overwritten && takenSchemaId === null) continue;
@@ -173,7 +171,7 @@ export function transferOwnership(
       projectId,
       key,
       requestId: temporaryRequestId,
-      inverse: serializeOrNull(inverseOf(original, after)),
+      inverse: serializeOrNull(textWrite && original === before ? textWrite.inverse : inverseOf(original, after)),
       schemaId: original === undefined || schemaId === write.after?.schemaId ? null : schemaId,
       baseVersion: taken[0]?.baseVersion ?? baseBefore,
       promotedVersion,

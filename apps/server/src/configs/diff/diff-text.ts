@@ -1,4 +1,6 @@
 import { diffJson, jsonText, parseStored } from '@config-guardian/values';
+import { previewDiff } from './diff-preview';
+import type { PreviewRequest } from './diff-preview';
 
 export interface DiffRequest {
   /** `before` and `after` are canonical JSON. */
@@ -21,3 +23,9 @@ export function replacementText({ before, after, withoutPatch = false }: DiffReq
   const changes = `"changes":[{"pointer":"","kind":"changed","before":${before},"after":${after}}]`;
   return withoutPatch ? changes : `"patch":[{"op":"replace","path":"","value":${after}}],${changes}`;
 }
+
+export type DiffJob = DiffRequest | PreviewRequest;
+
+/** A preview is returned as JSON text too, because a message between threads would not keep its exact numbers. */
+export const runDiffJob = (job: DiffJob): string =>
+  'limit' in job ? jsonText(previewDiff(job)) : diffTexts(job);

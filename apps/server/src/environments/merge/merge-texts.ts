@@ -1,4 +1,12 @@
-import { applyPatch, JsonText, jsonText, mergeDocuments, overridesIn, parseStored } from '@config-guardian/values';
+import {
+  applyPatch,
+  JsonText,
+  jsonText,
+  mergeDocuments,
+  mergeTextContents,
+  overridesIn,
+  parseStored,
+} from '@config-guardian/values';
 import type { MaybeJson, Override, PatchStep } from '@config-guardian/values';
 
 /** Inputs of a three-way merge as canonical JSON. Null means that the config does not exist on that side. */
@@ -10,6 +18,8 @@ export interface MergeRequest {
    */
   readonly parent?: string | null;
   readonly current: string | null;
+  /** Merges the edits of a text by lines. A promotion does not, because it keeps an overridden text whole. */
+  readonly byLines?: boolean;
   /** If set, the result is `base` with the overrides of `current` at or below these pointers, listed in `kept`. */
   readonly take?: readonly string[];
   /**
@@ -42,7 +52,7 @@ export interface MergedTexts {
 /** The size of the field names and punctuation of one override. */
 const overheadBytes = 50;
 
-export function mergeTexts({ base, parent, current, take, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
+export function mergeTexts({ base, parent, current, take, byLines, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
   const limitOverrides = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
     serializeIfFits(overrides, maxBytes) ?? [
       {
@@ -65,7 +75,10 @@ export function mergeTexts({ base, parent, current, take, maxBytes = 64 * 1024 }
   }
   if (parent === undefined)
     return { content: current, kept: limitOverrides(overridesIn(parse(base), parse(current)), base), ended: [] };
-  const { content, kept, ended } = mergeDocuments(parse(base), parse(parent), parse(current));
+  const [baseValue, parentValue, value] = [base, parent, current].map(parse);
+  const text = byLines ? mergeTextContents(baseValue, value, parentValue) : undefined;
+  if (text?.conflicts.length === 0) return { content: jsonText(text.content), kept: [], ended: [] };
+  const { content, kept, ended } = mergeDocuments(baseValue, parentValue, value);
   return {
     content: content === undefined ? null : jsonText(content),
     kept: limitOverrides(kept, parent),

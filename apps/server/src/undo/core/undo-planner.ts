@@ -3,14 +3,16 @@
 import {
   applyInverse,
   applyInverses,
+  countLines,
   followBase,
   inverseOf,
   leavesOf,
   maxQuotedLength,
   rebaseInverse,
   shorten,
+  textOf,
 } from '@config-guardian/values';
-import type { Inverse } from '@config-guardian/values';
+import type { Inverse, MaybeJson } from '@config-guardian/values';
 import type { OriginalValues } from '../../change-requests/core/temporary-values.entity';
 import { parseContent, parseInverse, serializeOrNull } from '../../change-requests/core/temporary-values.rules';
 
@@ -44,6 +46,8 @@ export interface UndoInput {
 export interface LeftAlone {
   readonly pointer: string;
   readonly reason: 'changed' | 'deleted' | 'schema-changed';
+  /** In a text whose other lines are undone: the one-based numbers of the first few lines that stay as they are. */
+  readonly lines?: readonly number[];
 }
 
 export interface UndoResult {
@@ -63,8 +67,12 @@ export function planUndo({ before, after, current, base, overdue, running }: Und
     overdue.map(({ inverse }) => parseInverse(inverse)),
     beforeValue,
   );
-  const { remaining, conflicts } = rebaseInverse(inverseOf(original, afterValue), afterValue, currentValue);
-  const value = applyInverse(followPromotion(remaining, base), currentValue);
+  const { remaining, conflicts, conflictOffsets } = rebaseInverse(
+    inverseOf(original, afterValue),
+    afterValue,
+    currentValue,
+  );
+  const value = applyInverse(followPromotion(remaining, base, currentValue), currentValue);
   // The stored text also restores the order of the fields.
   const isExact = current.content === after.content && overdue.length === 0 && !base;
   const content = isExact ? before.content : serializeOrNull(value);
@@ -72,6 +80,7 @@ export function planUndo({ before, after, current, base, overdue, running }: Und
   const leftAlone = conflicts.slice(0, maxLeftAlone).map((pointer): LeftAlone => ({
     pointer: shorten(pointer, maxQuotedLength),
     reason: current.content === null ? 'deleted' : 'changed',
+    ...(conflictOffsets && { lines: lineNumbersAt(textOf(currentValue) ?? '', conflictOffsets) }),
   }));
   const originalSchemaId = overdue.find(({ schemaId }) => schemaId !== null)?.schemaId ?? before.schemaId;
   const hasSameSchema = current.schemaId === after.schemaId;
@@ -118,7 +127,7 @@ export function planExpiry({ owned, current, base, only }: ExpiryInput): {
   readonly valueCount: number;
 } {
   const stored = parseInverse(owned.inverse);
-  const inverse = current.content === null ? stored : followPromotion(stored, base);
+  const inverse = current.content === null ? stored : followPromotion(stored, base, parseContent(current.content));
   const leaves = Array.from(leavesOf(inverse), ([, leaf]) => leaf);
   const inverses = only ? only.map((position) => leaves[position]) : [inverse];
   const content = serializeOrNull(
@@ -133,5 +142,12 @@ export function planExpiry({ owned, current, base, only }: ExpiryInput): {
   };
 }
 
-const followPromotion = (inverse: Inverse | undefined, base: BaseContents | undefined): Inverse | undefined =>
-  inverse && base ? followBase(inverse, parseContent(base.old), parseContent(base.current)) : inverse;
+const followPromotion = (
+  inverse: Inverse | undefined,
+  base: BaseContents | undefined,
+  current: MaybeJson,
+): Inverse | undefined =>
+  inverse && base ? followBase(inverse, parseContent(base.old), parseContent(base.current), current) : inverse;
+
+const lineNumbersAt = (text: string, offsets: readonly number[]): readonly number[] =>
+  [...new Set(offsets)].slice(0, maxLeftAlone).map((offset) => countLines(text.slice(0, offset)) + 1);
