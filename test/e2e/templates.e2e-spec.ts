@@ -79,6 +79,7 @@ describe('a template', () => {
   it('can be the whole content, uses its secrets, and is searched as written', async () => {
     await app.create(url, anySchema.id);
     expect(await served()).toBe(resolvedUrl);
+    expect((await world.http('get', `/v1/read/${app.project.apiKey}/${app.key}?format=text`)).text).toBe(resolvedUrl);
     expect((await world.asAdmin('get', `${projectPath()}/secrets`)).body.items).toMatchObject([{ usedBy: [app.key] }]);
     expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
     const search = async (text: string) =>
@@ -137,20 +138,30 @@ describe('a template', () => {
     expect(await served(live)).toEqual({ url: 'pg://shop:live@db' });
   });
 
-  it('is published by an approved schedule, which is invalid while its secret is missing', async () => {
+  it('is published by an approved schedule, which uses its secret while it waits', async () => {
     await app.create({ url: 'none' }, anySchema.id);
     await requests.protect(app.project).expect(200);
-    expect((await app.put({ url })).status).toBe(409);
+    expectProblem(await app.put({ url }), 403, 'approval-required');
     const item = { projectId: app.project.id, key: app.key, operation: 'update', content: { url }, expectedVersion: 1 } as const;
     const { id } = (await requests.open(world.admin, [item], { publishAt: inMinutes(1) }).expect(201)).body;
-    await deleteSecret('db').expect(204);
-    const { body } = await world.asAdmin('get', `/v1/requests?projectId=${app.project.id}`).expect(200);
-    expect(body.items).toMatchObject([{ id, isInvalid: true }]);
+    expect(expectProblem(await deleteSecret('db'), 409, 'secret-in-use').detail).toContain(id);
+    await putSecret('d', 'unused');
+    await deleteSecret('d').expect(204);
     await putSecret('db', 'new');
     await requests.decide(id, 'approve', await world.aMember(app.project, 'editor'));
     skipMinutes(1);
     await eventually(async (seen) => seen(await app.read()).version === 2);
     expect(await served()).toEqual({ url: 'pg://shop:new@db' });
+  });
+
+  it('keeps the secret of a line that a temporary change removes', async () => {
+    await app.create(template('user shop\npassword {{secret db}}\n'), anySchema.id);
+    const id = await app.open([replace('', template('user shop\n'))], { until: inMinutes(1) });
+    expect(await served()).toBe('user shop\n');
+    expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
+    skipMinutes(1);
+    await app.waitForState(id, 'ended');
+    expect(await served()).toBe('user shop\npassword p@ss/1\n');
   });
 
   it.each([['none'], [template('other')]])('keeps its secret while a temporary change replaces it with %j', async (value) => {

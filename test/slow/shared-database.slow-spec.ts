@@ -3,6 +3,7 @@ import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import type { ApiClient } from '../support/api-client';
 import { eventually } from '../support/eventually';
+import { secretsKeys } from '../support/secret-services';
 import { SharedReplicas } from '../support/shared-replicas';
 
 interface Cluster {
@@ -37,7 +38,7 @@ describe('replicas that share a database', () => {
   };
 
   beforeAll(async () => {
-    replicas = await SharedReplicas.start(2, { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
+    replicas = await SharedReplicas.start(2, { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1', SECRETS_KEYS: secretsKeys });
     [one, two] = replicas.clients;
     project = await call(one, 'POST', '/v1/projects', { name: 'shop' });
   });
@@ -53,6 +54,22 @@ describe('replicas that share a database', () => {
     for (const client of [one, two]) {
       expect(await call(client, 'GET', path)).toMatchObject({ version: 4, content: { port: 4 } });
       expect(await revisions(client, 'checkout')).toEqual([4, 3, 2, 1]);
+    }
+  });
+
+  it('all resolve a template that one stores, with the value that another sets', async () => {
+    const path = `/v1/projects/${project.id}`;
+    const setSecret = (client: ApiClient | undefined, value: string) =>
+      eventually(async () => (await client?.send('PUT', `${path}/secrets/db`, { value }))?.status === 200);
+    await setSecret(one, 'first');
+    await createConfig(one, 'orders');
+    const content = { url: { $template: 'pg://shop:{{secret db | url}}@db' } };
+    await call(one, 'PUT', `${path}/configs/orders`, { content, expectedVersion: 1 });
+    await setSecret(two, 'p@ss');
+    for (const client of [one, two]) {
+      const served = await call(client, 'GET', `/v1/read/${project.apiKey}/orders`);
+      expect(served).toMatchObject({ version: 3, content: { url: 'pg://shop:p%40ss@db' } });
+      expect(await call(client, 'GET', `${path}/configs/orders/revisions/3`)).toMatchObject({ hasTemplates: true });
     }
   });
 

@@ -10,6 +10,7 @@ import { SchemaImpact } from '../configs/schema-impact';
 import type { ConsensusService } from '../consensus/consensus.service';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { SchemaHolds } from '../schemas/schema-holds';
+import type { FutureUsage } from './future-usage';
 import { SecretsService } from './secrets.service';
 
 afterAll(closeValidator);
@@ -31,7 +32,7 @@ async function aProject(schema: JsonValue) {
     keys,
     checks,
     settings,
-    {} as ConfigVersions,
+    {} as FutureUsage,
   );
   const { schemas, configs, changes } = createServices(machine);
   const { id: schemaId } = await schemas.create(namedSchema('any', schema), aContext());

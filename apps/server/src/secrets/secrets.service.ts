@@ -9,9 +9,7 @@ import type { InputError } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { TimeSlicer } from '../common/time-slicer';
-import { ConfigVersions } from '../configs/config-versions';
 import { configs } from '../configs/configs.table';
-import { loadConfigsAfterExpiries } from '../configs/expired-configs';
 import { findReferencingCandidates, findReferencingConfigs } from '../configs/secret-usage';
 import { ConsensusService } from '../consensus/consensus.service';
 import { encodeKey } from '../consensus/state/table-definition';
@@ -19,15 +17,16 @@ import { KeyComparison } from '../encryption/key-comparison';
 import { actorName } from '../roles/actor-name.rules';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { validateAndPropose } from '../schemas/validate-and-propose';
-import { deleteSecret, rejectUseByExpiry } from './commands/delete-secret.command';
+import { deleteSecret } from './commands/delete-secret.command';
 import { putSecret } from './commands/put-secret.command';
 import type { SecretName } from './commands/put-secret.command';
 import { secretNamesIn } from './core/secret-references';
 import { withRedactedErrors } from './core/secret-validation';
 import { SecretValues } from './core/secret-values';
 import type { SecretEntity } from './core/secret.entity';
-import { hasTemplates, secretNamePattern, secretOf, secretVersionsOf, usesSecret } from './core/secret.rules';
+import { hasTemplates, secretNamePattern, secretOf, secretVersionsOf } from './core/secret.rules';
 import { secrets } from './core/secrets.table';
+import { FutureUsage } from './future-usage';
 import type { PutSecretDto, SecretDto } from './secrets.dto';
 
 const maxValueBytes = 64 * 1024;
@@ -51,7 +50,7 @@ export class SecretsService {
     @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'recheckIfNoUsableKey'>,
     private readonly checks: SchemaChecks,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
-    private readonly versions: ConfigVersions,
+    private readonly futureUsage: FutureUsage,
   ) {}
 
   async list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Promise<Page<SecretDto>> {
@@ -94,14 +93,8 @@ export class SecretsService {
       !this.consensus.findRepeated(context) &&
       this.consensus.dryRun(deleteSecret, payload, context).status !== 'rejected'
     )
-      await this.#requireUnusedByPromotedValues(secret);
+      await this.futureUsage.requireUnused(secret, context.deadline);
     await this.consensus.execute(deleteSecret, payload, context);
-  }
-
-  /** An expiry returns to the values that were promoted in the meantime. They are in the history, which `apply` lacks. */
-  async #requireUnusedByPromotedValues({ projectId, name }: SecretName): Promise<void> {
-    for (const config of await loadConfigsAfterExpiries(this.consensus.state, { projectId }, this.versions))
-      if (config.afterExpiryOf && usesSecret(config, name)) rejectUseByExpiry(config.key, config.afterExpiryOf);
   }
 
   /** Rejects the value unless every config that references the secret stays valid with it. */

@@ -7,7 +7,6 @@ import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
 import { environmentOf } from '../../projects/environment.rules';
 import { secretNamesIn } from '../../secrets/core/secret-references';
-import { templatePrefix } from '../../secrets/core/templates';
 import { changeRequests, takeovers, temporaryChanges, temporaryValues } from './change-request.table';
 import type { OriginalValues, TemporaryValuesEntity } from './temporary-values.entity';
 import type { ConfigWrite } from './write-policy.rules';
@@ -226,18 +225,15 @@ function putOrDelete(state: WritableState, row: TemporaryValuesEntity): void {
 
 /**
  * Returns the temporary values of a project whose expiry would restore a reference to the secret, or a placeholder.
- * Values that arrived by a promotion are not in memory, so `SecretsService` checks those.
+ * Values that arrived by a promotion are not in memory, so `FutureUsage` checks those.
  */
 export function expiriesUsingSecret(
   state: StateView,
   projectId: string,
   name: string,
 ): readonly TemporaryValuesEntity[] {
-  // Where one template replaced another, the inverse holds only the text.
-  const usesSecret = (inverse: string): boolean =>
-    secretNamesIn(inverse.replaceAll('{"$template":{"value":', templatePrefix), true).includes(name);
   return [...state.of(temporaryValues).list('byProject', [projectId])].filter(
-    ({ inverse }) => inverse !== null && usesSecret(inverse),
+    ({ inverse }) => inverse !== null && secretNamesIn(inverse, true).includes(name),
   );
 }
 
