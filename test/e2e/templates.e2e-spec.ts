@@ -36,13 +36,19 @@ const resolvedUrl = 'pg://shop:p%40ss%2F1@db';
 const aConfigName = async () => new ValueChanges(world, await world.aProject());
 const projectPath = ({ project }: ValueChanges = app): string => `/v1/projects/${project.id}`;
 const putSecret = (name: string, value: string, config = app, status = 200) =>
-  world.asAdmin('put', `${projectPath(config)}/secrets/${name}`).send({ value }).expect(status);
+  world
+    .asAdmin('put', `${projectPath(config)}/secrets/${name}`)
+    .send({ value })
+    .expect(status);
 const deleteSecret = (name: string, config = app) => world.asAdmin('delete', `${projectPath(config)}/secrets/${name}`);
 const served = async ({ project, key }: ValueChanges = app): Promise<unknown> =>
   (await world.http('get', `/v1/read/${project.apiKey}/${key}`).expect(200)).body.content;
 const promote = (config: ValueChanges) => world.asAdmin('post', `${projectPath(config)}/promotions`).send({});
 const rollBack = async (targetVersion: number) =>
-  world.asAdmin('post', `${app.path}/rollback`).send({ targetVersion, expectedVersion: (await app.read()).version }).expect(200);
+  world
+    .asAdmin('post', `${app.path}/rollback`)
+    .send({ targetVersion, expectedVersion: (await app.read()).version })
+    .expect(200);
 const put = async (content: unknown) => expect(await app.put(content)).toMatchObject({ status: 200 });
 
 async function anEnvironment(): Promise<ValueChanges> {
@@ -54,7 +60,11 @@ async function copyByExport(format: string): Promise<ValueChanges> {
   const copy = await aConfigName();
   await putSecret('db', 'copy', copy);
   const { text } = await world.asAdmin('get', `${projectPath()}/export?format=${format}`).buffer().expect(200);
-  await world.asAdmin('post', `${projectPath(copy)}/import`).type(`application/${format}`).send(text).expect(200);
+  await world
+    .asAdmin('post', `${projectPath(copy)}/import`)
+    .type(`application/${format}`)
+    .send(text)
+    .expect(200);
   return copy;
 }
 
@@ -71,7 +81,10 @@ describe('a template', () => {
     const content = { url: 'pg://shop:%7B%7Bsecret%20db%7D%7D@db', password: '{{secret db}}' };
     expect(service.events).toMatchObject([{ data: { version: 2, content } }]);
     for (const path of ['', '/revisions/1', '/revisions/2', `?at=${before}`])
-      expect((await world.asAdmin('get', app.path + path)).body).toMatchObject({ hasTemplates: true, content: { url } });
+      expect((await world.asAdmin('get', app.path + path)).body).toMatchObject({
+        hasTemplates: true,
+        content: { url },
+      });
     const restoration = await world.asAdmin('post', `${projectPath()}/restorations`).send({ at: before });
     expect(restoration.body.changedSecrets).toEqual(['db']);
   });
@@ -95,7 +108,10 @@ describe('a template', () => {
       { pointer: '/content/list/1', keyword: '$template', message: expect.stringContaining('line 3') },
     ];
     expect(expectProblem(await app.put(content), 422, 'content-invalid').errors).toEqual(errors);
-    expect((await world.asAdmin('post', `${app.path}/validate`).send({ content })).body).toEqual({ valid: false, errors });
+    expect((await world.asAdmin('post', `${app.path}/validate`).send({ content })).body).toEqual({
+      valid: false,
+      errors,
+    });
   });
 
   it('is never judged by its result in a write, a rotation or a schema change', async () => {
@@ -142,7 +158,13 @@ describe('a template', () => {
     await app.create({ url: 'none' }, anySchema.id);
     await requests.protect(app.project).expect(200);
     expectProblem(await app.put({ url }), 403, 'approval-required');
-    const item = { projectId: app.project.id, key: app.key, operation: 'update', content: { url }, expectedVersion: 1 } as const;
+    const item = {
+      projectId: app.project.id,
+      key: app.key,
+      operation: 'update',
+      content: { url },
+      expectedVersion: 1,
+    } as const;
     const { id } = (await requests.open(world.admin, [item], { publishAt: inMinutes(1) }).expect(201)).body;
     expect(expectProblem(await deleteSecret('db'), 409, 'secret-in-use').detail).toContain(id);
     await putSecret('d', 'unused');
@@ -164,14 +186,17 @@ describe('a template', () => {
     expect(await served()).toBe('user shop\npassword p@ss/1\n');
   });
 
-  it.each([['none'], [template('other')]])('keeps its secret while a temporary change replaces it with %j', async (value) => {
-    await app.create({ url }, anySchema.id);
-    const id = await app.open([replace('/url', value)], { until: inMinutes(1) });
-    expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
-    skipMinutes(1);
-    await app.waitForState(id, 'ended');
-    expect(await served()).toEqual({ url: resolvedUrl });
-  });
+  it.each([['none'], [template('other')]])(
+    'keeps its secret while a temporary change replaces it with %j',
+    async (value) => {
+      await app.create({ url }, anySchema.id);
+      const id = await app.open([replace('/url', value)], { until: inMinutes(1) });
+      expectProblem(await deleteSecret('db'), 409, 'secret-in-use');
+      skipMinutes(1);
+      await app.waitForState(id, 'ended');
+      expect(await served()).toEqual({ url: resolvedUrl });
+    },
+  );
 });
 
 it.each([[{ $secret: 'db' }], [template('{{secret db}}')]])(
@@ -198,7 +223,10 @@ describe.each(['hello {{name}}', 'hello {{secret db}}'])('the plain data {"$temp
   const importData = (query = '') =>
     world
       .asAdmin('post', `${projectPath()}/import${query}`)
-      .send({ format: 1, configs: { [app.key]: { schema: anySchema.name, content: { data, password: { $secret: 'db' } } } } })
+      .send({
+        format: 1,
+        configs: { [app.key]: { schema: anySchema.name, content: { data, password: { $secret: 'db' } } } },
+      })
       .expect(200);
   const expectPlain = async (config = app) => {
     expect(await served(config)).toMatchObject({ data });

@@ -128,7 +128,11 @@ export class ChangeRequestRebaser {
     const target = { projectId, key, ...baseVersionField(item), ...(schemaId !== null && { schemaId }) };
     // The item's plain `$template` data is in no version yet, so the rule for ordinary writes would activate it.
     const isPlainData = !item.hasTemplates && !hasTemplates(current) && templatesIn(content).length > 0;
-    const update = { operation: 'update', content: new JsonText(mergedContent), expectedVersion: current.version } as const;
+    const update = {
+      operation: 'update',
+      content: new JsonText(mergedContent),
+      expectedVersion: current.version,
+    } as const;
     return { ...target, ...update, ...(isPlainData && { hasTemplates: false }) };
   }
 }

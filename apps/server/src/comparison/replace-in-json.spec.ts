@@ -12,9 +12,12 @@ describe('replaceInJson', () => {
     ['secret {{"{{secret"}}', 'secret', 'x', 'x {{"{{secret"}}'],
     ['host', 'host', '{{secret db}}', '{{"{{secret"}} db}}'],
     ['{{public db}}', 'public', 'secret', '{{"{{secret"}} db}}'],
-  ])('replaces only literal text in the template %s, and creates no placeholder', async (text, find, replace, result) => {
-    expect(await replaceIn({ $template: text }, find, replace)).toBe(JSON.stringify({ $template: result }));
-  });
+  ])(
+    'replaces only literal text in the template %s, and creates no placeholder',
+    async (text, find, replace, result) => {
+      expect(await replaceIn({ $template: text }, find, replace)).toBe(JSON.stringify({ $template: result }));
+    },
+  );
 
   it.each<[string, string, boolean]>([
     ['10.0.0.1', 'http://10.0.0.1:80/', true],

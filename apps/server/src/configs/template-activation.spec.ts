@@ -4,9 +4,18 @@ import { decideTemplates } from './template-activation';
 
 function decideAt(clusterVersion: number, text: string, hasTemplates?: boolean): Promise<boolean> {
   const { state } = aConfigMachine();
-  const view: StateView = { clusterVersion, of: (table) => state.of(table), withDeleted: (table) => state.withDeleted(table) };
+  const view: StateView = {
+    clusterVersion,
+    of: (table) => state.of(table),
+    withDeleted: (table) => state.withDeleted(table),
+  };
   const history = { findPlainTemplates: () => Promise.reject(new Error('a new config has no history')) };
-  return decideTemplates(view, history, { projectId: 'p1', key: 'a', hasTemplates }, JSON.stringify({ $template: text }));
+  return decideTemplates(
+    view,
+    history,
+    { projectId: 'p1', key: 'a', hasTemplates },
+    JSON.stringify({ $template: text }),
+  );
 }
 
 describe('before cluster version 4', () => {

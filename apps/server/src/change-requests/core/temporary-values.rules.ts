@@ -1,12 +1,19 @@
 // A temporary change owns the values that it wrote, until it expires or another write takes them over.
-import { applyInverses, inverseOf, jsonText, parseStored, rebaseInverse, textWriteOf } from '@config-guardian/values';
+import {
+  applyInverses,
+  findSecretReferences,
+  inverseOf,
+  jsonText,
+  parseStored,
+  rebaseInverse,
+  textWriteOf,
+} from '@config-guardian/values';
 import type { Inverse, MaybeJson } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext, VersionChain } from '../../consensus/command';
 import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
 import { environmentOf } from '../../projects/environment.rules';
-import { secretNamesIn } from '../../secrets/core/secret-references';
 import { changeRequests, takeovers, temporaryChanges, temporaryValues } from './change-request.table';
 import type { OriginalValues, TemporaryValuesEntity } from './temporary-values.entity';
 import type { ConfigWrite } from './write-policy.rules';
@@ -233,7 +240,10 @@ export function expiriesUsingSecret(
   name: string,
 ): readonly TemporaryValuesEntity[] {
   return [...state.of(temporaryValues).list('byProject', [projectId])].filter(
-    ({ inverse }) => inverse !== null && secretNamesIn(inverse, true).includes(name),
+    ({ inverse }) =>
+      inverse !== null &&
+      inverse.includes(name) &&
+      [...findSecretReferences(parseStored(inverse))].some((reference) => reference.name === name),
   );
 }
 

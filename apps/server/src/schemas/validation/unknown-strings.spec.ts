@@ -27,7 +27,10 @@ describe('a template during validation', () => {
     [string({ minLength: 100, maxLength: 200, pattern: '^x' }), one],
     [{ allOf: formatNames.map((format) => ({ format })) }, one],
     [{ $schema: 'http://json-schema.org/draft-04/schema#', format: 'uri', maxLength: 1 }, one],
-    [{ $schema: 'http://json-schema.org/draft-07/schema#', ...conditional({ const: 'a' }, false, { format: 'uri' }) }, one],
+    [
+      { $schema: 'http://json-schema.org/draft-07/schema#', ...conditional({ const: 'a' }, false, { format: 'uri' }) },
+      one,
+    ],
     [{ enum: [1, 'a'] }, one],
     [{ const: { user: 'a', port: 1 } }, { port: 1, user: one }],
     [{ anyOf: [string({ pattern: '^x' }), { type: 'null' }] }, one],

@@ -2,9 +2,16 @@ import { canonicalText } from '@config-guardian/values';
 import fc from 'fast-check';
 import { applyFilter, createPlaceholderLookup, resolveTemplates } from './templates';
 
-const anyText = fc.string({ unit: fc.oneof(fc.string({ unit: 'binary', maxLength: 1 }), fc.constantFrom(...`"'\\<&\n$!*(`)) });
+const anyText = fc.string({
+  unit: fc.oneof(fc.string({ unit: 'binary', maxLength: 1 }), fc.constantFrom(...`"'\\<&\n$!*(`)),
+});
 const resolve = (content: unknown, value: string): unknown =>
-  JSON.parse(resolveTemplates(JSON.stringify(content), createPlaceholderLookup(() => value)));
+  JSON.parse(
+    resolveTemplates(
+      JSON.stringify(content),
+      createPlaceholderLookup(() => value),
+    ),
+  );
 
 describe('filters', () => {
   it('are reversible, and leave no character that could end the surrounding syntax', () => {
