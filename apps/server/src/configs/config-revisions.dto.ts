@@ -12,7 +12,13 @@ import { VersionsQuery } from '../schemas/version-page';
 import type { RevisionOperation } from './config-revision.entity';
 import type { BooleanString } from '../common/http/boolean-string';
 import { BooleanStringProperty } from '../common/http/boolean-string';
-import { baseVersionDescription, configContentProperty, keyProperty, versionProperty } from './configs.dto';
+import {
+  hasTemplatesProperty,
+  baseVersionDescription,
+  configContentProperty,
+  keyProperty,
+  versionProperty,
+} from './configs.dto';
 
 export class RollbackDto extends ChangeIntentDto {
   @ApiProperty({
@@ -69,6 +75,9 @@ export class RevisionDto {
 
   @AnyJson(revisionContentProperty)
   readonly content: JsonValue;
+
+  @ApiPropertyOptional(hasTemplatesProperty)
+  readonly hasTemplates?: boolean;
 
   @ApiProperty({ example: exampleSchemaId })
   readonly schemaId: string;
@@ -152,6 +161,37 @@ export class ChangeDto {
   readonly isCut?: boolean;
 }
 
+class LineHunkDto {
+  @ApiProperty({
+    type: 'integer',
+    example: 11,
+    description: "The one-based number of the hunk's first line in the old text.",
+  })
+  readonly beforeLine: number;
+
+  @ApiProperty({
+    type: 'integer',
+    example: 11,
+    description: "The one-based number of the hunk's first line in the new text.",
+  })
+  readonly afterLine: number;
+
+  @ApiProperty({
+    type: [String],
+    example: [' server {\n', '-  listen 80;\n', '+  listen 8080;\n'],
+    description:
+      'Each line starts with a space (unchanged), `-` (removed) or `+` (added), and keeps its line ending. Only ' +
+      'the last line of a text can lack one.',
+  })
+  readonly lines: readonly string[];
+
+  @ApiPropertyOptional({
+    example: true,
+    description: 'Present if a line of this hunk was shortened, or if further lines or hunks were omitted after it.',
+  })
+  readonly isCut?: boolean;
+}
+
 /** A change in a shortened diff preview. */
 export class ShownChangeDto extends OmitType(ChangeDto, ['isCut']) {
   @ApiProperty({
@@ -161,6 +201,14 @@ export class ShownChangeDto extends OmitType(ChangeDto, ['isCut']) {
       'the revision for the full data.',
   })
   readonly isCut: boolean;
+
+  @ApiPropertyOptional({
+    type: [LineHunkDto],
+    description:
+      'A unified diff of up to 40 lines. Present if both values are strings or templates, or one is absent, and ' +
+      'one of them has a line feed. Empty if a string became a template with the same text, or the reverse.',
+  })
+  readonly hunks?: readonly LineHunkDto[];
 }
 
 export class RevisionsQuery extends VersionsQuery {
@@ -180,7 +228,8 @@ export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {
     maxItems: 5,
     description:
       'The first few values changed by this version. Present only with `changes=true`, and omitted if this or ' +
-      'the previous content exceeds 50,000 bytes. Use `GET .../diff` for larger contents.',
+      'the previous content exceeds 50,000 bytes, unless it is one of the first 24 MiB of texts in the page. ' +
+      'Use `GET .../diff` for larger contents.',
   })
   readonly changes?: readonly ShownChangeDto[];
 

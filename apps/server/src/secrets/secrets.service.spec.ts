@@ -10,6 +10,7 @@ import { SchemaImpact } from '../configs/schema-impact';
 import type { ConsensusService } from '../consensus/consensus.service';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { SchemaHolds } from '../schemas/schema-holds';
+import type { FutureUsage } from './future-usage';
 import { SecretsService } from './secrets.service';
 
 afterAll(closeValidator);
@@ -25,7 +26,14 @@ async function aProject(schema: JsonValue) {
   const settings = parseSettings({});
   const checks = new SchemaChecks(consensus, validator, new SchemaHolds(consensus, machine.events), settings);
   const keys = { recheckIfNoUsableKey: () => Promise.resolve() };
-  const secrets = new SecretsService(consensus, secretsOf(consensus, machine.events).values, keys, checks, settings);
+  const secrets = new SecretsService(
+    consensus,
+    secretsOf(consensus, machine.events).values,
+    keys,
+    checks,
+    settings,
+    {} as FutureUsage,
+  );
   const { schemas, configs, changes } = createServices(machine);
   const { id: schemaId } = await schemas.create(namedSchema('any', schema), aContext());
   const rejectionOf = (change: Promise<unknown>): Promise<Rejected> =>

@@ -24,8 +24,9 @@ import { secretNamesIn } from './core/secret-references';
 import { withRedactedErrors } from './core/secret-validation';
 import { SecretValues } from './core/secret-values';
 import type { SecretEntity } from './core/secret.entity';
-import { secretNamePattern, secretOf, secretVersionsOf } from './core/secret.rules';
+import { hasTemplates, secretNamePattern, secretOf, secretVersionsOf } from './core/secret.rules';
 import { secrets } from './core/secrets.table';
+import { FutureUsage } from './future-usage';
 import type { PutSecretDto, SecretDto } from './secrets.dto';
 
 const maxValueBytes = 64 * 1024;
@@ -49,6 +50,7 @@ export class SecretsService {
     @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'recheckIfNoUsableKey'>,
     private readonly checks: SchemaChecks,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+    private readonly futureUsage: FutureUsage,
   ) {}
 
   async list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Promise<Page<SecretDto>> {
@@ -86,6 +88,12 @@ export class SecretsService {
   async delete(secret: SecretName, expectedVersion: number | undefined, context: RequestContext): Promise<void> {
     this.consensus.requireSupported(deleteSecret);
     const payload = { ...secret, expectedVersion: expectedVersion ?? null };
+    // The command's own rejections, such as a missing role, take precedence.
+    if (
+      !this.consensus.findRepeated(context) &&
+      this.consensus.dryRun(deleteSecret, payload, context).status !== 'rejected'
+    )
+      await this.futureUsage.requireUnused(secret, context.deadline);
     await this.consensus.execute(deleteSecret, payload, context);
   }
 
@@ -99,9 +107,10 @@ export class SecretsService {
       ...findReferencingConfigs(state, projectId, name),
       ...findReferencingCandidates(state, projectId, name),
     ];
-    for (const { key, schemaId, content } of referencing) {
+    for (const config of referencing) {
+      const { key, schemaId, content } = config;
       try {
-        const text = this.values.resolveText(state, projectId, content, { [name]: value });
+        const text = this.values.resolveForValidation(state, config, { [name]: value });
         await withRedactedErrors(content, this.checks.requireValid(schemaId, new JsonText(text)));
       } catch (error) {
         if (!(error instanceof Rejected)) throw error;
@@ -128,7 +137,7 @@ export class SecretsService {
     const slicer = new TimeSlicer();
     for (const config of [...this.consensus.state.of(configs).list('byProject', [projectId])]) {
       const usedVersions = secretVersionsOf(config);
-      for (const name of secretNamesIn(config.content))
+      for (const name of secretNamesIn(config.content, hasTemplates(config)))
         usage.get(name)?.[Object.hasOwn(usedVersions, name) ? 'usedBy' : 'namedBy'].push(config.key);
       if (slicer.isOver) await slicer.next();
     }

@@ -1,5 +1,13 @@
 // A temporary change owns the values that it wrote, until it expires or another write takes them over.
-import { applyInverses, inverseOf, jsonText, parseStored, rebaseInverse } from '@config-guardian/values';
+import {
+  applyInverses,
+  findSecretReferences,
+  inverseOf,
+  jsonText,
+  parseStored,
+  rebaseInverse,
+  textWriteOf,
+} from '@config-guardian/values';
 import type { Inverse, MaybeJson } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext, VersionChain } from '../../consensus/command';
@@ -120,11 +128,14 @@ export function transferOwnership(
 ): Takeover | undefined {
   const { projectId, key, releases, restores, writtenPaths } = write;
   const { index, temporaryRequestId } = context;
+  const released = temporaryValuesOf(state, write).find(({ requestId }) => requestId === releases);
   if (releases !== undefined) release(state, write, releases);
   const rows = temporaryValuesOf(state, write);
   if (rows.length === 0 && temporaryRequestId === undefined && !restores) return undefined;
 
   const [before, after] = [parseContent(write.before?.content), parseContent(write.after?.content)];
+  const inverses = new Map(rows.map((row) => [row, parseInverse(row.inverse)]));
+  const textWrite = textWriteOf(before, after, [...inverses.values()], parseInverse(released?.inverse ?? null));
   const changesSchema = write.before?.schemaId !== write.after?.schemaId;
   const taken: OriginalValues[] = [];
   const { before: baseBefore, after: baseAfter } = write.baseVersions;
@@ -136,16 +147,11 @@ export function transferOwnership(
       if (!write.after || baseAfter !== baseBefore) release(state, row, requestId);
       continue;
     }
-    const { remaining, overwritten, conflicts } = rebaseInverse(
-      parseInverse(row.inverse),
-      before,
-      after,
-      writtenPaths,
-      {
-        // Equal list entries need a single owner. Otherwise one expiry would look like the removal of both.
-        takesEqualEntries: temporaryRequestId !== undefined,
-      },
-    );
+    const { remaining, overwritten, conflicts } = rebaseInverse(inverses.get(row), before, after, writtenPaths, {
+      // Equal list entries need a single owner. Otherwise one expiry would look like the removal of both.
+      takesEqualEntries: temporaryRequestId !== undefined,
+      textWrite,
+    });
     const [takenSchemaId, schemaId] = changesSchema ? [row.schemaId, null] : [null, row.schemaId];
     putOrDelete(state, { ...row, inverse: serializeOrNull(remaining), schemaId, modIndex: index });
     if (!overwritten && takenSchemaId === null) continue;
@@ -173,7 +179,7 @@ export function transferOwnership(
       projectId,
       key,
       requestId: temporaryRequestId,
-      inverse: serializeOrNull(inverseOf(original, after)),
+      inverse: serializeOrNull(textWrite && original === before ? textWrite.inverse : inverseOf(original, after)),
       schemaId: original === undefined || schemaId === write.after?.schemaId ? null : schemaId,
       baseVersion: taken[0]?.baseVersion ?? baseBefore,
       promotedVersion,
@@ -224,15 +230,20 @@ function putOrDelete(state: WritableState, row: TemporaryValuesEntity): void {
   else if (current?.inverse !== row.inverse || current.schemaId !== row.schemaId) state.of(temporaryValues).put(row);
 }
 
-/** Returns the temporary values of a project whose expiry would restore a reference to the secret. */
+/**
+ * Returns the temporary values of a project whose expiry would restore a reference to the secret, or a placeholder.
+ * Values that arrived by a promotion are not in memory, so `FutureUsage` checks those.
+ */
 export function expiriesUsingSecret(
   state: StateView,
   projectId: string,
   name: string,
 ): readonly TemporaryValuesEntity[] {
-  const reference = JSON.stringify({ $secret: name });
-  return [...state.of(temporaryValues).list('byProject', [projectId])].filter(({ inverse }) =>
-    inverse?.includes(reference),
+  return [...state.of(temporaryValues).list('byProject', [projectId])].filter(
+    ({ inverse }) =>
+      inverse !== null &&
+      inverse.includes(name) &&
+      [...findSecretReferences(parseStored(inverse))].some((reference) => reference.name === name),
   );
 }
 
