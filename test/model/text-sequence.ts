@@ -25,7 +25,9 @@ const changedSlots = ({ before, after }: Edit): number[] => [...before.keys()].f
 
 /** Every third slot may be empty, and has fixed lines around it. The two slots after it are adjacent. */
 const render = (slots: Slots): string =>
-  slots.map((value, n) => (value === undefined ? '' : `key${n} = ${value}\n`) + (n % 3 === 1 ? '' : `# ${n}\n`)).join('');
+  slots
+    .map((value, n) => (value === undefined ? '' : `key${n} = ${value}\n`) + (n % 3 === 1 ? '' : `# ${n}\n`))
+    .join('');
 
 export class TextSequence {
   readonly steps: string[] = [];
@@ -110,8 +112,7 @@ export class TextSequence {
   async #editTemporarily(): Promise<void> {
     const edit = this.#anEdit('edit temporarily');
     const until = this.node.now + this.#random.pick([2, 3, 5])! * minuteMs;
-    const { id, hash } = await this.#open(this.#itemsFor(edit.after), { until: new Date(until).toISOString() });
-    await this.#call('POST', `/v1/requests/${id}/publish`, { hash });
+    await this.#open(this.#itemsFor(edit.after), { until: new Date(until).toISOString() });
     for (const n of changedSlots(edit)) {
       const { original } = this.#temporary.get(n) ?? { original: edit.before[n] };
       this.#write(n, edit.after[n]);
@@ -149,7 +150,11 @@ export class TextSequence {
     const update = { operation: 'update', content: this.#contentOf(edit.after), expectedVersion };
     const isPatch = this.#random.happens(0.5);
     const items = isPatch ? this.#itemsFor(edit.after) : [{ projectId: this.#ids.base, key: 'conf', ...update }];
+    // An unprotected project would publish it immediately.
+    const protection = `/v1/projects/${this.#ids.base}/protection`;
+    await this.#call('PUT', protection, { approvals: 1 });
     const { id, hash } = await this.#open(items);
+    await this.#call('DELETE', protection);
     this.#pending.push({ ...edit, id, hash, needsUpdate: !isPatch || this.#random.happens(0.3) });
   }
 
@@ -161,12 +166,16 @@ export class TextSequence {
     // Whether a change request that has nothing left to do can be published is not a matter of lines.
     if (slots.every((n) => this.#slots[n] === after[n])) return;
     this.steps.push(`${needsUpdate ? 'update and ' : ''}publish ${before.join()} -> ${after.join()}`);
-    let response = { status: 200, body: { hash: proposal.hash } };
+    let response = { status: 200, body: { hash: proposal.hash, state: 'open' } };
     for (const action of needsUpdate ? ['update', 'publish'] : ['publish'])
-      if (response.status < 300)
+      if (response.status < 300 && response.body.state !== 'published')
         response = await this.#send('POST', `/v1/requests/${id}/${action}`, { hash: response.body.hash });
     const fits = slots.every((n) => [before[n], after[n]].includes(this.#slots[n]));
-    assert.equal(response.status < 300 ? 'published' : response.status, fits ? 'published' : 409, JSON.stringify(response.body));
+    assert.equal(
+      response.status < 300 ? 'published' : response.status,
+      fits ? 'published' : 409,
+      JSON.stringify(response.body),
+    );
     if (fits) for (const n of slots) this.#write(n, after[n]);
   }
 

@@ -83,9 +83,11 @@ function isTextEdit(content: string, edited: JsonValue): boolean {
 }
 
 /** Merges an edit into the content. The edit's lines win a conflict. Undefined if the content is another kind of value. */
-function mergeEdit(content: string, steps: readonly PatchStep[], guards: string) {
+function mergeEdit(content: string, steps: readonly PatchStep[], guards: string, overwrites = false) {
   const base = guards.slice(textGuardStart.length, -1);
-  return mergeTextContents(parseStored(base), applyPatch(parseStored(base), steps).document, parseStored(content));
+  return mergeTextContents(parseStored(base), applyPatch(parseStored(base), steps).document, parseStored(content), {
+    overwrites,
+  });
 }
 
 /** A scheduled edit replaces whatever its lines hold by then, as it does with a scalar. */
@@ -95,7 +97,7 @@ function mergeTextEdit(
   guards: string,
   isScheduled: boolean,
 ): PatchResult {
-  const merged = mergeEdit(content, steps, guards);
+  const merged = mergeEdit(content, steps, guards, isScheduled);
   const conflict = isScheduled ? undefined : merged?.conflicts[0];
   if (merged && !conflict) return { content: jsonText(merged.content), writtenPaths: [], guards };
   const message = `${conflict ? `Line ${conflict.line}` : 'The content'} has changed since the change request was opened`;

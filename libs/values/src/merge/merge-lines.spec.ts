@@ -1,4 +1,4 @@
-import { mergeLines } from './merge-lines';
+import { mergeLines, mergeTextContents } from './merge-lines';
 
 const lines = (letters: string): string => letters.replace(/./g, '$&\n');
 
@@ -22,4 +22,14 @@ describe('mergeLines', () => {
       conflicts: [conflict],
     });
   });
+});
+
+it.each([
+  ['a line inserted next to ours', 'a\nB\nc', 'a\nb\nx\nc', 'a\nB\nx\nc'],
+  ['their edit of the next line', 'a\nB\nc', 'a\nX\nY', 'a\nB\nY'],
+  ['lines that both appended', 'a\nb\nc\nx', 'a\nb\nc\ny', 'a\nb\nc\ny\nx'],
+  ['one copy of a line that both appended', 'a\nb\nc\nx', 'a\nb\nc\nx', 'a\nb\nc\nx'],
+  ['nothing of a text that we replaced', 'x\ny\nz', 'a\nnew\nb\nc', 'x\ny\nz'],
+])('an overwriting merge keeps %s', (_, ours, theirs, merged) => {
+  expect(mergeTextContents('a\nb\nc', ours, theirs, { overwrites: true })?.content).toBe(merged);
 });

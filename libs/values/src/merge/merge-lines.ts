@@ -1,4 +1,5 @@
 import { lineEdits, splitLines } from '../diff/line-diff';
+import type { LineEdit } from '../diff/line-diff';
 import type { JsonValue } from '../json/json-value';
 import { textOf } from '../json/templates';
 import type { MaybeJson } from './merge-documents';
@@ -18,27 +19,43 @@ export interface MergedLines {
   readonly conflicts: readonly LineConflict[];
 }
 
+export interface MergeOptions {
+  /**
+   * Set if the result is used despite conflicts, so that they must cost as few of their lines as possible. Adjacent lines
+   * are then compared one by one, and insertions at one position are both kept, theirs first.
+   */
+  readonly overwrites?: boolean;
+}
+
 /**
  * Three-way merge of texts by lines. Edits conflict if they overlap, or if one inserts lines directly next to the
  * other, because their order is then unclear. Unlike in git, replacements of adjacent lines do not conflict. Edits of
  * PEM blocks always conflict, unless they are the same.
  */
-export function mergeLines(base: string, ours: string, theirs: string): MergedLines {
+export function mergeLines(base: string, ours: string, theirs: string, { overwrites }: MergeOptions = {}): MergedLines {
   const baseLines = splitLines(base);
   const sides = [splitLines(ours), splitLines(theirs)] as const;
-  const edits = ([0, 1] as const)
-    .flatMap((side) => lineEdits(baseLines, sides[side]).map((edit) => ({ ...edit, side })))
+  const edits = ([1, 0] as const)
+    .flatMap((side) =>
+      lineEdits(baseLines, sides[side])
+        .flatMap((edit) => (overwrites ? toSingleLines(edit, baseLines.length) : [edit]))
+        .map((edit) => ({ ...edit, side })),
+    )
     .sort((a, b) => a.start - b.start || a.end - b.end);
   const pem = pemRange(base);
   const [pemStart = 0, pemEnd = 0] = pem
     ? [pem.start, pem.end].map((end) => splitLines(base.slice(0, end)).length)
     : [];
   const isInPem = ({ start, end }: { start: number; end: number }): boolean => start < pemEnd && end > pemStart;
+  const linesOf = ({ side, newStart, newEnd }: (typeof edits)[number]): string =>
+    sides[side].slice(newStart, newEnd).join('');
   const groups: { start: number; end: number; endsWithInsertion: boolean; edits: typeof edits }[] = [];
   for (const edit of edits) {
     const group = groups.at(-1);
     const isInsertion = edit.start === edit.end;
-    const touches = edit.start === group?.end && (isInsertion || group.endsWithInsertion);
+    const isRepeated = (other: typeof edit): boolean => other.start === edit.end && linesOf(other) === linesOf(edit);
+    const touches =
+      edit.start === group?.end && (overwrites ? group.edits.some(isRepeated) : isInsertion || group.endsWithInsertion);
     if (group && (edit.start < group.end || touches || (isInPem(group) && isInPem(edit)))) {
       if (edit.end >= group.end) [group.end, group.endsWithInsertion] = [edit.end, isInsertion];
       group.edits.push(edit);
@@ -68,13 +85,29 @@ export function mergeLines(base: string, ours: string, theirs: string): MergedLi
   return { text: text + baseLines.slice(position).join(''), conflicts };
 }
 
+/** The replacement of a whole text, whose last line is the empty one that `mergeTextContents` adds, stays one edit. */
+function toSingleLines(edit: LineEdit, lineCount: number): readonly LineEdit[] {
+  const { start, end, newStart, newEnd } = edit;
+  if (end - start !== newEnd - newStart || (start === 0 && end >= lineCount - 1)) return [edit];
+  return Array.from({ length: end - start }, (_, n) => ({
+    start: start + n,
+    end: start + n + 1,
+    newStart: newStart + n,
+    newEnd: newStart + n + 1,
+  }));
+}
+
 /** Merges whole contents by lines. Returns undefined unless they are all strings or all templates, with a line feed. */
 export function mergeTextContents(
   base: MaybeJson,
   ours: MaybeJson,
   theirs: MaybeJson,
+  options: MergeOptions = {},
 ): { readonly content: JsonValue; readonly conflicts: readonly LineConflict[] } | undefined {
   if (!mergesByLines(base, ours, theirs)) return undefined;
-  const { text, conflicts } = mergeLines(textOf(base) ?? '', textOf(ours) ?? '', textOf(theirs) ?? '');
-  return { content: textLike(base, text), conflicts };
+  // Without a last line feed, a line that one side appends could be joined to the other side's last line.
+  const end = options.overwrites ? '\n' : '';
+  const terminated = (content: MaybeJson): string => (textOf(content) ?? '') + end;
+  const { text, conflicts } = mergeLines(terminated(base), terminated(ours), terminated(theirs), options);
+  return { content: textLike(base, text.slice(0, text.length - end.length)), conflicts };
 }
