@@ -13,9 +13,10 @@ import { printTable } from './load-run';
 
 /**
  * Measures the diff, merge and undo of large texts: how their CPU time and allocations grow with the size, and how long
- * they keep a node from responding to /health, including the work in `apply`. `npm run bench -- text [growth|waits]`
+ * they keep a node from responding to /health, including the work in `apply`.
+ * `npm run bench -- text [growth|waits] [pattern of shapes]`
  */
-const [part] = process.argv.slice(2);
+const [part, filter = ''] = process.argv.slice(2);
 const maxWaitMs = 50;
 /** Leaves room for the edits within the limit of 1 MiB. */
 const fullBytes = 1_040_000;
@@ -39,6 +40,8 @@ const shapes: Readonly<Record<string, Shape>> = {
   'identical lines': { lineBytes: 12, line: () => 'allow all;' },
   '520,000 empty lines': { lineBytes: 2, line: () => '' },
 };
+
+const selectedShapes = Object.entries(shapes).filter(([name]) => new RegExp(filter).test(name));
 
 const linesOf = ({ lineBytes, line }: Shape, bytes: number): string[] =>
   Array.from({ length: Math.floor(bytes / lineBytes) }, (_, n) => line(n));
@@ -143,8 +146,9 @@ async function printWaits(): Promise<void> {
     const [client, health] = [await RawClient.logIn(node.url, password), await HealthProbe.of(node)];
     const rows: string[][] = [];
     try {
-      for (const [name, shape] of Object.entries(shapes)) {
+      for (const [name, shape] of selectedShapes) {
         const waits = await measureWaits(client, health, shape, `text-${rows.length}`);
+        process.stderr.write(`${name}: ${waits.map((ms) => ms.toFixed(0)).join(', ')} ms\n`);
         if (Math.max(...waits) > maxWaitMs) process.exitCode = 1;
         rows.push([name, ...waits.map((ms) => ms.toFixed(0))]);
       }
@@ -162,7 +166,7 @@ async function main(): Promise<void> {
   if (part !== 'waits')
     printTable(
       ['CPU time and allocations', 'kB', 'diff', 'merge', 'undo'],
-      Object.entries(shapes).flatMap(([name, shape]) =>
+      selectedShapes.flatMap(([name, shape]) =>
         [fullBytes / 4, fullBytes / 2, fullBytes].map((bytes) => [
           name,
           `${bytes / 1_000}`,

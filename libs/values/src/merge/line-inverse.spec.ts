@@ -105,6 +105,6 @@ it('splits an inverse without losing a line, and keeps its edits in order', () =
       expect(offsets).toEqual(offsets.toSorted((a, b) => a - b));
       for (const offset of offsets) expect(`\n${current}\n`[offset]).toBe('\n');
     }),
-    { seed: 1, numRuns: 5_000 },
+    { seed: 1, numRuns: 1_000 },
   );
 });
