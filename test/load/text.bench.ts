@@ -36,7 +36,7 @@ const shapes: Readonly<Record<string, Shape>> = {
   'few edits': { lineBytes: 40, line: numbered(38) },
   'all lines changed': { lineBytes: 40, line: numbered(38), every: 1 },
   'all of 130,000 short lines changed': { lineBytes: 8, line: numbered(6), every: 1 },
-  'every fifth of 4,700 long lines': { lineBytes: 220, line: numbered(218), every: 5 },
+  'every fifth of 2,900 long lines': { lineBytes: 360, line: numbered(358), every: 5 },
   'identical lines': { lineBytes: 12, line: () => 'allow all;' },
   '520,000 empty lines': { lineBytes: 2, line: () => '' },
 };
@@ -127,7 +127,7 @@ async function measureWaits(client: RawClient, health: HealthProbe, shape: Shape
     },
     async temporary() {
       for (let n = 1; n <= temporaryChanges; n++)
-        await propose((lines) => lines.with(n * 200 + 1, `temporary ${n}`), { until });
+        await propose((lines) => lines.with(n * 140 + 1, `temporary ${n}`), { until });
       const { id } = await propose((lines) => change(lines, shape), { until });
       await write((lines) => lines.with(-1, 'latest'));
       await client.ok('POST', `/v1/requests/${id}/expire`, {});

@@ -25,7 +25,7 @@ import { lastChangeIndexOf } from './config.rules';
  * in memory.
  */
 const maxDiffContentBytes = 50_000;
-/** Larger texts are diffed too, from the newest version on, until they add up to this size. */
+/** Larger texts with several lines are diffed too, from the newest version on, until they add up to this size. */
 const maxDiffTextBytesPerPage = 24 * 1024 ** 2;
 
 const contentsSql = `SELECT version, content FROM (
@@ -34,7 +34,7 @@ const contentsSql = `SELECT version, content FROM (
     FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4
   ) AS revision
   WHERE content IS NULL OR bytes <= ${maxDiffContentBytes} OR CASE WHEN total_bytes <= ${maxDiffTextBytesPerPage}
-    THEN left(content, 14) LIKE ANY (ARRAY ['"%', '{"$template":"']) END`;
+    THEN left(content, 14) LIKE ANY (ARRAY ['"%', '{"$template":"']) AND strpos(content, chr(92) || 'n') > 0 END`;
 
 /** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
 @Injectable()

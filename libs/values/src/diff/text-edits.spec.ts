@@ -30,7 +30,7 @@ it.each([
 });
 
 it.each([
-  [100, 100],
+  [50, 50],
   [400, 1],
 ])('reports %i changed lines throughout a long text as %i edits', (count, editCount) => {
   const changed = numbered.map((line, n) => (n % (numbered.length / count) === 0 ? `new ${line}` : line));

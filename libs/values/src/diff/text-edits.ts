@@ -10,9 +10,9 @@ export interface TextEdit {
 }
 
 /** Up to this number of lines in both texts, from the first difference to the last, all of them are aligned. */
-const maxAlignedLines = 10_000;
+const maxAlignedLines = 6_000;
 /** In a longer range, the number of added and removed lines that can be found. */
-const maxDistance = 300;
+const maxDistance = 150;
 /** Bounds that search if many lines are equal. */
 const maxComparedCharacters = 32 * 1024 ** 2;
 export const maxEdits = 1_000;

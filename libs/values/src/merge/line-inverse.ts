@@ -68,7 +68,7 @@ export const combineLineInverses = (inverses: readonly LineInverse[]): LineInver
 });
 
 /** The number of lines that one write may try to slide its edits by, and that it may search for moved lines. */
-const maxExaminedLines = 10_000;
+const maxExaminedLines = 2_000;
 
 /** A write to a text. It is compared once, however many inverses are carried across it. */
 export class TextWrite {
