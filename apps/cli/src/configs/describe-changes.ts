@@ -1,16 +1,58 @@
-import { diffJson, jsonText } from '@config-guardian/values';
-import type { Change, JsonValue } from '@config-guardian/values';
+import { diffJson, diffLines, jsonText, templateText, textOf } from '@config-guardian/values';
+import type { Change, JsonValue, LineHunk } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from '../command-line/output';
 
 /**
- * Formats one line per changed value: `/port 8080 → 9090`. With `isComplete`, only the unchanged parts of a value are
- * truncated.
+ * Formats one line per changed value (`/port 8080 → 9090`), and a unified diff for multiline text. With `isComplete`,
+ * only the unchanged parts of a value are truncated.
  */
 export const describeChanges = (changes: readonly Change[], { isComplete = false } = {}): readonly string[] =>
-  changes.map((change) => describeChange(change, isComplete));
+  changes.flatMap((change) => describeTextChange(change) ?? describeInOneLine(change, isComplete));
 
-function describeChange({ pointer, kind, before, after }: Change, isComplete: boolean): string {
+/** Returns undefined unless the change is one of multiline text. */
+function describeTextChange({ pointer, kind, before, after }: Change): readonly string[] | undefined {
+  const [oldText, newText] = [kind === 'added' ? '' : textOf(before), kind === 'removed' ? '' : textOf(after)];
+  if (oldText === undefined || newText === undefined) return undefined;
+  if (!oldText.includes('\n') && !newText.includes('\n')) return undefined;
+  const [wasTemplate, isTemplate] = [before, after].map((value) => templateText(value) !== undefined);
+  const remark = describeKind(kind, wasTemplate === true, isTemplate === true);
+  return describeHunks(pointer, diffLines(oldText, newText), remark);
+}
+
+/** Describes what the lines do not show. Turning text into a template activates placeholders in unchanged lines too. */
+function describeKind(kind: Change['kind'], wasTemplate: boolean, isTemplate: boolean): string {
+  if (kind !== 'changed') return isTemplate ? `(${kind} as a template)` : `(${kind})`;
+  if (wasTemplate === isTemplate) return '';
+  return isTemplate ? '(plain text becomes a template)' : '(template becomes plain text)';
+}
+
+/** Formats the unified diff of the text at a pointer. */
+export function describeHunks(pointer: string, hunks: readonly LineHunk[], remark = ''): readonly string[] {
+  const heading = [pointer, remark].filter((part) => part !== '').join(' ');
+  const lines = hunks.flatMap(describeHunk);
+  return heading === '' ? lines : [heading, ...lines.map((line) => (pointer === '' ? line : `  ${line}`))];
+}
+
+function describeHunk({ beforeLine, afterLine, lines }: LineHunk): readonly string[] {
+  const range = (start: number, otherSign: string): string => {
+    const count = lines.filter((line) => !line.startsWith(otherSign)).length;
+    return `${count === 0 ? start - 1 : start},${count}`;
+  };
+  // If all lines end with CRLF, the header says so once. Otherwise each carriage return is printed as an escape.
+  const completeLines = lines.filter((line) => line.endsWith('\n'));
+  const isCrlf = completeLines.length > 0 && completeLines.every((line) => line.endsWith('\r\n'));
+  return [
+    `@@ -${range(beforeLine, '+')} +${range(afterLine, '-')} @@${isCrlf ? ' CRLF' : ''}`,
+    ...lines.flatMap((line) => {
+      const shown = line.replace(isCrlf ? /\r\n$/ : /\n$/, '').replaceAll('\ufeff', '\\ufeff');
+      return line.endsWith('\n') ? [shown] : [shown, '\\ No newline at end of file'];
+    }),
+  ];
+}
+
+/** Formats a change on one line, even if it is one of multiline text. */
+export function describeInOneLine({ pointer, kind, before, after }: Change, isComplete = false): string {
   const format = (value: JsonValue | undefined): string =>
     isComplete ? jsonText(value ?? null) : formatShortValue(value);
   const prefix = pointer === '' ? '' : `${pointer} `;

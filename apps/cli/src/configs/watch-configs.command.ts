@@ -10,7 +10,7 @@ import { defineCommand, withContext } from '../command-line/command';
 import type { Output } from '../command-line/output';
 import { formatCount } from '../command-line/output';
 import { requireKey } from './config-path';
-import { changesBetween, describeChanges } from './describe-changes';
+import { changesBetween, describeInOneLine } from './describe-changes';
 
 /** A config in the watch stream. `content` is absent if the config was deleted. */
 type ConfigEvent = WithOptional<ApiSchemas['ReadConfigDto'], 'content'>;
@@ -97,7 +97,7 @@ class WatchedConfigs {
 }
 
 function describeDifference(previous: JsonValue, content: JsonValue): string {
-  const changes = describeChanges(changesBetween(previous, content));
+  const changes = changesBetween(previous, content).map((change) => describeInOneLine(change));
   if (changes.length > 0) return changes.join(', ');
   return findSecretReferences(content).next().done
     ? 'content unchanged'
