@@ -4,7 +4,7 @@ import type { Api, Query } from '../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { formatCount } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
-import { describeChanges } from '../configs/describe-changes';
+import { describePreviewedChange } from '../configs/describe-changes';
 import { parsePastTime } from '../change-requests/time-arguments';
 
 type Activity = ApiSchemas['ActivityDto'];
@@ -70,14 +70,17 @@ function formatActivity(change: Activity): readonly string[] {
     ...descriptions,
     ...(isUndone ? ['(undone)'] : isPartlyUndone ? ['(partly undone)'] : []),
     ...items.flatMap(({ key, operation, changes }) => {
-      const lines = changes.map((fieldChange) =>
-        fieldChange.isCut ? `${fieldChange.pointer} (value too long to show)` : describeChanges([fieldChange]).join(''),
-      );
-      return lines.length === 0
-        ? [`${operationLabels[operation]}${key}`]
-        : lines.map((line) => `${operationLabels[operation]}${key}${line.startsWith('/') ? '' : ' '}${line}`);
+      const label = `${operationLabels[operation]}${key}`;
+      return changes.length === 0 ? [label] : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown)));
     }),
     ...moreLines,
   ];
   return hangingIndent(entry, 4);
+}
+
+/** Puts the config's key in front of a change. The lines of a text diff follow below it. */
+function withLabel(label: string, lines: readonly string[]): readonly string[] {
+  const [first = '', ...rest] = lines;
+  if (first.startsWith('/')) return [label + first, ...rest];
+  return hangingIndent(first.startsWith('@@') ? [label, ...lines] : [`${label} ${first}`, ...rest]);
 }

@@ -3,13 +3,13 @@ import {
   isJsonObject,
   jsonText,
   getOwnField,
-  referencedSecretName,
   shortenPair,
   truncate,
 } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import { toEnvVariables, envFile } from '../files/env-file';
+import { isSecretOrTemplate } from '../secrets/templates';
 import type { outputFormatNames } from './formats';
 import { abortCommand } from './command-error';
 import { formatTable } from './table';
@@ -34,6 +34,11 @@ export class Output {
   /** Prints data verbatim. Use `print` or `message` for human-readable text. */
   raw(text: string): void {
     if (text !== '') process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
+  }
+
+  /** Like `raw`, but does not add a missing last newline. */
+  exact(text: string): void {
+    if (text !== '') process.stdout.write(text);
   }
 
   /** Prints a human-readable result to stdout. */
@@ -64,7 +69,7 @@ export class Output {
   #printEnv(value: JsonValue): void {
     const object = isJsonObject(value) ? value : {};
     const { texts, nested: nonScalarNames, invalidNames } = toEnvVariables(object);
-    const isSecret = (name: string): boolean => referencedSecretName(getOwnField(object, name)) !== undefined;
+    const isSecret = (name: string): boolean => isSecretOrTemplate(getOwnField(object, name));
     const [secrets, nested] = [nonScalarNames.filter(isSecret), nonScalarNames.filter((name) => !isSecret(name))];
     // If no field is usable, pass the whole value to `envFile.write`, which rejects it and reports why.
     this.raw(envFile.write(Object.keys(texts).length === 0 ? value : texts));

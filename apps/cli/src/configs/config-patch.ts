@@ -6,11 +6,11 @@ import {
   isJsonObject,
   isSameJsonValue,
   pointerOf,
-  referencedSecretName,
   valueAt,
 } from '@config-guardian/values';
 import type { JsonObject, JsonValue, MaybeJson, PatchOperation } from '@config-guardian/values';
 import type { ChangesetItem } from '../change-requests/open-request';
+import { isSecretOrTemplate } from '../secrets/templates';
 
 /** The server's limit for one patch. */
 const maxOperations = 1_000;
@@ -58,9 +58,9 @@ const toPatchItem = (
 const diffAt = (path: string, before: JsonValue, after: JsonValue): readonly PatchOperation[] =>
   diffJson(before, after, { maxBytes: Infinity }).patch.map((step) => ({ ...step, path: path + step.path }));
 
-/** A secret reference is one value. */
+/** A secret reference or a template is one value. */
 const hasFields = (value: MaybeJson): value is JsonObject =>
-  isJsonObject(value) && Object.keys(value).length > 0 && referencedSecretName(value) === undefined;
+  isJsonObject(value) && Object.keys(value).length > 0 && !isSecretOrTemplate(value);
 
 function unchangedFields(parentPath: string, before: MaybeJson, after: JsonValue): readonly PatchOperation[] {
   if (!hasFields(before) || !hasFields(after)) return [];

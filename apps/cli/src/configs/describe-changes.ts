@@ -1,5 +1,5 @@
 import { diffJson, diffLines, jsonText, templateText, textOf } from '@config-guardian/values';
-import type { Change, JsonValue, LineHunk } from '@config-guardian/values';
+import type { Change, JsonValue, LineHunk, MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from '../command-line/output';
 
@@ -15,26 +15,36 @@ function describeTextChange({ pointer, kind, before, after }: Change): readonly 
   const [oldText, newText] = [kind === 'added' ? '' : textOf(before), kind === 'removed' ? '' : textOf(after)];
   if (oldText === undefined || newText === undefined) return undefined;
   if (!oldText.includes('\n') && !newText.includes('\n')) return undefined;
-  const [wasTemplate, isTemplate] = [before, after].map((value) => templateText(value) !== undefined);
-  const remark = describeKind(kind, wasTemplate === true, isTemplate === true);
-  return describeHunks(pointer, diffLines(oldText, newText), remark);
+  return describeHunks(pointer, diffLines(oldText, newText), describeKind({ kind, before, after }));
+}
+
+/** Formats a change in one of the server's previews, which omit long values but include a shortened diff of text. */
+export function describePreviewedChange(change: ApiSchemas['ShownChangeDto']): readonly string[] {
+  const { pointer, kind, hunks, isCut } = change;
+  if (!hunks) return isCut ? [`${pointer} (value too long to show)`.trim()] : describeChanges([change]);
+  if (!isCut) return describeHunks(pointer, hunks, describeKind(change));
+  if (kind !== 'changed') return describeHunks(pointer, hunks, `(${kind})`);
+  return describeHunks(pointer, hunks, hunks.length === 0 ? '(switched between plain text and a template)' : '');
 }
 
 /** Describes what the lines do not show. Turning text into a template activates placeholders in unchanged lines too. */
-function describeKind(kind: Change['kind'], wasTemplate: boolean, isTemplate: boolean): string {
+function describeKind({ kind, before, after }: { kind: Change['kind']; before?: MaybeJson; after?: MaybeJson }): string {
+  const [wasTemplate, isTemplate] = [before, after].map((value) => templateText(value) !== undefined);
   if (kind !== 'changed') return isTemplate ? `(${kind} as a template)` : `(${kind})`;
   if (wasTemplate === isTemplate) return '';
   return isTemplate ? '(plain text becomes a template)' : '(template becomes plain text)';
 }
 
+type ShownHunk = LineHunk & { readonly isCut?: boolean };
+
 /** Formats the unified diff of the text at a pointer. */
-export function describeHunks(pointer: string, hunks: readonly LineHunk[], remark = ''): readonly string[] {
+function describeHunks(pointer: string, hunks: readonly ShownHunk[], remark: string): readonly string[] {
   const heading = [pointer, remark].filter((part) => part !== '').join(' ');
   const lines = hunks.flatMap(describeHunk);
   return heading === '' ? lines : [heading, ...lines.map((line) => (pointer === '' ? line : `  ${line}`))];
 }
 
-function describeHunk({ beforeLine, afterLine, lines }: LineHunk): readonly string[] {
+function describeHunk({ beforeLine, afterLine, lines, isCut }: ShownHunk): readonly string[] {
   const range = (start: number, otherSign: string): string => {
     const count = lines.filter((line) => !line.startsWith(otherSign)).length;
     return `${count === 0 ? start - 1 : start},${count}`;
@@ -48,6 +58,7 @@ function describeHunk({ beforeLine, afterLine, lines }: LineHunk): readonly stri
       const shown = line.replace(isCrlf ? /\r\n$/ : /\n$/, '').replaceAll('\ufeff', '\\ufeff');
       return line.endsWith('\n') ? [shown] : [shown, '\\ No newline at end of file'];
     }),
+    ...(isCut ? ['… (diff shortened)'] : []),
   ];
 }
 

@@ -3,17 +3,18 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
+import { formatOfFileName, isSameJsonValue, mergeDocuments, mergeLines, textOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
+import { confirm as askUser } from '../auth/prompt';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
 import type { Signal } from '../command-line/signals';
 import { toShellExitCode, withSignalHandler } from '../command-line/signals';
 import { exitCodes, abortCommand } from '../command-line/command-error';
 import { hangingIndent, printMessage, terminalText, toLines } from '../command-line/terminal-text';
-import { fileFormats } from '../files/file-formats';
+import { fileFormats, readConfigFile } from '../files/file-formats';
 import { decodeFile } from '../files/file-text';
 import { FormatError } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
@@ -24,6 +25,7 @@ import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
+import { describePlainPlaceholder } from '../secrets/templates';
 import { patchForEdit } from './config-patch';
 import { requireKey } from './config-path';
 import type { StoredConfig } from './stored-config';
@@ -40,6 +42,8 @@ export const editCommand = (): Command =>
   withChangeOptions(
     defineCommand('edit', 'Edit a config in $VISUAL or $EDITOR', [
       'cg edit checkout',
+      '# Edit a text config as it is',
+      'cg edit nginx.conf',
       '# Edit as YAML, and open a change request',
       'cg edit checkout -o yaml --request',
     ]),
@@ -47,66 +51,99 @@ export const editCommand = (): Command =>
     .argument('<key>', 'Config key')
     .addHelpText(
       'after',
-      '\nUse -o yaml to edit as YAML. If the content is invalid, the editor reopens with the errors at the top.',
+      '\nUse -o yaml to edit as YAML. If the content is invalid, the editor reopens with the errors at the top.\n' +
+ 'A text config is edited as plain text, unless you use -o json or -o yaml.',
     )
     .action(
       withContext(async (context, key: string, options: ChangeOptions) => {
-        const { api, out, env } = context;
         const project = await context.currentProject();
-        const original = await requireConfig(api, project, requireKey(key));
-        const extension = out.format === 'yaml' ? 'yaml' : 'jsonc';
-        const commentPrefix = extension === 'yaml' ? '#' : '//';
-        const file = join(createTempFolder(), `${key.slice(0, 100)}.${extension}`);
-        let body = fileFormats[extension].write(original.content);
-        let errors: readonly EditError[] = [];
-        for (;;) {
-          const header = [
-            `${key} in ${project.name}, version ${original.version}. Save and close the file to apply your changes.`,
-          ];
-          const headerHeight = header.length + errors.length;
-          header.push(
-            ...errors.map(({ message, line }) => (line ? `Line ${line + headerHeight}: ${message}` : message)),
-          );
-          const fileText = terminalText(header.map((line) => `${commentPrefix} ${line}`)) + body;
-          writeForEditor(file, fileText);
-          const exitCode = await openEditor(env, file);
-          const { text } = decodeFile(readFileSync(file));
-          if (exitCode !== 0)
-            abortCommand(
-              exitCode === exitCodes.interrupted ? 'interrupted' : 'failed',
-              `${exitCode === 127 ? 'Editor not found. Set EDITOR.' : 'The editor exited with an error.'} Nothing ` +
-                `was changed. Your edits are saved in ${file}`,
-            );
-          const lines = text.split('\n');
-          const firstBodyLine = lines.findIndex((line) => !line.startsWith(commentPrefix));
-          const editedBody = lines.slice(Math.max(firstBodyLine, 0)).join('\n');
-          if (editedBody === body && errors.length > 0)
-            abortCommand('differs', [...header.slice(1), `Nothing was changed. Your edits are saved in ${file}`]);
-          body = editedBody;
-          const outcome = await collectEditErrors(file, () =>
-            saveEdit(context, project, { original, extension, body, options }),
-          );
-          if (outcome === 'done') return rmSync(join(file, '..'), { recursive: true });
-          errors = outcome;
-        }
+        const original = await requireConfig(context.api, project, requireKey(key));
+        const session = { context, project, original, options };
+        const text = context.out.format === undefined ? editableText(original) : undefined;
+        const file = await (text === undefined ? editValues(session) : editText(session, text));
+        rmSync(join(file, '..'), { recursive: true });
       }),
     );
 
-interface Edit {
+interface EditSession {
+  readonly context: Context;
+  readonly project: Project;
   readonly original: StoredConfig;
-  readonly extension: 'jsonc' | 'yaml';
-  readonly body: string;
   readonly options: ChangeOptions;
 }
 
+/**
+ * A string without a line break, such as a log level, is edited as JSON unless its key is a file name, because most
+ * editors would append a newline to it.
+ */
+function editableText({ key, content }: StoredConfig): string | undefined {
+  const text = textOf(content);
+  return text?.includes('\n') || formatOfFileName(key) === 'text' ? text : undefined;
+}
+
+/** Edits the raw text, and returns the path of its file. Text has no comments, so errors are printed instead. */
+async function editText(session: EditSession, text: string): Promise<string> {
+  const { context, original } = session;
+  const file = join(createTempFolder(), original.key.slice(-100));
+  writeForEditor(file, text);
+  for (;;) {
+    await runEditor(context.env, file);
+    const outcome = await collectEditErrors(file, async () => {
+      const { value } = readConfigFile(file, readFileSync(file), 'text');
+      const edited = typeof original.content === 'string' ? value : { $template: value };
+      await saveEdit(session, edited, mergeConcurrentText);
+      if (edited !== original.content)
+        context.out.message(describePlainPlaceholder(edited, 'store the text with cg set --template.'));
+    });
+    if (outcome === 'done') return file;
+    printMessage(outcome.map(({ message, line }) => (line ? `Line ${line}: ${message}` : message)));
+    const keptHint = `Your edits are saved in ${file}`;
+    const editsAgain = await askUser('Edit it again?').catch((error: unknown) => {
+      printMessage(keptHint);
+      throw error;
+    });
+    if (!editsAgain) abortCommand('differs', `Nothing was changed. ${keptHint}`);
+  }
+}
+
+/** Edits the content as JSON or YAML, and returns the path of its file. */
+async function editValues(session: EditSession): Promise<string> {
+  const { context, project, original } = session;
+  const { key } = original;
+  const extension = context.out.format === 'yaml' ? 'yaml' : 'jsonc';
+  const commentPrefix = extension === 'yaml' ? '#' : '//';
+  const file = join(createTempFolder(), `${key.slice(0, 100)}.${extension}`);
+  let body = fileFormats[extension].write(original.content);
+  let errors: readonly EditError[] = [];
+  for (;;) {
+    const header = [
+      `${key} in ${project.name}, version ${original.version}. Save and close the file to apply your changes.`,
+    ];
+    const headerHeight = header.length + errors.length;
+    header.push(...errors.map(({ message, line }) => (line ? `Line ${line + headerHeight}: ${message}` : message)));
+    writeForEditor(file, terminalText(header.map((line) => `${commentPrefix} ${line}`)) + body);
+    await runEditor(context.env, file);
+    const lines = decodeFile(readFileSync(file)).text.split('\n');
+    const firstBodyLine = lines.findIndex((line) => !line.startsWith(commentPrefix));
+    const editedBody = lines.slice(Math.max(firstBodyLine, 0)).join('\n');
+    if (editedBody === body && errors.length > 0)
+      abortCommand('differs', [...header.slice(1), `Nothing was changed. Your edits are saved in ${file}`]);
+    body = editedBody;
+    const outcome = await collectEditErrors(file, () =>
+      saveEdit(session, fileFormats[extension].read(editedBody), mergeConcurrentChange),
+    );
+    if (outcome === 'done') return file;
+    errors = outcome;
+  }
+}
+
 async function saveEdit(
-  context: Context,
-  project: Project,
-  { original, extension, body, options }: Edit,
+  { context, project, original, options }: EditSession,
+  edited: JsonValue,
+  merge: typeof mergeConcurrentChange,
 ): Promise<void> {
   const { api, out } = context;
   const { note, emergency, confirm } = options;
-  const edited = fileFormats[extension].read(body);
   for (let [current, content] = [original, edited]; ;) {
     if (isSameJsonValue(current.content, content)) return out.message('Nothing was changed.');
     try {
@@ -128,7 +165,7 @@ async function saveEdit(
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
       current = await requireConfig(api, project, original.key);
-      content = mergeConcurrentChange(current, original, edited);
+      content = merge(current, original, edited);
     }
   }
 }
@@ -142,6 +179,23 @@ function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, ed
     'differs',
     `Nothing was changed: your edit conflicts with version ${current.version}, which also changed ${paths}.`,
   );
+}
+
+/** Merges the user's edits of a text with a concurrent change. Fails if both changed the same lines. */
+function mergeConcurrentText(current: StoredConfig, original: StoredConfig, edited: JsonValue): JsonValue {
+  const abortWithConflict = (reason: string): never =>
+    abortCommand('differs', `Nothing was changed: your edit conflicts with version ${current.version}, which ${reason}.`);
+  const theirs = textOf(current.content);
+  if (theirs === undefined) return abortWithConflict('is not text');
+  const isPlain = typeof edited === 'string';
+  if (isPlain !== (typeof current.content === 'string'))
+    return abortWithConflict(isPlain ? 'is a template' : 'is no longer a template');
+  const { text, conflicts } = mergeLines(textOf(original.content) ?? '', textOf(edited) ?? '', theirs);
+  if (conflicts.length > 0) {
+    const lines = conflicts.map(({ line }) => line).join(', ');
+    return abortWithConflict(`also changed ${conflicts.length === 1 ? 'line' : 'lines'} ${lines} of ${current.key}`);
+  }
+  return isPlain ? text : { $template: text };
 }
 
 function createTempFolder(): string {
@@ -184,15 +238,21 @@ async function collectEditErrors(file: string, work: () => Promise<void>): Promi
   }
 }
 
-/** Resolves with the editor's exit code. */
-async function openEditor(env: NodeJS.ProcessEnv, file: string): Promise<number> {
+/** Opens the file in the user's editor. Fails if the editor exits with an error. */
+async function runEditor(env: NodeJS.ProcessEnv, file: string): Promise<void> {
   const editor = env['VISUAL'] || env['EDITOR'] || 'vi';
   // EDITOR may contain arguments: `code --wait`.
   const child = spawn('sh', ['-c', `${editor} "$1"`, 'cg', file], { stdio: 'inherit' });
   // Ctrl-C is meant for the editor. The edited file is kept either way.
   const forwardSignal = (signal: Signal): void => void (signal === 'SIGTERM' && child.kill(signal));
-  const [exitCode, signal] = (await withSignalHandler(forwardSignal, () => once(child, 'close'))) as Parameters<
+  const [code, signal] = (await withSignalHandler(forwardSignal, () => once(child, 'close'))) as Parameters<
     typeof toShellExitCode
   >;
-  return toShellExitCode(exitCode, signal);
+  const exitCode = toShellExitCode(code, signal);
+  if (exitCode !== 0)
+    abortCommand(
+      exitCode === exitCodes.interrupted ? 'interrupted' : 'failed',
+      `${exitCode === 127 ? 'Editor not found. Set EDITOR.' : 'The editor exited with an error.'} Nothing ` +
+        `was changed. Your edits are saved in ${file}`,
+    );
 }

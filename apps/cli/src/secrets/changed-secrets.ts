@@ -1,4 +1,4 @@
-import { isSameJsonValue, jsonText } from '@config-guardian/values';
+import { findSecretReferences, isSameJsonValue } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { abortCommand, exitCodes } from '../command-line/command-error';
@@ -20,7 +20,7 @@ export function reportChangedSecrets({ out, targetFlags }: SecretsContext, names
   if (names.length > 0) process.exitCode = exitCodes.differs;
 }
 
-const referencesSecrets = ({ content }: Config): boolean => jsonText(content).includes('"$secret"');
+const referencesSecrets = ({ content }: Config): boolean => !findSecretReferences(content).next().done;
 
 async function findChangedSince(
   api: Context['api'],

@@ -54,9 +54,12 @@ export async function warnAboutUnresolvedReferences(
     const reference = [...findSecretReferences(content)].find((candidate) => candidate.name === name);
     if (!reference) continue;
     const path = quoteForShell(formatReferencePath({ key, ...reference }));
+    const command = reference.isInTemplate
+      ? `cg get ${path} --text${targetFlags} | cg set ${path} -f - --template${targetFlags}`
+      : `cg set ${path} --secret ${quoteForShell(name)}${targetFlags}`;
     out.message(
       `${key} references ${name} but predates this project's first secret, so services get the unresolved ` +
-        `reference. To republish it, run: cg set ${path} --secret ${quoteForShell(name)}${targetFlags}`,
+        `reference. To republish it, run: ${command}`,
     );
   }
   if (namedBy.length > maxListed) out.message(`The same applies to ${namedBy.length - maxListed} more configs.`);

@@ -1,4 +1,4 @@
-import { referencedSecretName, findSecretReferences, tokensOf, valueAt } from '@config-guardian/values';
+import { referencedSecretName, findSecretReferences, templateText, tokensOf, valueAt } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Context } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
@@ -7,6 +7,7 @@ import { hangingIndent } from '../command-line/terminal-text';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 import { formatReferencePath, listSecrets, findActiveSecretReferences } from './secrets';
+import { placeholderNames } from './templates';
 
 type ApiContext = Pick<Context, 'api' | 'targetFlags'>;
 type CurrentConfig = Pick<StoredConfig, 'key' | 'content'>;
@@ -31,7 +32,11 @@ export async function warnAboutReplacedReference(
   newContent: JsonValue,
 ): Promise<void> {
   const reference = await findReplacedReference(api, project, current, newContent);
-  if (reference)
+  if (reference?.isInTemplate)
+    out.message(
+      `Warning: ${formatReferencePath(reference)} returns to plain text, instead of a template with the secret ${reference.name}.`,
+    );
+  else if (reference)
     out.message(
       `Warning: ${formatReferencePath(reference)} returns to plain text that all project members can read, instead of the secret ${reference.name}.`,
     );
@@ -39,7 +44,7 @@ export async function warnAboutReplacedReference(
 
 /**
  * Fails if a plain string would replace a secret reference. A user who types a new password there most likely means to
- * rotate the secret.
+ * rotate the secret. A user who uploads a template again most likely forgot `--template`.
  */
 export async function requireReferencesKept(
   { api, targetFlags }: ApiContext,
@@ -49,7 +54,16 @@ export async function requireReferencesKept(
 ): Promise<void> {
   const replacedReference = await findReplacedReference(api, project, current, newContent);
   if (!replacedReference) return;
-  const { name } = replacedReference;
+  const { name, isInTemplate } = replacedReference;
+  if (isInTemplate)
+    abortCommand(
+      'failed',
+      hangingIndent([
+        `${formatReferencePath(replacedReference)} is a template that uses the secret ${name}. Nothing was changed.`,
+        'To keep it a template, add --template. Inside a file of values, write {"$template": "..."}.',
+        'To replace it with plain text, in which services get any placeholders as they are written, add --plain.',
+      ]),
+    );
   abortCommand(
     'failed',
     hangingIndent([
@@ -70,15 +84,20 @@ export async function hasUnresolvedReferences(
   return (await listSecrets(api, project)).some(({ namedBy }) => namedBy.includes(current.key));
 }
 
-/** Warns when a reference replaces a plain string, because the old value remains in the history. */
+/** Warns when a reference or a template replaces a plain string, because the old value remains in the history. */
 export function warnAboutExposedValues(
   { out, targetFlags }: Pick<Context, 'out' | 'targetFlags'>,
   key: string,
   changes: readonly Change[],
 ): void {
   for (const { pointer, before, after } of changes) {
-    const name = referencedSecretName(after);
-    if (name === undefined || typeof before !== 'string' || before === '') continue;
+    if (typeof before !== 'string' || before === '') continue;
+    // A placeholder that the plain text already had exposed nothing.
+    const earlierNames = placeholderNames(before);
+    const name =
+      referencedSecretName(after) ??
+      placeholderNames(templateText(after) ?? '').find((used) => !earlierNames.includes(used));
+    if (name === undefined) continue;
     const path = formatReferencePath({ key, pointer, name });
     out.message(
       `The previous value of ${path} is still visible in the history. Change that password or key, then run: cg ` +

@@ -1,0 +1,102 @@
+import { isJsonObject, parseStored, setOwnField } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { inferSchema } from '@config-guardian/values/formats';
+import { ApiError } from '../api/api-error';
+import type { ApiSchemas } from '../api/api-schemas';
+import { hasActiveRequests } from '../change-requests/affected-requests';
+import type { Context } from '../command-line/command';
+import { abortCommand } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-quoting';
+import { findSchemaByName } from '../configs/find-schema';
+import type { Project } from '../projects/find-project';
+
+type Schema = ApiSchemas['SchemaDto'];
+
+/** The schema that `--infer-schema` uses for a config. All environments of a project share it. */
+export interface InferredSchemaTarget {
+  readonly name: string;
+  readonly owner: Pick<Project, 'id' | 'name'>;
+  /** Set if the schema exists already, for example because another environment has the config. */
+  readonly existing: Schema | undefined;
+}
+
+/** Fails if the name is taken by a schema of another owner, who would otherwise control which values are valid. */
+export async function findInferredSchema({ api }: Context, project: Project, key: string): Promise<InferredSchemaTarget> {
+  const { parentId, parentName } = project;
+  const owner =
+    parentId === null
+      ? project
+      : { id: parentId, name: parentName ?? (await api.get<Project>(`/v1/projects/${parentId}`)).name };
+  const name = `${owner.name}.${key}`;
+  if (name.length > maxNameLength)
+    abortCommand(
+      'failed',
+      `The schema name PROJECT.KEY would exceed ${maxNameLength} characters. Create a schema with cg schema create, and use --schema NAME.`,
+    );
+  const existing = await findSchemaByName(api, name);
+  if (existing && existing.projectId !== owner.id)
+    abortCommand(
+      'failed',
+      `Nothing was changed: the schema ${name} already exists, but ${owner.name} does not own it. To use it anyway, ` +
+        `replace --infer-schema with --schema ${quoteForShell(name)}`,
+    );
+  return { name, owner, existing };
+}
+
+const maxNameLength = 200;
+
+/**
+ * Creates a schema from the content, then the config that uses it. The API has no request for both, so the schema is
+ * deleted again if the config is rejected.
+ */
+export async function withInferredSchema(
+  context: Context,
+  { name, owner }: InferredSchemaTarget,
+  config: { readonly projectId: string; readonly key: string; readonly content: JsonValue },
+  createConfig: (schemaId: string) => Promise<void>,
+): Promise<void> {
+  const { api, out } = context;
+  const { projectId, key, content } = config;
+  const body = { name, projectId: owner.id, content: inferSchema(content), note: `Inferred from ${key}` };
+  const { id, version } = await api.change<Schema>('POST', '/v1/schemas', body).catch((error: unknown) => {
+    if (!(error instanceof ApiError) || (error.code !== 'forbidden' && error.code !== 'project-not-found')) throw error;
+    return abortCommand(
+      'failed',
+      `Nothing was changed: --infer-schema creates a schema, which needs the role admin in ${owner.name}. Ask an ` +
+        'admin to run this command, or use an existing schema with --schema NAME.',
+    );
+  });
+  out.message(`Created schema ${name}.`);
+  try {
+    await createConfig(id);
+  } catch (error) {
+    try {
+      // A rollout can fail after its change request was opened. The server itself keeps a schema that a config uses.
+      if (!(await hasActiveRequests(context, { projectId, key }))) {
+        const note = `${key} was not created`;
+        await api.change('DELETE', `/v1/schemas/${id}`, undefined, { expectedVersion: version, note });
+        out.message(`Deleted schema ${name} again, because ${note}.`);
+      }
+    } catch {
+      out.message(`The schema ${name} still exists. The same command will use it.`);
+    }
+    throw error;
+  }
+}
+
+/**
+ * Types the values of a .env or .properties file that has no schema yet. A value becomes a number or a boolean only if
+ * it prints back the same, so `007`, `1.10` and `True` remain strings.
+ */
+export function guessTypes(texts: JsonValue): JsonValue {
+  if (!isJsonObject(texts)) return texts;
+  const values: Record<string, JsonValue> = {};
+  for (const [name, text] of Object.entries(texts))
+    setOwnField(values, name, typeof text === 'string' && printsBackTheSame(text) ? parseStored(text) : text);
+  return values;
+}
+
+const printsBackTheSame = (text: string): boolean =>
+  text === 'true' ||
+  text === 'false' ||
+  (/^-?\d+(?:\.\d+)?$/.test(text) && String(Number(text)) === text && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER);
