@@ -21,6 +21,7 @@ const guides = [
   ...[
     'docs/guides/command-line.md',
     'docs/guides/schemas.md',
+    'docs/guides/file-formats.md',
     'docs/guides/environments.md',
     'docs/guides/changesets.md',
     'docs/guides/change-requests.md',

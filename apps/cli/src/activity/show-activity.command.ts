@@ -71,7 +71,9 @@ function formatActivity(change: Activity): readonly string[] {
     ...(isUndone ? ['(undone)'] : isPartlyUndone ? ['(partly undone)'] : []),
     ...items.flatMap(({ key, operation, changes }) => {
       const label = `${operationLabels[operation]}${key}`;
-      return changes.length === 0 ? [label] : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown)));
+      return changes.length === 0
+        ? [label]
+        : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown)));
     }),
     ...moreLines,
   ];

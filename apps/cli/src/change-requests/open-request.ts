@@ -110,6 +110,8 @@ export function approvalHint(
 
 interface ConfigChange extends RequestSummary, PendingWrite {
   readonly patch?: ChangesetItem | undefined;
+  /** Returns the file and line that a value of the content came from, if they are known. */
+  readonly locate?: ((pointer: string) => string | undefined) | undefined;
 }
 
 /**
@@ -119,7 +121,7 @@ interface ConfigChange extends RequestSummary, PendingWrite {
 export async function applyOneOrOpenRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
-  { config, item, isRollback, patch, ...summary }: ConfigChange,
+  { config, item, isRollback, patch, locate, ...summary }: ConfigChange,
   applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
   await checkPendingRequests(context, options, { config, item, isRollback });
@@ -128,11 +130,19 @@ export async function applyOneOrOpenRequest<Result>(
   const result = await applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
     if (!(error instanceof ApiError)) throw error;
     error.advice = missingSecretHints(error.errors, context.targetFlags);
+    const withLocation = (line: string, index: number): string => {
+      const [, pointer] = /^(?:\/items\/0)?\/content(\/.*)$/s.exec(error.errors[index]?.pointer ?? '') ?? [];
+      const location = pointer && locate?.(pointer);
+      return location ? `${line} (${location})` : line;
+    };
     if (error.errors.some(({ pointer }) => pointer?.startsWith(contentPointer)))
       throw new FormatError([
-        ...error.errors.map(({ pointer = '', message }) => `${pointer.replace(contentPointer, '')} ${message}`.trim()),
+        ...error.errors
+          .map(({ pointer = '', message }) => `${pointer.replace(contentPointer, '')} ${message}`.trim())
+          .map(withLocation),
         ...error.advice,
       ]);
+    if (locate && error.code === 'content-invalid') throw new FormatError(error.lines.map(withLocation));
     // Drop the item index, which means nothing to a user who changed one config.
     const [first] = error.errors;
     if (first?.pointer === '/items/0') error.message = first.message;

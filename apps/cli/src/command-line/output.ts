@@ -1,11 +1,4 @@
-import {
-  indentJson,
-  isJsonObject,
-  jsonText,
-  getOwnField,
-  shortenPair,
-  truncate,
-} from '@config-guardian/values';
+import { indentJson, isJsonObject, jsonText, getOwnField, shortenPair, truncate } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import { toEnvVariables, envFile } from '../files/env-file';

@@ -28,7 +28,15 @@ export function describePreviewedChange(change: ApiSchemas['ShownChangeDto']): r
 }
 
 /** Describes what the lines do not show. Turning text into a template activates placeholders in unchanged lines too. */
-function describeKind({ kind, before, after }: { kind: Change['kind']; before?: MaybeJson; after?: MaybeJson }): string {
+function describeKind({
+  kind,
+  before,
+  after,
+}: {
+  kind: Change['kind'];
+  before?: MaybeJson;
+  after?: MaybeJson;
+}): string {
   const [wasTemplate, isTemplate] = [before, after].map((value) => templateText(value) !== undefined);
   if (kind !== 'changed') return isTemplate ? `(${kind} as a template)` : `(${kind})`;
   if (wasTemplate === isTemplate) return '';

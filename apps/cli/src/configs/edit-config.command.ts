@@ -52,7 +52,7 @@ export const editCommand = (): Command =>
     .addHelpText(
       'after',
       '\nUse -o yaml to edit as YAML. If the content is invalid, the editor reopens with the errors at the top.\n' +
- 'A text config is edited as plain text, unless you use -o json or -o yaml.',
+        'A text config is edited as plain text, unless you use -o json or -o yaml.',
     )
     .action(
       withContext(async (context, key: string, options: ChangeOptions) => {
@@ -184,7 +184,10 @@ function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, ed
 /** Merges the user's edits of a text with a concurrent change. Fails if both changed the same lines. */
 function mergeConcurrentText(current: StoredConfig, original: StoredConfig, edited: JsonValue): JsonValue {
   const abortWithConflict = (reason: string): never =>
-    abortCommand('differs', `Nothing was changed: your edit conflicts with version ${current.version}, which ${reason}.`);
+    abortCommand(
+      'differs',
+      `Nothing was changed: your edit conflicts with version ${current.version}, which ${reason}.`,
+    );
   const theirs = textOf(current.content);
   if (theirs === undefined) return abortWithConflict('is not text');
   const isPlain = typeof edited === 'string';

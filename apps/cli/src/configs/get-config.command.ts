@@ -25,7 +25,9 @@ export const getCommand = (): Command =>
   ])
     .argument('<key>', "Config key, such as checkout, or a path inside it, such as 'checkout#/port'")
     .option('--raw', 'Print compact JSON, or a string without quotes')
-    .addOption(new Option('--text', 'Print a string or a template byte for byte, without adding a newline').conflicts('raw'))
+    .addOption(
+      new Option('--text', 'Print a string or a template byte for byte, without adding a newline').conflicts('raw'),
+    )
     .option('--version <n>', 'Print this version instead of the current one', parsePositiveInteger)
     .addOption(asOfOption().conflicts('version'))
     .action(

@@ -13,13 +13,13 @@ export interface ValueDestination {
   readonly contentWith: (value: JsonValue) => JsonValue;
 }
 
-const typeKeywords: ReadonlySet<string> = new Set(['type', 'enum', 'const', 'anyOf', 'oneOf']);
+export const typeKeywords: ReadonlySet<string> = new Set(['type', 'enum', 'const', 'anyOf', 'oneOf']);
 const nonStringLiteral = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)$/;
 /** A validation returns at most this many errors. */
 const maxErrors = 100;
 
 /**
- * Infers the types of values from a .env file, where everything is a string. A field that already exists keeps its
+ * Infers the types of values from a .env or .properties file, where everything is a string. A field that already exists keeps its
  * type. For new fields, validation errors show where the schema expects a number, boolean or null.
  */
 export async function inferTypes(

@@ -1,6 +1,16 @@
 import type { Command } from 'commander';
-import { isJsonArray, isSameJsonValue, pointerOf, shorten, valueAt } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { Option } from 'commander';
+import {
+  formatNames,
+  isJsonArray,
+  isSameJsonValue,
+  pointerOf,
+  shorten,
+  textOf,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
+import type { FormatName, JsonValue } from '@config-guardian/values';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
@@ -15,20 +25,27 @@ import { patchForSet } from './config-patch';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireSecret } from '../secrets/missing-secrets';
 import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
+import { findInferredSchema, guessTypes, withInferredSchema } from '../schemas/inferred-schema';
+import { describePlainPlaceholder, placeholderNames } from '../secrets/templates';
+import { chooseReading } from './choose-reading';
 import type { ConfigPath } from './config-path';
 import { parseConfigPath, withValue } from './config-path';
 import { remindToPromote } from '../environments/sibling-environments';
 import { findSchema, describeAvailableSchemas } from './find-schema';
+import type { InputValue } from './read-value';
 import { readValue } from './read-value';
 import type { StoredConfig } from './stored-config';
 import { describeDeletion, findConfig, configUrlPath, requireConfig } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
 import type { ValueDestination } from './infer-types';
-import { inferTypes, wholeContent } from './infer-types';
+import { wholeContent } from './infer-types';
 
 interface Options extends ChangeOptions {
   readonly file?: string;
+  readonly format?: FormatName;
+  readonly template?: true;
   readonly schema?: string;
+  readonly inferSchema?: true;
   readonly secret?: string;
   readonly plain?: true;
 }
@@ -40,6 +57,12 @@ export const setCommand = (): Command =>
       "cg set 'checkout#/port' 9090",
       '# Create a config from a file',
       'cg set checkout -f checkout.yaml --schema service',
+      '# Create a config and a schema for it',
+      'cg set billing -f application.properties --infer-schema',
+      '# Store any file byte for byte',
+      'cg set nginx.conf -f sites-enabled/default --format text',
+      '# Put a secret inside a string',
+      "cg set 'checkout#/db' 'postgres://shop:{{secret db-password | url}}@db/shop' --template",
       '# Reference a secret',
       "cg set 'checkout#/password' --secret db-password",
       '# Turn on a feature flag for two hours',
@@ -52,54 +75,110 @@ export const setCommand = (): Command =>
   )
     .argument('<key>', "Config key, such as checkout, or a path inside it, such as 'checkout#/port'")
     .argument('[value]', 'JSON value. Anything that does not look like JSON is stored as a string')
-    .option('-f, --file <file>', 'Read the value from a JSON, YAML or .env file, or - for standard input')
-    .option('--secret <name>', 'Set the value to a reference to this secret, which is only resolved for services')
-    .option('--plain', 'Allow replacing a secret reference with plain text that all project members can read')
+    .option('-f, --file <file>', 'Read the value from a file, or - for standard input. Its name decides the format')
+    .addOption(
+      new Option('--format <format>', 'Format of the file or value. text is stored byte for byte').choices(formatNames),
+    )
+    .option('--template', 'Store the text as a template, in which services get the value of each {{secret NAME}}')
+    .addOption(
+      new Option(
+        '--secret <name>',
+        'Set the value to a reference to this secret, which is only resolved for services',
+      ).conflicts(['format', 'template']),
+    )
+    .addOption(
+      new Option(
+        '--plain',
+        'Allow replacing a secret reference or a template with plain text that all project members can read',
+      ).conflicts('template'),
+    )
     .option('--schema <name>', 'Schema of a new config, or a different schema for an existing one')
-    .action(
-      withContext(async (context, target: string, text: string | undefined, options: Options) => {
-        const { api, out, currentProject } = context;
-        const configPath = parseConfigPath(target);
-        const { key } = configPath;
-        const input = await readInput(text, options);
-        const project = await currentProject();
-        if (options.secret !== undefined) await requireSecret(context, project, options.secret);
-        const current = await findConfig(api, project, key);
-        const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
-        const effectiveSchemaId = schemaId ?? current?.schemaId;
-        const destination = current ? toDestination(current, configPath) : wholeContent(undefined);
-        const value =
-          input.isUntyped && effectiveSchemaId
-            ? await inferTypes(api, effectiveSchemaId, input.value, destination)
-            : input.value;
-        const { note, emergency, confirm } = options;
-        if (!current) {
-          const isWholeConfig = configPath.tokens.length === 0;
-          const deletionHint = isWholeConfig && schemaId ? undefined : await describeDeletion(api, project, key);
-          if (deletionHint !== undefined)
-            abortCommand('failed', `${project.name} has no config "${key}". ${deletionHint}`);
-          if (!isWholeConfig)
-            abortCommand('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
-          if (!schemaId)
-            abortCommand(
-              'failed',
-              `${project.name} has no config "${key}". To create it, specify its schema with --schema NAME. ` +
-                `${await describeAvailableSchemas(api)}`,
-            );
-          const path = `/v1/projects/${project.id}/configs`;
-          const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content: value }) as const;
-          const change = { title: `Create ${key}`, note, config: { projectId: project.id, key }, item };
-          const created = await applyOneOrOpenRequest(context, options, change, () =>
-            api.change<StoredConfig>('POST', path, { key, schemaId, content: value, note, emergency, confirm }),
-          );
-          if (!created) return;
-          out.object(created, `Created ${key} at version ${created.version}.`);
-          return remindToPromote({ api, out }, project, [key]);
-        }
-        const assignment = { project, current, target, configPath, value, schemaId };
-        await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
-      }),
+    .addOption(
+      new Option(
+        '--infer-schema',
+        'For a new config, create the schema PROJECT.KEY from the types of its values',
+      ).conflicts('schema'),
+    )
+    .action(withContext(setValue));
+
+async function setValue(context: Context, target: string, text: string | undefined, options: Options): Promise<void> {
+  const { api, out, currentProject } = context;
+  const configPath = parseConfigPath(target);
+  const input = await readInput(text, options);
+  const project = await currentProject();
+  const secret = options.template ? placeholderNames(textOf(input.value) ?? '')[0] : options.secret;
+  if (secret !== undefined) await requireSecret(context, project, secret);
+  const current = await findConfig(api, project, configPath.key);
+  const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
+  if (!current) await createConfig(context, { project, configPath, input, schemaId }, options);
+  else {
+    if (options.inferSchema) out.message(`${current.key} already exists, so it keeps its schema.`);
+    const value = await chooseReading(context, schemaId ?? current.schemaId, input, toDestination(current, configPath));
+    const assignment = { project, current, target, configPath, value, schemaId, locate: locatorOf(input, configPath) };
+    await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
+  }
+  if (!options.plain) out.message(describePlainPlaceholder(input.value, 'add --template.'));
+}
+
+interface Creation {
+  readonly project: Project;
+  readonly configPath: ConfigPath;
+  readonly input: InputValue;
+  readonly schemaId: string | undefined;
+}
+
+async function createConfig(context: Context, creation: Creation, options: Options): Promise<void> {
+  const { api, out } = context;
+  const { project, configPath, input } = creation;
+  const { key } = configPath;
+  const { note, emergency, confirm } = options;
+  const isWholeConfig = configPath.tokens.length === 0;
+  if (!isWholeConfig || !(creation.schemaId || options.inferSchema)) {
+    const deletionHint = await describeDeletion(api, project, key);
+    if (deletionHint !== undefined) abortCommand('failed', `${project.name} has no config "${key}". ${deletionHint}`);
+    if (!isWholeConfig) abortCommand('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
+    abortCommand(
+      'failed',
+      `${project.name} has no config "${key}". To create it, specify its schema with --schema NAME, or add ` +
+        `--infer-schema to create one from the content. ${await describeAvailableSchemas(api)}`,
     );
+  }
+  const config = { projectId: project.id, key };
+  const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
+    const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
+    const change = { title: `Create ${key}`, note, config, item, locate: locatorOf(input, configPath) };
+    const body = { key, schemaId, content, note, emergency, confirm };
+    return applyOneOrOpenRequest(context, options, change, () =>
+      api.change<StoredConfig>('POST', `/v1/projects/${project.id}/configs`, body),
+    );
+  };
+  const submitWith = async (schemaId: string): Promise<StoredConfig | undefined> =>
+    submit(schemaId, await chooseReading(context, schemaId, input, wholeContent(undefined)));
+  const submitWithInferredSchema = async (): Promise<StoredConfig | undefined> => {
+    const schema = await findInferredSchema(context, project, key);
+    if (schema.existingId !== undefined) {
+      out.message(`Using the existing schema ${schema.name}.`);
+      return submitWith(schema.existingId);
+    }
+    const content = input.isUntyped ? guessTypes(input.value) : input.value;
+    return withInferredSchema(context, schema, { ...config, content }, (schemaId) => submit(schemaId, content));
+  };
+  const created = await (creation.schemaId ? submitWith(creation.schemaId) : submitWithInferredSchema());
+  if (!created) return;
+  out.object(created, `Created ${key} at version ${created.version}.`);
+  await remindToPromote({ api, out }, project, [key]);
+}
+
+type Locator = ((pointer: string) => string | undefined) | undefined;
+
+/** Maps a pointer into the config's content to the file and line of that value. */
+const locatorOf = ({ locate }: InputValue, { tokens }: ConfigPath): Locator =>
+  locate &&
+  ((pointer) => {
+    const path = tokensOf(pointer) ?? [];
+    const isInFile = tokens.every((token, depth) => token === path[depth] || token === '-');
+    return isInFile && path.length > tokens.length ? locate(path.slice(tokens.length)) : undefined;
+  });
 
 interface Assignment {
   readonly project: Project;
@@ -109,6 +188,7 @@ interface Assignment {
   readonly configPath: ConfigPath;
   readonly value: JsonValue;
   readonly schemaId: string | undefined;
+  readonly locate: Locator;
 }
 
 /** Appending an entry that is already there temporarily extends it or makes it permanent, instead of adding a copy. */
@@ -128,7 +208,7 @@ async function withTemporaryEntry(context: Context, assignment: Assignment, { at
 
 async function updateConfig(context: Context, assignment: Assignment, options: Options): Promise<void> {
   const { api, out } = context;
-  const { project, current, target, configPath, value, schemaId } = assignment;
+  const { project, current, target, configPath, value, schemaId, locate } = assignment;
   const { key, tokens } = configPath;
   const { note, emergency, confirm } = options;
   const content = withValue(current.content, configPath, value);
@@ -143,7 +223,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
     changesSchema || activatesReferences
       ? undefined
       : patchForSet(current.content, update, { tokens, value, includesUnchanged: isEqual || hasTime(options) });
-  const change = { title: `Change ${target}`, note, config, item: () => update, patch };
+  const change = { title: `Change ${target}`, note, config, item: () => update, patch, locate };
   const keepsValue = isEqual && !activatesReferences;
 
   if (keepsValue && !hasTime(options)) {
@@ -203,8 +283,9 @@ function describeEqualValue({ target, current }: Assignment, request: ChangeRequ
   return [`${verb} the temporary value of ${target}. It still returns to its original value.`];
 }
 
-function readInput(text: string | undefined, { file, secret }: Options): ReturnType<typeof readValue> {
-  if (secret === undefined) return readValue(text, file);
+function readInput(text: string | undefined, options: Options): Promise<InputValue> {
+  const { file, secret } = options;
+  if (secret === undefined) return readValue(text, file, options);
   if (text !== undefined || file !== undefined) abortCommand('failed', 'Specify either a value or --secret, not both.');
   return Promise.resolve({ value: { $secret: secret }, isUntyped: false });
 }

@@ -12,16 +12,22 @@ import type { Project } from '../projects/find-project';
 
 type Schema = ApiSchemas['SchemaDto'];
 
+const maxNameLength = 200;
+
 /** The schema that `--infer-schema` uses for a config. All environments of a project share it. */
 export interface InferredSchemaTarget {
   readonly name: string;
   readonly owner: Pick<Project, 'id' | 'name'>;
   /** Set if the schema exists already, for example because another environment has the config. */
-  readonly existing: Schema | undefined;
+  readonly existingId: string | undefined;
 }
 
 /** Fails if the name is taken by a schema of another owner, who would otherwise control which values are valid. */
-export async function findInferredSchema({ api }: Context, project: Project, key: string): Promise<InferredSchemaTarget> {
+export async function findInferredSchema(
+  { api }: Context,
+  project: Project,
+  key: string,
+): Promise<InferredSchemaTarget> {
   const { parentId, parentName } = project;
   const owner =
     parentId === null
@@ -40,21 +46,19 @@ export async function findInferredSchema({ api }: Context, project: Project, key
       `Nothing was changed: the schema ${name} already exists, but ${owner.name} does not own it. To use it anyway, ` +
         `replace --infer-schema with --schema ${quoteForShell(name)}`,
     );
-  return { name, owner, existing };
+  return { name, owner, existingId: existing?.id };
 }
-
-const maxNameLength = 200;
 
 /**
  * Creates a schema from the content, then the config that uses it. The API has no request for both, so the schema is
  * deleted again if the config is rejected.
  */
-export async function withInferredSchema(
+export async function withInferredSchema<Result>(
   context: Context,
   { name, owner }: InferredSchemaTarget,
   config: { readonly projectId: string; readonly key: string; readonly content: JsonValue },
-  createConfig: (schemaId: string) => Promise<void>,
-): Promise<void> {
+  createConfig: (schemaId: string) => Promise<Result>,
+): Promise<Result> {
   const { api, out } = context;
   const { projectId, key, content } = config;
   const body = { name, projectId: owner.id, content: inferSchema(content), note: `Inferred from ${key}` };
@@ -68,7 +72,7 @@ export async function withInferredSchema(
   });
   out.message(`Created schema ${name}.`);
   try {
-    await createConfig(id);
+    return await createConfig(id);
   } catch (error) {
     try {
       // A rollout can fail after its change request was opened. The server itself keeps a schema that a config uses.
@@ -99,4 +103,6 @@ export function guessTypes(texts: JsonValue): JsonValue {
 const printsBackTheSame = (text: string): boolean =>
   text === 'true' ||
   text === 'false' ||
-  (/^-?\d+(?:\.\d+)?$/.test(text) && String(Number(text)) === text && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER);
+  (/^-?\d+(?:\.\d+)?$/.test(text) &&
+    String(Number(text)) === text &&
+    Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER);

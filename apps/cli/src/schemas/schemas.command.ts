@@ -100,7 +100,9 @@ const writeCommand = (verb: 'create' | 'change', summary: string, examples: Exam
     .action(
       withContext(async (context, name: string, text: string | undefined, { file, note }: Options) => {
         const { api, out } = context;
-        const { value: content } = await readValue(text, file);
+        const input = await readValue(text, file);
+        // A schema is never text, whatever its file is called.
+        const { value: content } = (typeof input.value === 'string' && input.legacy) || input;
         if (verb === 'create') {
           const created = await createSchema(context, { name, content, note });
           out.object(created, `Created schema ${name}.`);

@@ -13,5 +13,7 @@ export const placeholderNames = (text: string): readonly string[] =>
 export function describePlainPlaceholder(value: MaybeJson, remedy: string): readonly string[] {
   const [name] = typeof value === 'string' ? placeholderNames(value) : [];
   if (name === undefined) return [];
-  return [`The text is not a template, so services get {{secret ${name}}} as it is written. To insert the secret, ${remedy}`];
+  return [
+    `The text is not a template, so services get {{secret ${name}}} as it is written. To insert the secret, ${remedy}`,
+  ];
 }
