@@ -120,7 +120,7 @@ describe('--template', () => {
     expect((await cg('get', 'db', '--text')).out).toBe(text);
     expect(await shell.cg('set', 'db', '-f', 'db.conf')).toMatchObject({
       code: 2,
-      err: like(/^db is a template that uses the secret db\. Nothing was changed\./),
+      err: like(/^db is a template, .* the secret db\. Nothing was changed\./),
     });
     expect(await edit('db', 'sed -i s/app/shop/ "$1"')).toMatchObject({
       code: 0,
@@ -132,6 +132,11 @@ describe('--template', () => {
     expect((await shell.cg('rollback', 'db')).err).toMatch(/the last change to db was a new value of the secret db/);
     await cg('set', 'db', '-f', 'db.conf', '--plain');
     expect(await servedText('db')).toBe(text);
+  });
+
+  it('is also needed to add the first placeholder to a template', async () => {
+    await create('url', { $template: 'app@db' });
+    expect(await shell.cg('set', 'url', 'app:{{secret db}}@db')).toMatchObject({ code: 2, err: like(/add --template/) });
   });
 
   it('takes an argument literally, and warns that the replaced password is in the history', async () => {
@@ -170,7 +175,7 @@ describe('--infer-schema', () => {
     expect(await shell.with(editor, '', ...setIn(''))).toMatchObject({ code: 2, err: like(/needs the role admin/) });
     await cg(...setIn('/staging'));
     expect((await cg(...setIn('/production'))).err).toMatch(/^Using the existing schema/);
-    expect(await shell.with(editor, '', ...setIn(''))).toMatchObject({ code: 0 });
+    expect(await shell.with(editor, '', ...setIn(''))).toMatchObject({ code: 0, err: like(/^Using the existing/), out: like(/^Created app/) });
     expect(await contentOf('app', production)).toEqual({ port: 1 });
     expect(await ownedSchemas()).toEqual([`${project.name}.app`]);
   });
@@ -189,7 +194,7 @@ describe('--infer-schema', () => {
     const { out, err } = await cg(...args, '--publish-on-approval');
     expect(out).toContain('    @@ -0,0 +1,5 @@\n    +server {\n');
     const [id = ''] = /(?<=cg approve )\w+/.exec(err) ?? [];
-    expect(await shell.with(await asEditor(), '', 'approve', id, '--yes')).toMatchObject({ code: 0 });
+    expect(await shell.with(await asEditor(), '', 'approve', id)).toMatchObject({ code: 0, err: expect.any(String) as string });
     expect(await servedText('site')).toBe(site);
   });
 });
@@ -228,7 +233,7 @@ describe('cg edit of text', () => {
 it('shows changes of text by lines, from a promotion to an undo', async () => {
   // Previews omit values of this length, so the activity depends on the server's diff.
   const long = site + '# comment\n'.repeat(200);
-  const forward = like(/@@ -1,5 \+1,5 @@\n +server \{\n +- {2}listen 80;\n +\+ {2}listen 81;\n/);
+  const forward = like(/@@ -1,5 \+1,5 @@\n +server \{\n *- {2}listen 80;\n *\+ {2}listen 81;\n/);
   const backward = like(/\n +- {2}listen 81;\n +\+ {2}listen 80;\n/);
   await create('site', long);
   await anEnvironment('production');

@@ -4,8 +4,10 @@ import type { Context } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
+import { changesBetween } from '../configs/describe-changes';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
+import type { SecretReference } from './secrets';
 import { formatReferencePath, listSecrets, findActiveSecretReferences } from './secrets';
 import { placeholderNames } from './templates';
 
@@ -22,6 +24,15 @@ async function findReplacedReference(
     typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string';
   if (![...findSecretReferences(current.content)].some(becomesString)) return undefined;
   return (await findActiveSecretReferences(api, project, [current])).find(becomesString);
+}
+
+/** Finds a placeholder in plain text that replaces a template, which need not have used any secret so far. */
+function findInactivePlaceholder({ key, content }: CurrentConfig, newContent: JsonValue): SecretReference | undefined {
+  for (const { pointer, before, after } of changesBetween(content, newContent)) {
+    const [name] = templateText(before) !== undefined && typeof after === 'string' ? placeholderNames(after) : [];
+    if (name !== undefined) return { key, pointer, name, isInTemplate: true };
+  }
+  return undefined;
 }
 
 /** A rollback only warns, because it must stay usable in an incident. */
@@ -52,14 +63,15 @@ export async function requireReferencesKept(
   current: CurrentConfig,
   newContent: JsonValue,
 ): Promise<void> {
-  const replacedReference = await findReplacedReference(api, project, current, newContent);
+  const replacedReference =
+    (await findReplacedReference(api, project, current, newContent)) ?? findInactivePlaceholder(current, newContent);
   if (!replacedReference) return;
   const { name, isInTemplate } = replacedReference;
   if (isInTemplate)
     abortCommand(
       'failed',
       hangingIndent([
-        `${formatReferencePath(replacedReference)} is a template that uses the secret ${name}. Nothing was changed.`,
+        `${formatReferencePath(replacedReference)} is a template, and as plain text it would not get the secret ${name}. Nothing was changed.`,
         'To keep it a template, add --template. Inside a file of values, write {"$template": "..."}.',
         'To replace it with plain text, in which services get any placeholders as they are written, add --plain.',
       ]),
