@@ -135,7 +135,10 @@ describe('--template', () => {
   });
 
   it('is also needed to add the first placeholder to a template', async () => {
-    await create('url', { $template: 'app@db' });
+    const args = ['set', 'url', 'app@db', '--template', '--schema', anything.id];
+    expect(await shell.cg(...args)).toMatchObject({ code: 1, err: like(/Omit --template/) });
+    await shell.with({}, 'hunter2', 'secret', 'set', 'db');
+    await cg(...args);
     expect(await shell.cg('set', 'url', 'app:{{secret db}}@db')).toMatchObject({ code: 2, err: like(/add --template/) });
   });
 
@@ -194,7 +197,7 @@ describe('--infer-schema', () => {
     const { out, err } = await cg(...args, '--publish-on-approval');
     expect(out).toContain('    @@ -0,0 +1,5 @@\n    +server {\n');
     const [id = ''] = /(?<=cg approve )\w+/.exec(err) ?? [];
-    expect(await shell.with(await asEditor(), '', 'approve', id)).toMatchObject({ code: 0, err: expect.any(String) as string });
+    expect(await shell.with(await asEditor(), '', 'approve', id, '--yes')).toMatchObject({ code: 0, err: expect.any(String) as string });
     expect(await servedText('site')).toBe(site);
   });
 });

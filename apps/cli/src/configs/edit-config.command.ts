@@ -76,8 +76,8 @@ interface EditSession {
  * A string without a line break, such as a log level, is edited as JSON unless its key is a file name, because most
  * editors would append a newline to it.
  */
-function editableText({ key, content }: StoredConfig): string | undefined {
-  const text = textOf(content);
+function editableText({ key, content, hasTemplates }: StoredConfig): string | undefined {
+  const text = typeof content === 'string' || hasTemplates ? textOf(content) : undefined;
   return text?.includes('\n') || formatOfFileName(key) === 'text' ? text : undefined;
 }
 

@@ -23,10 +23,10 @@ import { formatTime } from '../change-requests/time-arguments';
 import type { Project } from '../projects/find-project';
 import { patchForSet } from './config-patch';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
-import { requireSecret } from '../secrets/missing-secrets';
+import { requireSecret, requireTemplateSecrets } from '../secrets/missing-secrets';
 import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
 import { findInferredSchema, guessTypes, withInferredSchema } from '../schemas/inferred-schema';
-import { describePlainPlaceholder, placeholderNames } from '../secrets/templates';
+import { describePlainPlaceholder } from '../secrets/templates';
 import { chooseReading } from './choose-reading';
 import type { ConfigPath } from './config-path';
 import { parseConfigPath, withValue } from './config-path';
@@ -106,8 +106,8 @@ async function setValue(context: Context, target: string, text: string | undefin
   const configPath = parseConfigPath(target);
   const input = await readInput(text, options);
   const project = await currentProject();
-  const secret = options.template ? placeholderNames(textOf(input.value) ?? '')[0] : options.secret;
-  if (secret !== undefined) await requireSecret(context, project, secret);
+  if (options.secret !== undefined) await requireSecret(context, project, options.secret);
+  if (options.template) await requireTemplateSecrets(context, project, textOf(input.value) ?? '');
   const current = await findConfig(api, project, configPath.key);
   const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
   if (!current) await createConfig(context, { project, configPath, input, schemaId }, options);
@@ -166,6 +166,7 @@ async function createConfig(context: Context, creation: Creation, options: Optio
   const created = await (creation.schemaId ? submitWith(creation.schemaId) : submitWithInferredSchema());
   if (!created) return;
   out.object(created, `Created ${key} at version ${created.version}.`);
+  requireActiveTemplate(created, options);
   await remindToPromote({ api, out }, project, [key]);
 }
 
@@ -216,6 +217,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
   const isEqual = !changesSchema && isSameJsonValue(current.content, content);
   const activatesReferences = isEqual && (await hasUnresolvedReferences(context, project, current));
+  if (isEqual) requireActiveTemplate(current, options);
   const config = { projectId: project.id, key };
   const changes = { content, expectedVersion: current.version, ...(changesSchema && { schemaId }) };
   const update = { ...config, operation: 'update', ...changes } as const;
@@ -251,6 +253,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const schemaLines = changesSchema ? [`schema changed to ${options.schema}`] : [];
   const lines = [...schemaLines, ...describeChanges(appliedChanges)].map((line) => `  ${line}`);
   out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
+  requireActiveTemplate(updatedConfig, options);
   warnAboutExposedValues(context, key, appliedChanges);
   await remindToPromote({ api, out }, project, [key]);
 }
@@ -264,6 +267,16 @@ async function takesOverTemporaryValue(
   if (current.until === undefined) return false;
   const [preview] = await previewItems(context, [patch]);
   return preview !== undefined && preview.version !== null && preview.version !== preview.previousVersion;
+}
+
+/** An older server stores a template as an ordinary object, and so does a config that already has such data. */
+function requireActiveTemplate({ key, hasTemplates }: StoredConfig, { template }: Options): void {
+  if (template && !hasTemplates)
+    abortCommand(
+      'differs',
+      `The server stored the template in ${key} as plain data, so services get it unresolved. Templates need ` +
+        'release 0.4.0, and a config without "$template" fields from an earlier release.',
+    );
 }
 
 function reportUnchanged({ out }: Context, current: StoredConfig): void {

@@ -51,15 +51,12 @@ export async function warnAboutUnresolvedReferences(
   const { name, namedBy } = secret;
   for (const key of namedBy.slice(0, maxListed)) {
     const { content } = await requireConfig(api, project, key);
-    const reference = [...findSecretReferences(content)].find((candidate) => candidate.name === name);
+    const reference = [...findSecretReferences(content)].find((site) => site.name === name && !site.isInTemplate);
     if (!reference) continue;
     const path = quoteForShell(formatReferencePath({ key, ...reference }));
-    const command = reference.isInTemplate
-      ? `cg get ${path} --text${targetFlags} | cg set ${path} -f - --template${targetFlags}`
-      : `cg set ${path} --secret ${quoteForShell(name)}${targetFlags}`;
     out.message(
       `${key} references ${name} but predates this project's first secret, so services get the unresolved ` +
-        `reference. To republish it, run: ${command}`,
+        `reference. To republish it, run: cg set ${path} --secret ${quoteForShell(name)}${targetFlags}`,
     );
   }
   if (namedBy.length > maxListed) out.message(`The same applies to ${namedBy.length - maxListed} more configs.`);
