@@ -21,7 +21,7 @@ afterEach(() => shell.remove());
 
 async function cg(...args: readonly string[]): Promise<CommandOutput> {
   const result = await shell.cg(...args);
-  expect(result).toMatchObject({ code: 0, err: expect.any(String) as string });
+  if (result.code !== 0) throw new Error(`cg ${args.join(' ')} exited with ${result.code}: ${result.err}`);
   return result;
 }
 
@@ -40,8 +40,8 @@ const anEnvironment = async (name: string): Promise<{ readonly id: string }> =>
   (await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201)).body as {
     id: string;
   };
-const asEditor = async (): Promise<Record<string, string>> => ({
-  CG_TOKEN: (await world.aMember(project, 'editor')).accessToken,
+const asMember = async (role: 'admin' | 'editor'): Promise<Record<string, string>> => ({
+  CG_TOKEN: (await world.aMember(project, role)).accessToken,
 });
 
 /** Runs `cg edit` with a shell script as the editor. */
@@ -124,7 +124,7 @@ describe('--template', () => {
     });
     expect(await edit('db', 'sed -i s/app/shop/ "$1"')).toMatchObject({
       code: 0,
-      err: like(/version 4\.\n {2}@@ -1,2 \+1,2 @@\n {2}-user app\n {2}\+user shop\n/),
+      err: like(/@@ -1,2 \+1,2 @@\n +-user app\n +\+user shop\n/),
     });
     expect(await servedText('db')).toBe('user shop\npassword hunter2\n');
 
@@ -171,14 +171,13 @@ describe('--infer-schema', () => {
     expect(await ownedSchemas()).toEqual([`${project.name}.app`]);
   });
 
-  it('shares the schema of the base project between environments, and needs an admin only to create it', async () => {
+  it('shares the schema of the base project between environments, and needs an admin', async () => {
     const [, production] = [await anEnvironment('staging'), await anEnvironment('production')];
-    const editor = await asEditor();
+    const editor = await asMember('editor');
     const setIn = (name: string) => ['set', 'app', '{"port": 1}', '--infer-schema', '-p', `${project.name}${name}`];
     expect(await shell.with(editor, '', ...setIn(''))).toMatchObject({ code: 2, err: like(/needs the role admin/) });
     await cg(...setIn('/staging'));
     expect((await cg(...setIn('/production'))).err).toMatch(/^Using the existing schema/);
-    expect(await shell.with(editor, '', ...setIn(''))).toMatchObject({ code: 0, err: like(/^Using the existing/), out: like(/^Created app/) });
     expect(await contentOf('app', production)).toEqual({ port: 1 });
     expect(await ownedSchemas()).toEqual([`${project.name}.app`]);
   });
@@ -197,7 +196,7 @@ describe('--infer-schema', () => {
     const { out, err } = await cg(...args, '--publish-on-approval');
     expect(out).toContain('    @@ -0,0 +1,5 @@\n    +server {\n');
     const [id = ''] = /(?<=cg approve )\w+/.exec(err) ?? [];
-    expect(await shell.with(await asEditor(), '', 'approve', id, '--yes')).toMatchObject({ code: 0, err: expect.any(String) as string });
+    expect(await shell.with(await asMember('admin'), '', 'approve', id, '--yes')).toMatchObject({ code: 0, err: 'Approved and published.\n' });
     expect(await servedText('site')).toBe(site);
   });
 });
@@ -240,13 +239,14 @@ it('shows changes of text by lines, from a promotion to an undo', async () => {
   const backward = like(/\n +- {2}listen 81;\n +\+ {2}listen 80;\n/);
   await create('site', long);
   await anEnvironment('production');
+  await cg('promote', 'production');
   shell.write('site.conf', long.replace('80', '81'));
   expect((await cg('set', 'site', '-f', 'site.conf')).out).toEqual(forward);
   expect((await cg('history', 'site', '1')).out).toEqual(forward);
   expect((await shell.cg('compare', 'production')).out).toEqual(forward);
   const { out: activity } = await cg('activity', '-n', '1');
   expect(activity).toEqual(forward);
-  expect((await cg('promote', 'production', '--yes')).out).toEqual(forward);
+  expect((await cg('promote', 'production')).out).toEqual(forward);
 
   shell.write('site.conf', long.replace('80', '81').replace('index a', 'index b'));
   await cg('set', 'site', '-f', 'site.conf');

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { formatOfFileName, isSameJsonValue, mergeDocuments, mergeLines, textOf } from '@config-guardian/values';
+import { formatOfFileName, isSameJsonValue, mergeDocuments, mergeTextContents, textOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
@@ -188,17 +188,12 @@ function mergeConcurrentText(current: StoredConfig, original: StoredConfig, edit
       'differs',
       `Nothing was changed: your edit conflicts with version ${current.version}, which ${reason}.`,
     );
-  const theirs = textOf(current.content);
-  if (theirs === undefined) return abortWithConflict('is not text');
-  const isPlain = typeof edited === 'string';
-  if (isPlain !== (typeof current.content === 'string'))
-    return abortWithConflict(isPlain ? 'is a template' : 'is no longer a template');
-  const { text, conflicts } = mergeLines(textOf(original.content) ?? '', textOf(edited) ?? '', theirs);
-  if (conflicts.length > 0) {
-    const lines = conflicts.map(({ line }) => line).join(', ');
-    return abortWithConflict(`also changed ${conflicts.length === 1 ? 'line' : 'lines'} ${lines} of ${current.key}`);
-  }
-  return isPlain ? text : { $template: text };
+  if (isSameJsonValue(current.content, original.content) || isSameJsonValue(current.content, edited)) return edited;
+  const { content, conflicts } =
+    mergeTextContents(original.content, edited, current.content) ?? abortWithConflict(`replaced all of ${current.key}`);
+  if (conflicts.length === 0) return content;
+  const lines = conflicts.map(({ line }) => line).join(', ');
+  return abortWithConflict(`also changed ${conflicts.length === 1 ? 'line' : 'lines'} ${lines} of ${current.key}`);
 }
 
 function createTempFolder(): string {

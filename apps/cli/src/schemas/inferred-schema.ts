@@ -67,7 +67,7 @@ export async function withInferredSchema<Result>(
     return abortCommand(
       'failed',
       `Nothing was changed: --infer-schema creates a schema, which needs the role admin in ${owner.name}. Ask an ` +
-        'admin to run this command, or use an existing schema with --schema NAME.',
+        'admin to run this command.',
     );
   });
   out.message(`Created schema ${name}.`);
