@@ -139,7 +139,10 @@ describe('--template', () => {
     expect(await shell.cg(...args)).toMatchObject({ code: 1, err: like(/Omit --template/) });
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
     await cg(...args);
-    expect(await shell.cg('set', 'url', 'app:{{secret db}}@db')).toMatchObject({ code: 2, err: like(/add --template/) });
+    expect(await shell.cg('set', 'url', 'app:{{secret db}}@db')).toMatchObject({
+      code: 2,
+      err: like(/add --template/),
+    });
   });
 
   it('takes an argument literally, and warns that the replaced password is in the history', async () => {
@@ -196,7 +199,10 @@ describe('--infer-schema', () => {
     const { out, err } = await cg(...args, '--publish-on-approval');
     expect(out).toContain('    @@ -0,0 +1,5 @@\n    +server {\n');
     const [id = ''] = /(?<=cg approve )\w+/.exec(err) ?? [];
-    expect(await shell.with(await asMember('admin'), '', 'approve', id, '--yes')).toMatchObject({ code: 0, err: 'Approved and published.\n' });
+    expect(await shell.with(await asMember('admin'), '', 'approve', id, '--yes')).toMatchObject({
+      code: 0,
+      err: 'Approved and published.\n',
+    });
     expect(await servedText('site')).toBe(site);
   });
 });
@@ -246,7 +252,7 @@ it('shows changes of text by lines, from a promotion to an undo', async () => {
   expect((await shell.cg('compare', 'production')).out).toEqual(forward);
   const { out: activity } = await cg('activity', '-n', '1');
   expect(activity).toEqual(forward);
-  expect((await cg('promote', 'production')).out).toEqual(forward);
+  expect((await cg('promote', 'production', '--dry-run')).out).toEqual(forward);
 
   shell.write('site.conf', long.replace('80', '81').replace('index a', 'index b'));
   await cg('set', 'site', '-f', 'site.conf');
