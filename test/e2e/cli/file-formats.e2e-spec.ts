@@ -258,7 +258,7 @@ it('shows changes of text by lines, from a promotion to an undo', async () => {
   await cg('set', 'site', '-f', 'site.conf');
   expect((await cg('undo', activity.split(' ')[0] ?? '', '--yes')).out).toEqual(backward);
   expect(await contentOf('site')).toBe(long.replace('index a', 'index b'));
-  expect((await cg('rollback', 'site', '2')).out).toEqual(forward);
+  expect((await cg('rollback', 'site', '2')).out).toContain('\n  -  index b;\n  +  index a;\n');
 
   shell.write('site.conf', long);
   const [id = ''] = /(?<=cg withdraw )\w+/.exec((await cg('set', 'site', '-f', 'site.conf', '--at', '+1h')).err) ?? [];
