@@ -51,7 +51,7 @@ export async function warnAboutUnresolvedReferences(
   const { name, namedBy } = secret;
   for (const key of namedBy.slice(0, maxListed)) {
     const { content } = await requireConfig(api, project, key);
-    const reference = [...findSecretReferences(content)].find((candidate) => candidate.name === name);
+    const reference = [...findSecretReferences(content)].find((site) => site.name === name && !site.isInTemplate);
     if (!reference) continue;
     const path = quoteForShell(formatReferencePath({ key, ...reference }));
     out.message(
