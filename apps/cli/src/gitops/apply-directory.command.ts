@@ -19,7 +19,7 @@ import { approvalHint, applyOrOpenRequest } from '../change-requests/open-reques
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { formatCommitNote } from './applied-commits';
 import type { Comparison, Difference } from './compare-directory';
-import { compareDirectory, listDifferences, describeDifferences, convertEnvValues } from './compare-directory';
+import { compareDirectory, listDifferences, describeDifferences, convertUntypedValues, warnAboutFiles } from './compare-directory';
 import { requireNoConflict } from './conflicts';
 import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
 import { parseDirectory, readDirectory } from './local-configs';
@@ -33,10 +33,10 @@ import {
 import { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
 import { recordApplied, recordSent } from './record-apply';
-import { requireSafePrune } from './prune-guard';
+import { describeLostMapping, requireSafePrune } from './prune-guard';
 import type { Changeset } from './send-changeset';
 import { toChangesetItems, sendChangeset, withFileLocations } from './send-changeset';
-import { warnAboutSkippedFiles, findSkippedFiles } from './skipped-files';
+import { reportUnmappedFiles } from './unmapped-files';
 
 interface Options extends ChangeOptions {
   readonly base?: string;
@@ -120,10 +120,9 @@ async function planApply(
   const { api, out } = context;
   const { base, dryRun, prune = false } = options;
   const isRequest = opensChangeRequest(options);
-  const files = readDirectory(directory, keys);
-  const skippedFiles = findSkippedFiles(directory);
   const hasExplicitKeys = keys.length > 0;
-  if (!hasExplicitKeys) warnAboutSkippedFiles(out, directory, skippedFiles);
+  if (!hasExplicitKeys) await reportUnmappedFiles(out, directory, base === undefined && !dryRun);
+  const files = readDirectory(directory, keys);
   const comparison = await compareDirectory(context, directory, files, {
     keys,
     base,
@@ -131,11 +130,12 @@ async function planApply(
     isRequest,
   });
   const schemas = new SchemasFile(directory);
-  if (prune) await requireSafePrune(comparison, { directory, skippedFiles, hasExplicitKeys });
+  if (prune) await requireSafePrune(comparison, hasExplicitKeys);
   requireNoConflict(comparison, directory, prune);
   const selectedSteps = selectSteps(comparison, prune, out);
+  warnAboutFiles(out, selectedSteps);
   await warnAboutDeletionsInUse(context, comparison, selectedSteps);
-  const steps = await convertEnvValues(api, selectedSteps, schemas);
+  const steps = await convertUntypedValues(api, selectedSteps, schemas);
   const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
   const differences = listDifferences({
     ...comparison,
@@ -232,11 +232,12 @@ const deletedKeys = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
 
 /** Returns the steps to send, and reports those that are skipped. */
-function selectSteps({ plan, serverConfigs }: Comparison, prune: boolean, out: Output): readonly Step[] {
+function selectSteps(comparison: Comparison, prune: boolean, out: Output): readonly Step[] {
+  const { plan, serverConfigs } = comparison;
   for (const key of plan.outdatedKeys)
     out.message(`Skipped ${key}: it was only ${serverConfigs.has(key) ? 'changed' : 'deleted'} on the server.`);
   if (prune) return plan.steps;
   for (const key of deletedKeys(plan.steps))
-    out.message(`The file for ${key} was removed. Use --prune to delete the config.`);
+    out.message(describeLostMapping(comparison, key) ?? `The file for ${key} was removed. Use --prune to delete the config.`);
   return plan.steps.filter(({ kind }) => kind !== 'delete');
 }

@@ -4,6 +4,7 @@ import { abortCommand } from '../command-line/command-error';
 import type { StoredConfig } from '../configs/stored-config';
 import { withTypesOf } from '../files/env-file';
 import type { AppliedCommits } from './applied-commits';
+import { mappedNameOf } from './file-mappings';
 import type { CommittedConfig, GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
 import type { MergeBase } from './plan';
@@ -37,6 +38,10 @@ export class CommitMergeBase implements MergeBase {
     return this.configs.keys();
   }
 
+  mappedNameOf(key: string): string | undefined {
+    return mappedNameOf(this.configs.get(key));
+  }
+
   async contentOf(
     key: string,
     local: LocalConfig | undefined,
@@ -64,7 +69,7 @@ export class CommitMergeBase implements MergeBase {
 }
 
 /**
- * Returns a committed value. A .env file only holds strings, so the types of its fields are taken from the server's
+ * Returns a committed value. A .env or .properties file only holds strings, so the types of its fields are taken from the server's
  * value and the local value.
  */
 export function committedValue(
@@ -72,7 +77,7 @@ export function committedValue(
   local: LocalConfig | undefined,
   stored: StoredConfig | undefined,
 ): JsonValue | undefined {
-  if (committed?.extension !== 'env' || !isJsonObject(committed.value)) return committed?.value;
+  if (!committed?.isUntyped || !isJsonObject(committed.value)) return committed?.value;
   return withTypesOf(withTypesOf(committed.value, stored?.content ?? null), local?.value ?? null);
 }
 

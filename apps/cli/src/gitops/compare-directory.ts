@@ -3,6 +3,7 @@ import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
+import type { Output } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
@@ -13,6 +14,7 @@ import type { Project } from '../projects/find-project';
 import { AppliedCommits } from './applied-commits';
 import { CommitMergeBase } from './commit-merge-base';
 import { GitFolder } from './git-folder';
+import { requireExactLineEndings } from './line-endings';
 import type { LocalConfig } from './local-configs';
 import type { MergeRange } from './merged-commits';
 import { findUnpublished } from './merged-commits';
@@ -24,12 +26,14 @@ import { PulledVersions } from './pulled-versions';
 
 /** The result of comparing a directory of config files with a project on the server. */
 export interface Comparison {
+  readonly directory: string;
   readonly project: Project;
   /** The flags to append to suggested commands. */
   readonly targetFlags: string;
   readonly plan: Plan;
   readonly files: ReadonlyMap<string, LocalConfig>;
   readonly serverConfigs: ReadonlyMap<string, StoredConfig>;
+  readonly mergeBase: MergeBase;
   /** Undefined when the base is a commit. */
   readonly pulledVersions: PulledVersions | undefined;
   /** The git checkout that contains the files, or the reason why there is none. */
@@ -97,7 +101,14 @@ export async function compareDirectory(
   if (unknownKey !== undefined)
     abortCommand('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
   const plan = await createPlan(selectedFiles, serverConfigs, baseKeys, mergeBase);
+  if (typeof folder !== 'string') {
+    const unchangedKeys = new Set(plan.unchangedConfigs.map(({ key }) => key));
+    const changedFiles = [...selectedFiles.values()].filter(({ key }) => !unchangedKeys.has(key));
+    await requireExactLineEndings(folder, directory, changedFiles);
+  }
   return {
+    directory,
+    mergeBase,
     project,
     targetFlags,
     plan,
@@ -109,21 +120,21 @@ export async function compareDirectory(
   };
 }
 
-/** A .env file only holds strings. Where the stored config has a number with the same text, use the number. */
+/** Some formats only hold strings. Where the stored config has a number with the same text, use the number. */
 const withStoredTypes = (local: LocalConfig, stored: StoredConfig | undefined): LocalConfig =>
-  local.extension === 'env' && stored && isJsonObject(local.value)
+  local.isUntyped && stored && isJsonObject(local.value)
     ? { ...local, value: withTypesOf(local.value, stored.content) }
     : local;
 
-/** Converts values from .env files to the types that the schema expects. */
-export async function convertEnvValues(
+/** Converts values from .env and .properties files to the types that the schema expects. */
+export async function convertUntypedValues(
   api: Api,
   steps: readonly Step[],
   schemas: SchemasFile,
 ): Promise<readonly Step[]> {
   const convertedSteps: Step[] = [];
   for (const step of steps) {
-    if (step.kind === 'delete' || step.local.extension !== 'env') {
+    if (step.kind === 'delete' || !step.local.isUntyped) {
       convertedSteps.push(step);
       continue;
     }
@@ -139,6 +150,13 @@ export async function convertEnvValues(
     convertedSteps.push({ ...step, local: { ...local, value } });
   }
   return convertedSteps;
+}
+
+/** Prints what the readers noticed in the files that are about to be sent, such as a `${NAME}` that is not expanded. */
+export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
+  for (const step of steps)
+    if (step.kind !== 'delete')
+      for (const { line, message } of step.local.warnings) out.message(`${step.local.path}:${line}: ${message}`);
 }
 
 export interface Difference {

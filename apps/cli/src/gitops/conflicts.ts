@@ -3,6 +3,7 @@ import { formatShortValue, formatShortValuePair } from '../command-line/output';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import type { Comparison } from './compare-directory';
+import { formatSetCommand } from './local-configs';
 import type { Conflict } from './plan';
 import { backupDirectory } from './backups';
 
@@ -31,7 +32,7 @@ export function requireNoConflict(
 
 /** Describes both sides of a conflict, and how to keep the local one. */
 export function describeConflict(
-  { key, local, stored, conflictingPaths }: Conflict,
+  { key, local, stored, conflictingPaths, conflictingLines }: Conflict,
   targetFlags: string,
 ): readonly string[] {
   if (!local)
@@ -39,13 +40,22 @@ export function describeConflict(
       `The file for ${key} was removed, but the config has since changed on the server. To delete it anyway, ` +
         `run: cg delete ${key} --yes${targetFlags}`,
     ];
-  if (!stored)
+  const setCommand = formatSetCommand(local);
+  if (!stored) return [`${key} was deleted on the server. To recreate it, run: ${setCommand} --schema NAME${targetFlags}`];
+  const overwriteHint = `To replace the server's whole text with yours: ${setCommand}${targetFlags}`;
+  if (conflictingLines)
     return [
-      `${key} was deleted on the server. To recreate it, run: cg set ${key} -f ${local.path} --schema NAME${targetFlags}`,
+      ...conflictingLines.map(({ line, ours, theirs }) => {
+        const [localText, serverText] = formatShortValuePair(ours, theirs);
+        return `${local.path}:${line}: ${localText} in the file, but ${serverText} on the server.`;
+      }),
+      overwriteHint,
     ];
-  if (!conflictingPaths)
+  if (!conflictingPaths) return [`Cannot tell which version of ${key} is newer. To keep yours: ${setCommand}${targetFlags}`];
+  if (local.format === 'text')
     return [
-      `Cannot tell which version of ${key} is newer. To keep yours: cg set ${key} -f ${local.path}${targetFlags}`,
+      `${local.path} cannot be merged by lines, because one side changed whether ${key} is plain text, a template or another value.`,
+      overwriteHint,
     ];
   return conflictingPaths.map(({ pointer, value, parentValue }) => {
     const [localText, serverText] =

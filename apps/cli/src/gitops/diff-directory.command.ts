@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../command-line/command';
 import { exitCodes, abortCommand } from '../command-line/command-error';
-import { compareDirectory, listDifferences, describeDifferences, convertEnvValues } from './compare-directory';
+import { compareDirectory, listDifferences, describeDifferences, convertUntypedValues, warnAboutFiles } from './compare-directory';
 import { parseDirectory, readDirectory } from './local-configs';
 import { SchemasFile } from './schemas-file';
-import { warnAboutSkippedFiles, findSkippedFiles } from './skipped-files';
+import { reportUnmappedFiles } from './unmapped-files';
 
 export const diffCommand = (): Command =>
   defineCommand('diff', 'Compare local files with the server. Exits with 1 if they differ', [
@@ -23,13 +23,14 @@ export const diffCommand = (): Command =>
             'failed',
             `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`,
           );
+        if (keys.length === 0) await reportUnmappedFiles(context.out, directory, base === undefined);
         const comparison = await compareDirectory(context, directory, readDirectory(directory, keys), {
           keys,
           base,
           isDryRun: true,
         });
-        if (keys.length === 0) warnAboutSkippedFiles(context.out, directory, findSkippedFiles(directory));
-        const steps = await convertEnvValues(context.api, comparison.plan.steps, new SchemasFile(directory));
+        warnAboutFiles(context.out, comparison.plan.steps);
+        const steps = await convertUntypedValues(context.api, comparison.plan.steps, new SchemasFile(directory));
         const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } });
         if (differences.length > 0) process.exitCode = exitCodes.differs;
         else context.out.message(`No differences from ${comparison.project.name}.`);

@@ -1,18 +1,14 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path/posix';
-import type { JsonValue } from '@config-guardian/values';
-import type { Extension } from '../files/file-formats';
-import { fileFormats } from '../files/file-formats';
 import { FormatError } from '../files/file-format';
-import { decodeFile } from '../files/file-text';
-import { parseConfigFileName } from './local-configs';
+import type { ConfigFile } from './file-mappings';
+import { FileMappings, mappingsFileName } from './file-mappings';
+import type { FileContent } from './local-configs';
+import { parseConfigFile } from './local-configs';
 
 /** A config as stored in a commit. */
-export interface CommittedConfig {
-  readonly extension: Extension;
-  readonly value: JsonValue;
-}
+export interface CommittedConfig extends ConfigFile, FileContent {}
 
 interface GitResult {
   readonly code: number;
@@ -132,21 +128,33 @@ export class GitFolder {
 
   async #configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
     const path = (await this.#namesAt(commit, this.path)) ? this.path : await this.#formerPath(commit);
-    const names = ((await this.#namesAt(commit, path)) ?? []).filter((name) => parseConfigFileName(name));
-    const objectNames = names.map((name) => `${commit}:${path === '' ? '' : `${path}/`}${name}\n`).join('');
-    const { stdout } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
+    const names = (await this.#namesAt(commit, path)) ?? [];
+    // Each commit is read with its own mappings, because files and keys may have been renamed since.
+    const [mappingsBlob] = names.includes(mappingsFileName) ? await this.#readBlobs(commit, path, [mappingsFileName]) : [];
+    const files = FileMappings.parse(mappingsBlob).configFiles(names);
+    const blobs = await this.#readBlobs(commit, path, files.map(({ name }) => name));
     const configs = new Map<string, CommittedConfig>();
-    for (const [index, blob] of [...parseBlobs(stdout)].entries()) {
-      const fileName = parseConfigFileName(names[index] ?? '');
-      if (!fileName || !blob) continue;
+    for (const [index, file] of files.entries()) {
+      const blob = blobs[index];
+      if (!blob) continue;
       try {
-        const value = fileFormats[fileName.extension].read(decodeFile(blob).text);
-        configs.set(fileName.key, { extension: fileName.extension, value });
+        configs.set(file.key, { ...file, ...parseConfigFile(file, blob) });
       } catch (error) {
         if (!(error instanceof FormatError)) throw error;
       }
     }
     return configs;
+  }
+
+  /** Returns a file of the directory as it is in the checked-out commit, or undefined if it is not committed. */
+  async readAtHead(name: string): Promise<Buffer | undefined> {
+    return (await this.#readBlobs(this.head, this.path, [name]))[0];
+  }
+
+  async #readBlobs(commit: string, path: string, names: readonly string[]): Promise<readonly (Buffer | undefined)[]> {
+    const objectNames = names.map((name) => `${commit}:${path === '' ? '' : `${path}/`}${name}\n`).join('');
+    const { stdout } = await runGit(this.directory, ['cat-file', '--batch', '--follow-symlinks'], objectNames);
+    return [...parseBlobs(stdout)];
   }
 
   /** Returns undefined if the directory does not exist in the commit. */
@@ -201,6 +209,23 @@ export class GitFolder {
     ]);
     const sparse = splitOnNul(tracked.stdout).flatMap((line) => (line.startsWith('S ') ? [line.slice(2)] : []));
     return new Set([...splitOnNul(ignored.stdout), ...sparse]);
+  }
+
+  /** Of the given files with CRLF line endings, returns those that git has committed, or would commit, with LF. */
+  async findConvertedFiles(names: readonly string[]): Promise<readonly string[]> {
+    const paths = names.map((name) => `:(literal)${name}`);
+    const [listing, setting] = await Promise.all([
+      runGit(this.directory, ['ls-files', '--eol', '-z', '--cached', '--others', '--exclude-standard', '--', ...paths]),
+      runGit(this.directory, ['config', '--get', 'core.autocrlf']),
+    ]);
+    const isAutomatic = /^(?:true|yes|on|1|input)$/i.test(setting.stdout.toString().trim());
+    return splitOnNul(listing.stdout).flatMap((line) => {
+      const [, inIndex = '', attribute = '', name = ''] = /^i\/(\S*) +w\/\S* +attr\/(.*?) *\t(.*)$/.exec(line) ?? [];
+      // Unless a file is declared as text, git leaves it alone once it has been committed with CRLF.
+      const isDetected = attribute === '' ? isAutomatic : attribute.startsWith('text=auto');
+      const isConverted = /^text(?: |$)/.test(attribute) || (isDetected && ['', 'lf', 'none'].includes(inIndex));
+      return isConverted ? [name] : [];
+    });
   }
 }
 

@@ -1,23 +1,41 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
 import { InvalidArgumentError } from 'commander';
+import { formatOfFileName } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { abortCommand } from '../command-line/command-error';
-import type { Extension } from '../files/file-formats';
-import { fileFormats, isExtension } from '../files/file-formats';
-import type { FileText } from '../files/file-text';
-import { decodeFile, encodeFile } from '../files/file-text';
+import { quoteForShell } from '../command-line/shell-quoting';
 import { FormatError } from '../files/file-format';
-import { replaceFile } from '../files/replace-file';
+import { readConfigFile } from '../files/file-formats';
+import { resolveLinkTarget } from '../files/link-target';
 import { systemErrorReason } from '../files/system-error';
+import type { ConfigFile, FileMappings } from './file-mappings';
+import { isAllowedPath, mappingsFileName, readMappings } from './file-mappings';
 
-/** A config stored in a local file. The file name, without its extension, is the key. */
-export interface LocalConfig {
-  readonly key: string;
+export interface LocalFile extends ConfigFile {
+  /** The path for opening the file and for messages. */
   readonly path: string;
-  readonly extension: Extension;
-  readonly file: FileText;
-  readonly value: JsonValue;
+}
+
+/** The content of a config file. */
+export type FileContent = Omit<ReturnType<typeof readConfigFile>, 'format'>;
+
+/** A config stored in a local file. */
+export interface LocalConfig extends LocalFile, FileContent {
+  readonly bytes: Buffer;
+}
+
+/** A config file that cannot be parsed, or a mapped file that does not exist. */
+export interface InvalidFile extends LocalFile {
+  /** Starts with the file and line. */
+  readonly message: string;
+}
+
+export interface DirectoryFiles {
+  readonly configs: ReadonlyMap<string, LocalConfig>;
+  readonly invalidFiles: readonly InvalidFile[];
+  /** Files that `.files.yaml` maps, but that do not exist. */
+  readonly missingFiles: readonly InvalidFile[];
 }
 
 /** Rejects an empty argument, which usually comes from an unset shell variable. */
@@ -26,74 +44,85 @@ export function parseDirectory(input: string): string {
   return input;
 }
 
-const configFileNamePattern = /^([A-Za-z0-9][A-Za-z0-9._-]*)\.([A-Za-z]+)$/;
-
-/** Parses a file name into a key and format. Returns undefined if it is not a config file. */
-export function parseConfigFileName(name: string): { readonly key: string; readonly extension: Extension } | undefined {
-  const [, key = '', suffix = ''] = configFileNamePattern.exec(name) ?? [];
-  const extension = suffix.toLowerCase();
-  return isExtension(extension) ? { key, extension } : undefined;
+/** Parses a config file from the working tree or from a commit. Throws `FormatError`. */
+export function parseConfigFile({ name, format, isTemplate }: ConfigFile, bytes: Buffer): FileContent {
+  const { value, isUntyped, warnings } = readConfigFile(name, bytes, format);
+  const content: JsonValue = isTemplate ? { $template: value } : value;
+  return { value: content, isUntyped, warnings };
 }
 
-/** A file that is named like a config but cannot be parsed. */
-export interface InvalidFile {
-  readonly key: string;
-  readonly path: string;
-  readonly extension: Extension;
-  /** Starts with the file and line. */
-  readonly message: string;
-}
+/** Returns the command that sends the file as the directory reads it. */
+export const formatSetCommand = ({ key, name, path, format, isTemplate }: LocalFile): string =>
+  `cg set ${key} -f ${quoteForShell(path)}` +
+  (format === formatOfFileName(name) ? '' : ` --format ${format}`) +
+  (isTemplate ? ' --template' : '');
 
 /** Reads the given configs, or all configs in the directory if `keys` is empty. Fails with a list of all errors. */
 export function readDirectory(directory: string, keys: readonly string[]): ReadonlyMap<string, LocalConfig> {
-  const { configs, invalidFiles } = readFiles(directory, keys);
-  if (invalidFiles.length > 0)
-    abortCommand(
-      'differs',
-      invalidFiles.map(({ message }) => message),
+  const { configs, invalidFiles, missingFiles } = readFiles(directory, keys);
+  const errors = [...invalidFiles, ...missingFiles].map(({ message }) => message);
+  if (missingFiles.length > 0)
+    errors.push(
+      `To restore a file, run: cg pull ${directory} KEY --force. To delete its config, remove its entry too and use --prune.`,
     );
-  return configs;
+  return errors.length > 0 ? abortCommand('differs', errors) : configs;
 }
 
-/** Like `readDirectory`, but returns the invalid files instead of failing. */
-export function readFiles(
-  directory: string,
-  keys: readonly string[],
-): { readonly configs: ReadonlyMap<string, LocalConfig>; readonly invalidFiles: readonly InvalidFile[] } {
+/** Like `readDirectory`, but returns the invalid and missing files instead of failing. */
+export function readFiles(directory: string, keys: readonly string[]): DirectoryFiles {
+  const names = listDirectory(directory);
+  const mappings = readMappings(directory);
   const configs = new Map<string, LocalConfig>();
-  const invalidFiles: InvalidFile[] = [];
-  for (const name of listDirectory(directory)) {
-    const parsedName = parseConfigFileName(name);
-    const path = join(directory, name);
-    if (!parsedName || (keys.length > 0 && !keys.includes(parsedName.key)) || !statSync(path).isFile()) continue;
-    const addError = (message: string): void => void invalidFiles.push({ ...parsedName, path, message });
-    const duplicate = configs.get(parsedName.key);
-    if (duplicate) addError(`${path}: ${duplicate.path} defines the same config. Remove one of them.`);
+  const [invalidFiles, missingFiles]: [InvalidFile[], InvalidFile[]] = [[], []];
+  const pathsByKey = new Map<string, string>();
+  for (const configFile of mappings.configFiles(names)) {
+    const file = { ...configFile, path: join(directory, configFile.name) };
+    const { key, name, path, isMapped } = file;
+    if (keys.length > 0 && !keys.includes(key)) continue;
+    const duplicate = pathsByKey.get(key);
+    if (isMapped) {
+      const problem =
+        duplicate === undefined
+          ? describeBadTarget(directory, path)
+          : `and ${duplicate} both define the config ${key}. Remove one of them.`;
+      if (problem !== undefined) abortCommand('differs', `${locateEntry(directory, mappings, name)}: ${path} ${problem}`);
+      if (!existsSync(path)) {
+        missingFiles.push({ ...file, message: `${locateEntry(directory, mappings, name)}: ${path} does not exist.` });
+        continue;
+      }
+    } else if (!statSync(path).isFile()) continue;
+    const addError = (message: string): void => void invalidFiles.push({ ...file, message });
+    if (duplicate !== undefined && configs.has(key))
+      addError(`${path}: ${duplicate} defines the same config. Remove one of them.`);
+    pathsByKey.set(key, path);
     try {
-      const file = decodeFile(readFileSync(path));
-      configs.set(parsedName.key, {
-        ...parsedName,
-        path,
-        file,
-        value: fileFormats[parsedName.extension].read(file.text),
-      });
+      const bytes = readFileSync(path);
+      configs.set(key, { ...file, bytes, ...parseConfigFile(file, bytes) });
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
       addError(`${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);
     }
   }
-  return { configs, invalidFiles };
+  return { configs, invalidFiles, missingFiles };
 }
 
-/** Updates the file's content, preserving comments and unchanged parts. Throws if the format cannot represent it. */
-export function updateFile(
-  { path, extension, file }: Pick<LocalConfig, 'path' | 'extension' | 'file'>,
-  content: JsonValue,
-): void {
-  replaceFile(path, encodeFile(fileFormats[extension].edit(file.text, content), file));
+const locateEntry = (directory: string, mappings: FileMappings, name: string): string =>
+  `${join(directory, mappingsFileName)}:${mappings.lineOf(name)}`;
+
+/**
+ * Returns why a path cannot be a mapped file. Any file can be read as text, so a symbolic link in a pull request could
+ * otherwise make CI send or print a file from elsewhere on the machine.
+ */
+export function describeBadTarget(directory: string, path: string): string | undefined {
+  // A file that does not exist yet would be created below its nearest existing parent.
+  let target = resolveLinkTarget(path);
+  while (!existsSync(target) && dirname(target) !== target) target = resolveLinkTarget(dirname(target));
+  const name = relative(realpathSync.native(directory), realpathSync.native(target)).replaceAll(sep, '/');
+  if (name !== '' && !isAllowedPath(name)) return 'is a symbolic link that leaves the directory. Copy the file instead.';
+  return existsSync(path) && !statSync(path).isFile() ? 'is not a file. Map each file by its own path.' : undefined;
 }
 
-function listDirectory(directory: string): readonly string[] {
+export function listDirectory(directory: string): readonly string[] {
   try {
     return readdirSync(directory).sort();
   } catch (error) {

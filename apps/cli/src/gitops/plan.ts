@@ -1,12 +1,15 @@
-import type { JsonValue, Override } from '@config-guardian/values';
+import type { JsonValue, LineConflict, Override } from '@config-guardian/values';
 import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
 import type { StoredConfig } from '../configs/stored-config';
 import type { LocalConfig } from './local-configs';
+import { mergeText } from './merge-text';
 
 /** Provides the common ancestor of a file and the server's config, from either the last pull or a commit. */
 export interface MergeBase {
   /** The keys that the directory had at the base. */
   readonly keys: Iterable<string>;
+  /** The file that `.files.yaml` mapped to the key at the base, if any. */
+  mappedNameOf(key: string): string | undefined;
   /**
    * Returns the base content, or undefined if there was none or it is unknown. At least one of `local` and `stored` is
    * defined.
@@ -42,6 +45,8 @@ export interface Conflict {
   readonly stored: StoredConfig | undefined;
   /** The paths that both sides changed differently. Undefined if the base is unknown. */
   readonly conflictingPaths?: readonly Override[];
+  /** The lines of a text file that both sides changed differently. */
+  readonly conflictingLines?: readonly LineConflict[];
 }
 
 type Outcome =
@@ -114,7 +119,11 @@ async function classify(
   if (base === undefined) return conflict;
   // If the server is unchanged, skip the merge to keep the file's field order.
   if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, isMerged: false };
-  const { content = null, kept: conflictingPaths } = mergeDocuments(base, stored.content, local.value);
+  const mergedText = local.format === 'text' ? mergeText(base, local.value, stored.content) : undefined;
+  if (mergedText?.conflicts.length) return { ...conflict, conflictingLines: mergedText.conflicts };
+  const { content = null, kept: conflictingPaths = [] } = mergedText
+    ? { content: mergedText.content }
+    : mergeDocuments(base, stored.content, local.value);
   if (conflictingPaths.length > 0) return { ...conflict, conflictingPaths };
   if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key };
   return {

@@ -1,5 +1,4 @@
-import { existsSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import { defineCommand, asOfOption, withContext } from '../command-line/command';
@@ -7,30 +6,27 @@ import { formatCount } from '../command-line/output';
 import { abortCommand } from '../command-line/command-error';
 import type { Lines } from '../command-line/terminal-text';
 import { hangingIndent, toLines } from '../command-line/terminal-text';
-import { fetchSchemaNames } from '../configs/find-schema';
-import type { StoredConfig } from '../configs/stored-config';
-import { fileFormats } from '../files/file-formats';
 import { FormatError } from '../files/file-format';
 import { makeFolder } from '../files/make-folder';
-import { replaceFile } from '../files/replace-file';
 import type { Comparison } from './compare-directory';
 import { compareDirectory } from './compare-directory';
 import { describeConflict } from './conflicts';
 import { backUpFile, backupDirectory } from './backups';
-import type { LocalConfig, InvalidFile } from './local-configs';
-import { parseDirectory, readFiles, updateFile } from './local-configs';
-import { SchemasFile } from './schemas-file';
+import type { DirectoryFiles, LocalConfig, InvalidFile } from './local-configs';
+import { parseDirectory, readFiles } from './local-configs';
+import { mergeSchemaNames, SchemasFile } from './schemas-file';
 import type { Step } from './plan';
-
-type Format = 'json' | 'yaml';
+import { describeLostMapping } from './prune-guard';
+import { reportUnmappedFiles } from './unmapped-files';
+import { createFile, removeFile, updateFile } from './write-files';
 
 interface Options {
-  readonly format: Format;
+  readonly format?: 'json' | 'yaml';
   readonly force?: boolean;
   readonly asOf?: string;
 }
 
-const noFiles: ReturnType<typeof readFiles> = { configs: new Map(), invalidFiles: [] };
+const noFiles: DirectoryFiles = { configs: new Map(), invalidFiles: [], missingFiles: [] };
 
 export const pullCommand = (): Command =>
   defineCommand('pull', "Write a project's configs to files, preserving comments and local changes", [
@@ -40,7 +36,7 @@ export const pullCommand = (): Command =>
   ])
     .argument('<dir>', 'Directory with one file per config; created if it does not exist', parseDirectory)
     .argument('[keys...]', 'Config keys to pull; defaults to all')
-    .addOption(new Option('--format <format>', 'Format of new files').choices(['json', 'yaml']).default('json'))
+    .addOption(new Option('--format <format>', 'Format of all new files; by default JSON, and text files for multi-line text').choices(['json', 'yaml']))
     .option(
       '--force',
       "Overwrite conflicting, invalid or removed files with the server's version, keeping copies in DIR/.cg",
@@ -49,16 +45,13 @@ export const pullCommand = (): Command =>
     .action(
       withContext(async (context, directory: string, keys: readonly string[], options: Options) => {
         const { format, force = false, asOf } = options;
-        const { configs: files, invalidFiles } = existsSync(directory) ? readFiles(directory, keys) : noFiles;
+        if (keys.length === 0 && existsSync(directory)) await reportUnmappedFiles(context.out, directory, true);
+        const { configs: files, invalidFiles, missingFiles } = existsSync(directory) ? readFiles(directory, keys) : noFiles;
         const replaceableFiles = requireReplaceable(invalidFiles, files, force);
         const comparison = await compareDirectory(context, directory, files, { keys, asOf });
         const { project, serverConfigs, pulledVersions, plan } = comparison;
         const schemas = new SchemasFile(directory);
-        const schemaNames = await fetchSchemaNames(
-          context.api,
-          [...serverConfigs.values()].map(({ schemaId }) => schemaId),
-        );
-        for (const { key, schemaId } of serverConfigs.values()) schemas.set(key, schemaNames.get(schemaId) ?? '');
+        const schemaNames = await mergeSchemaNames(context, comparison, schemas);
         makeFolder(directory);
         const skipReasons = new Map<string, Lines>();
         const conflictKeys = new Set(plan.conflicts.map(({ key }) => key));
@@ -81,26 +74,34 @@ export const pullCommand = (): Command =>
               context.out.message(
                 `Saved a copy of ${fileToBackUp.path} as ${backUpFile(directory, fileToBackUp.path)}`,
               );
-            writeServerVersion(directory, local ?? replaceableFiles.get(key), stored, format);
-            if (local && !stored)
+            const file = local ?? replaceableFiles.get(key) ?? missingFiles.find((missing) => missing.key === key);
+            if (stored) {
+              if (file) updateFile(directory, file, stored.content);
+              const writtenFile = file ?? createFile(directory, stored, format, context.out);
+              pulledVersions?.record(stored, writtenFile);
+              return;
+            }
+            if (local) {
+              removeFile(directory, local);
               context.out.message(
                 `Removed ${local.path}: ` +
                   `${asOf === undefined ? `${key} was deleted on the server` : `${key} did not exist at that time`}.`,
               );
-            if (stored) pulledVersions?.record(stored);
-            else pulledVersions?.forget(key);
+            }
+            pulledVersions?.forget(key);
           });
         }
         for (const step of plan.steps) {
           if (step.kind !== 'update') continue;
           const { local, stored, isMerged } = step;
-          if (isMerged) write(stored.key, () => updateFile(local, local.value));
-          if (!skipReasons.has(stored.key)) pulledVersions?.record(stored);
+          if (isMerged) write(stored.key, () => updateFile(directory, local, local.value));
+          if (!skipReasons.has(stored.key)) pulledVersions?.record(stored, local);
         }
-        for (const stored of plan.unchangedConfigs) pulledVersions?.record(stored);
+        for (const stored of plan.unchangedConfigs) pulledVersions?.record(stored, files.get(stored.key));
         try {
-          pulledVersions?.save();
           schemas.save();
+          for (const [key, name] of schemaNames) pulledVersions?.schemaNames.set(key, name);
+          pulledVersions?.save();
         } catch (error) {
           abortPull(error, writtenCount, comparison, directory);
         }
@@ -118,10 +119,12 @@ export const pullCommand = (): Command =>
             ]);
         for (const { key, message } of replaceableFiles.values())
           if (!serverConfigs.has(key)) skipReasons.set(key, message);
+        for (const { key, message } of missingFiles)
+          if (!serverConfigs.has(key)) context.out.message(`${message} ${project.name} has no config ${key}.`);
         const removedKeys = force ? [] : deletedKeys(comparison);
         for (const key of removedKeys)
           context.out.message(
-            `The file for ${key} was removed. To restore it, run: cg pull ${directory} ${key} --force${context.targetFlags}`,
+            describeLostMapping(comparison, key) ?? `The file for ${key} was removed. To restore it, run: cg pull ${directory} ${key} --force${context.targetFlags}`,
           );
         const backupHint = `keep a copy of yours in ${backupDirectory(directory)}`;
         const hint =
@@ -211,20 +214,3 @@ function keysToWrite(comparison: Comparison, force: boolean): readonly string[] 
 }
 
 const keyOf = (step: Step): string => (step.kind === 'delete' ? step.stored : step.local).key;
-
-function writeServerVersion(
-  directory: string,
-  local: LocalConfig | InvalidFile | undefined,
-  stored: StoredConfig | undefined,
-  format: Format,
-): void {
-  if (local && !stored) return rmSync(local.path);
-  if (!stored) return;
-  const { key, content } = stored;
-  if (local && !('file' in local)) return replaceFile(local.path, fileFormats[local.extension].write(content));
-  if (local) return updateFile(local, content);
-  const path = join(directory, `${key}.${format}`);
-  if (existsSync(path))
-    throw new FormatError(`${key}.${format} collides with another config's file name on this file system.`);
-  replaceFile(path, fileFormats[format].write(content));
-}

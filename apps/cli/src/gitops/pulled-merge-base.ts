@@ -27,6 +27,10 @@ export class PulledMergeBase implements MergeBase {
     return this.pulledVersions.keys;
   }
 
+  mappedNameOf(key: string): string | undefined {
+    return this.pulledVersions.mappedNameOf(key);
+  }
+
   async contentOf(
     key: string,
     local: LocalConfig | undefined,

@@ -7,10 +7,14 @@ import { abortCommand } from '../command-line/command-error';
 import type { StoredConfig } from '../configs/stored-config';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
+import type { ConfigFile } from './file-mappings';
+import { mappedNameOf } from './file-mappings';
 
 interface VersionRecord {
   readonly version: number;
   readonly hash: string;
+  /** The config's file, if it was mapped in `.files.yaml`. */
+  readonly mappedName?: string | undefined;
 }
 
 type VersionRecords = Readonly<Record<string, VersionRecord>>;
@@ -25,6 +29,7 @@ interface UnconfirmedWrite {
 interface StateFile {
   readonly projects: Readonly<Record<string, VersionRecords>>;
   readonly sent?: Readonly<Record<string, Readonly<Record<string, UnconfirmedWrite>>>>;
+  readonly schemas?: Readonly<Record<string, string>>;
 }
 
 const stateFolder = '.cg';
@@ -38,6 +43,8 @@ export class PulledVersions {
   readonly #savedState: StateFile;
   readonly #records: Map<string, VersionRecord>;
   readonly #sent: Map<string, UnconfirmedWrite>;
+  /** The schema name of each config at the last pull from any project, because all projects share `.schemas.yaml`. */
+  readonly schemaNames: Map<string, string>;
 
   constructor(
     private readonly directory: string,
@@ -47,6 +54,7 @@ export class PulledVersions {
     this.#savedState = readStateFile(this.#file);
     this.#records = new Map(Object.entries(this.#savedState.projects[projectId] ?? {}));
     this.#sent = new Map(Object.entries(this.#savedState.sent?.[projectId] ?? {}));
+    this.schemaNames = new Map(Object.entries(this.#savedState.schemas ?? {}));
   }
 
   get keys(): Iterable<string> {
@@ -56,6 +64,10 @@ export class PulledVersions {
   /** The version that the file is based on. */
   versionOf(key: string): number | undefined {
     return this.#records.get(key)?.version;
+  }
+
+  mappedNameOf(key: string): string | undefined {
+    return this.#records.get(key)?.mappedName;
   }
 
   /** Whether the file still has the content of the recorded version. */
@@ -68,8 +80,8 @@ export class PulledVersions {
     return this.#records.get(key)?.version === version;
   }
 
-  record({ key, version, content }: Pick<StoredConfig, 'key' | 'version' | 'content'>): void {
-    this.#records.set(key, { version, hash: hashOf(content) });
+  record({ key, version, content }: Pick<StoredConfig, 'key' | 'version' | 'content'>, file: ConfigFile | undefined): void {
+    this.#records.set(key, { version, hash: hashOf(content), mappedName: mappedNameOf(file) });
     this.#sent.delete(key);
   }
 
@@ -103,7 +115,8 @@ export class PulledVersions {
     const { [projectId]: _before, ...otherProjects } = this.#savedState.sent ?? {};
     const sent =
       this.#sent.size === 0 ? otherProjects : { ...otherProjects, [projectId]: Object.fromEntries(this.#sent) };
-    const stored = { format: 1, projects, ...(Object.keys(sent).length > 0 && { sent }) };
+    const schemas = Object.fromEntries(this.schemaNames);
+    const stored = { format: 1, projects, schemas, ...(Object.keys(sent).length > 0 && { sent }) };
     replaceFile(this.#file, `${JSON.stringify(stored, null, 1)}\n`);
   }
 }

@@ -1,10 +1,12 @@
 // Keeps the directory and its record of pulled versions in step with what `cg apply` sends to the server.
 import type { Output } from '../command-line/output';
+import type { StoredConfig } from '../configs/stored-config';
 import { FormatError } from '../files/file-format';
 import type { Comparison } from './compare-directory';
-import { updateFile } from './local-configs';
+import { mappedNameOf } from './file-mappings';
 import type { Step } from './plan';
 import type { Changeset } from './send-changeset';
+import { updateFile } from './write-files';
 
 /**
  * Records what is about to be sent. If this run is interrupted before the response, the next run would otherwise
@@ -34,17 +36,16 @@ export function recordSent({ pulledVersions, files }: Comparison, steps: readonl
  * next run would revert them.
  */
 export function recordApplied(
-  { plan, pulledVersions }: Comparison,
+  { directory, plan, files, pulledVersions }: Comparison,
   steps: readonly Step[],
   changeset: Changeset,
   out: Output,
 ): void {
-  if (
-    !pulledVersions ||
-    (steps.length === 0 && plan.unchangedConfigs.every((stored) => pulledVersions.isCurrent(stored)))
-  )
-    return;
-  for (const stored of plan.unchangedConfigs) pulledVersions.record(stored);
+  if (!pulledVersions) return;
+  const isRecorded = (stored: StoredConfig): boolean =>
+    pulledVersions.isCurrent(stored) && pulledVersions.mappedNameOf(stored.key) === mappedNameOf(files.get(stored.key));
+  if (steps.length === 0 && plan.unchangedConfigs.every(isRecorded)) return;
+  for (const stored of plan.unchangedConfigs) pulledVersions.record(stored, files.get(stored.key));
   const versions = new Map(changeset.items.map(({ key, version }) => [key, version]));
   for (const step of steps) {
     if (step.kind === 'delete') {
@@ -54,10 +55,10 @@ export function recordApplied(
     const { key, value: content, path } = step.local;
     const isWritten = tryWrite(out, `Could not merge the server's changes to ${key} into ${path}`, () => {
       if (step.kind !== 'update' || !step.isMerged) return;
-      updateFile(step.local, content);
+      updateFile(directory, step.local, content);
       out.message(`Merged the server's changes to ${key} into ${path}.`);
     });
-    if (isWritten) pulledVersions.record({ key, version: versions.get(key) ?? 0, content });
+    if (isWritten) pulledVersions.record({ key, version: versions.get(key) ?? 0, content }, step.local);
   }
   tryWrite(out, 'Could not record the base versions for the next run', () => pulledVersions.save());
 }
