@@ -19,7 +19,13 @@ import { approvalHint, applyOrOpenRequest } from '../change-requests/open-reques
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { formatCommitNote } from './applied-commits';
 import type { Comparison, Difference } from './compare-directory';
-import { compareDirectory, listDifferences, describeDifferences, convertUntypedValues, warnAboutFiles } from './compare-directory';
+import {
+  compareDirectory,
+  listDifferences,
+  describeDifferences,
+  convertUntypedValues,
+  warnAboutFiles,
+} from './compare-directory';
 import { requireNoConflict } from './conflicts';
 import { earlierAppliesIn, reportEarlierApplies } from './earlier-applies';
 import { parseDirectory, readDirectory } from './local-configs';
@@ -238,6 +244,8 @@ function selectSteps(comparison: Comparison, prune: boolean, out: Output): reado
     out.message(`Skipped ${key}: it was only ${serverConfigs.has(key) ? 'changed' : 'deleted'} on the server.`);
   if (prune) return plan.steps;
   for (const key of deletedKeys(plan.steps))
-    out.message(describeLostMapping(comparison, key) ?? `The file for ${key} was removed. Use --prune to delete the config.`);
+    out.message(
+      describeLostMapping(comparison, key) ?? `The file for ${key} was removed. Use --prune to delete the config.`,
+    );
   return plan.steps.filter(({ kind }) => kind !== 'delete');
 }

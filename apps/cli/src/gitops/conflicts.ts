@@ -41,7 +41,8 @@ export function describeConflict(
         `run: cg delete ${key} --yes${targetFlags}`,
     ];
   const setCommand = formatSetCommand(local);
-  if (!stored) return [`${key} was deleted on the server. To recreate it, run: ${setCommand} --schema NAME${targetFlags}`];
+  if (!stored)
+    return [`${key} was deleted on the server. To recreate it, run: ${setCommand} --schema NAME${targetFlags}`];
   const overwriteHint = `To replace the server's whole text with yours: ${setCommand}${targetFlags}`;
   if (conflictingLines)
     return [
@@ -51,7 +52,8 @@ export function describeConflict(
       }),
       overwriteHint,
     ];
-  if (!conflictingPaths) return [`Cannot tell which version of ${key} is newer. To keep yours: ${setCommand}${targetFlags}`];
+  if (!conflictingPaths)
+    return [`Cannot tell which version of ${key} is newer. To keep yours: ${setCommand}${targetFlags}`];
   if (local.format === 'text')
     return [
       `${local.path} cannot be merged by lines, because one side changed whether ${key} is plain text, a template or another value.`,

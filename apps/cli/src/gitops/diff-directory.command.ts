@@ -2,7 +2,13 @@ import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../command-line/command';
 import { exitCodes, abortCommand } from '../command-line/command-error';
-import { compareDirectory, listDifferences, describeDifferences, convertUntypedValues, warnAboutFiles } from './compare-directory';
+import {
+  compareDirectory,
+  listDifferences,
+  describeDifferences,
+  convertUntypedValues,
+  warnAboutFiles,
+} from './compare-directory';
 import { parseDirectory, readDirectory } from './local-configs';
 import { SchemasFile } from './schemas-file';
 import { reportUnmappedFiles } from './unmapped-files';

@@ -15,8 +15,8 @@ import { yamlFile } from '../files/yaml-file';
 export const mappingsFileName = '.files.yaml';
 const heading = '# Maps files to configs, for cg pull, diff and apply. Fields: key, format, template.\n';
 
-/** A file that holds a config, either by its name or by an entry in `.files.yaml`. */
-export interface ConfigFile {
+/** Ties a file to a config, either by the file's name or by an entry in `.files.yaml`. */
+export interface FileMapping {
   /** The path relative to the directory, with forward slashes. */
   readonly name: string;
   readonly key: string;
@@ -27,12 +27,13 @@ export interface ConfigFile {
 }
 
 /** The name of a file that only `.files.yaml` ties to its key. */
-export const mappedNameOf = (file: ConfigFile | undefined): string | undefined => (file?.isMapped ? file.name : undefined);
+export const mappedNameOf = (file: FileMapping | undefined): string | undefined =>
+  file?.isMapped ? file.name : undefined;
 
 const keyPattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
 
 /** Recognizes the files that are configs without a mapping: `KEY.json`, `.jsonc`, `.yaml`, `.yml` and `.env`. */
-export function parseConfigFileName(name: string): ConfigFile | undefined {
+export function parseConfigFileName(name: string): FileMapping | undefined {
   const [, key = '', suffix = ''] = /^([A-Za-z0-9][A-Za-z0-9._-]*)\.([A-Za-z]+)$/.exec(name) ?? [];
   const format = suffix.toLowerCase();
   return isExtension(format) ? { name, key, format, isTemplate: false, isMapped: false } : undefined;
@@ -52,7 +53,7 @@ export const isAllowedPath = (name: string): boolean =>
 /** The parsed content of a `.files.yaml`, from the working tree or from a commit. */
 export class FileMappings {
   /** The valid entries. */
-  readonly files: ConfigFile[] = [];
+  readonly files: FileMapping[] = [];
   readonly errors: FormatError[] = [];
   /** All entries as written, including those that are invalid or `ignore`. */
   readonly #entries: JsonObject;
@@ -88,11 +89,11 @@ export class FileMappings {
   }
 
   /** Returns the config files among the names at the top of the directory, followed by all mapped files. */
-  configFiles(names: readonly string[]): readonly ConfigFile[] {
+  configFiles(names: readonly string[]): readonly FileMapping[] {
     return [...names.flatMap((name) => (this.has(name) ? [] : (parseConfigFileName(name) ?? []))), ...this.files];
   }
 
-  #parseEntry(name: string, entry: JsonValue): ConfigFile {
+  #parseEntry(name: string, entry: JsonValue): FileMapping {
     if (!isAllowedPath(name))
       this.#fail([name], `"${name}" must be the path of a config file inside the directory, such as certs/ca.pem.`);
     if (entry !== null && !isJsonObject(entry))
@@ -127,12 +128,16 @@ export class FileMappings {
   }
 }
 
-const hasOnlyComments = (text: string): boolean => text.split('\n').every((line) => /^\s*(?:#|(?:---\s*)?$)/.test(line));
+const hasOnlyComments = (text: string): boolean =>
+  text.split('\n').every((line) => /^\s*(?:#|(?:---\s*)?$)/.test(line));
 
 function readEntries(text: string): JsonObject {
   const entries = hasOnlyComments(text) ? {} : yamlFile.read(text);
   if (isJsonObject(entries)) return entries;
-  throw new FormatError('Expected one entry per file, such as "nginx.conf: { format: text }".', yamlFile.lineOf(text, []));
+  throw new FormatError(
+    'Expected one entry per file, such as "nginx.conf: { format: text }".',
+    yamlFile.lineOf(text, []),
+  );
 }
 
 /** Reads the directory's `.files.yaml`, if it has one. Fails with the line of every error. */
@@ -152,17 +157,17 @@ export function readMappings(directory: string): FileMappings {
   );
 }
 
-const toEntry = ({ name, key, format, isTemplate }: ConfigFile): JsonObject => ({
+const toEntry = ({ name, key, format, isTemplate }: FileMapping): JsonObject => ({
   ...(key !== defaultKeyOf(name) && { key }),
   format,
   ...(isTemplate && { template: true }),
 });
 
 /** Returns the lines of `.files.yaml` that map the files. */
-export const formatMappings = (files: readonly ConfigFile[]): string =>
+export const formatMappings = (files: readonly FileMapping[]): string =>
   yamlFile.write(Object.fromEntries(files.map((file) => [file.name, toEntry(file)])));
 
-export function addMapping(directory: string, file: ConfigFile): void {
+export function addMapping(directory: string, file: FileMapping): void {
   editMappings(directory, (entries) => ({ ...entries, [file.name]: toEntry(file) }));
 }
 

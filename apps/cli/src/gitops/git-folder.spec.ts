@@ -47,6 +47,34 @@ it('reads the configs of a commit, skipping other and unreadable files', async (
   expect(await valuesAt(await openFolder(), hash)).toEqual(expected);
 });
 
+it('reads each commit with the mappings that it had', async () => {
+  mkdirSync(join(root, 'configs/certs'));
+  write('configs/certs/ca.pem', 'one\r\ntwo');
+  write('configs/app.toml', 'port = 1\n');
+  write('configs/.files.yaml', 'certs/ca.pem: { template: true }\nmissing.conf:\n../outside.conf:\n');
+  write('outside.conf', 'no');
+  const first = commit();
+  write('configs/.files.yaml', 'app.toml:\n');
+  const second = commit();
+  const folder = await openFolder();
+  expect(await valuesAt(folder, first)).toEqual({ 'ca.pem': { $template: 'one\r\ntwo' } });
+  expect(await valuesAt(folder, second)).toEqual({ app: { port: 1 } });
+});
+
+it('finds the files whose line endings git converts', async () => {
+  const names = ['committed-crlf', 'committed-lf', 'declared', 'exempt', 'new file'];
+  write('configs/committed-crlf', 'a\r\n');
+  write('configs/committed-lf', 'a\n');
+  commit();
+  for (const name of names) write(`configs/${name}`, 'a\r\n');
+  write('configs/.gitattributes', '/declared text eol=crlf\n/exempt -text\n');
+  const folder = await openFolder();
+  git('config', 'core.autocrlf', 'false');
+  expect(await folder.findConvertedFiles(names)).toEqual(['declared']);
+  git('config', 'core.autocrlf', 'true');
+  expect([...(await folder.findConvertedFiles(names))].sort()).toEqual(['committed-lf', 'declared', 'new file']);
+});
+
 it('finds the configs of a commit from before the directory was renamed', async () => {
   write('configs/web.json', '{"port": 1, "host": "example.com"}');
   write('configs/mail.json', '{"port": 2, "host": "mail.example.com"}');

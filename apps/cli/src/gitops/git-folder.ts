@@ -2,13 +2,13 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path/posix';
 import { FormatError } from '../files/file-format';
-import type { ConfigFile } from './file-mappings';
+import type { FileMapping } from './file-mappings';
 import { FileMappings, mappingsFileName } from './file-mappings';
 import type { FileContent } from './local-configs';
 import { parseConfigFile } from './local-configs';
 
 /** A config as stored in a commit. */
-export interface CommittedConfig extends ConfigFile, FileContent {}
+export interface CommittedConfig extends FileMapping, FileContent {}
 
 interface GitResult {
   readonly code: number;
@@ -130,9 +130,15 @@ export class GitFolder {
     const path = (await this.#namesAt(commit, this.path)) ? this.path : await this.#formerPath(commit);
     const names = (await this.#namesAt(commit, path)) ?? [];
     // Each commit is read with its own mappings, because files and keys may have been renamed since.
-    const [mappingsBlob] = names.includes(mappingsFileName) ? await this.#readBlobs(commit, path, [mappingsFileName]) : [];
+    const [mappingsBlob] = names.includes(mappingsFileName)
+      ? await this.#readBlobs(commit, path, [mappingsFileName])
+      : [];
     const files = FileMappings.parse(mappingsBlob).configFiles(names);
-    const blobs = await this.#readBlobs(commit, path, files.map(({ name }) => name));
+    const blobs = await this.#readBlobs(
+      commit,
+      path,
+      files.map(({ name }) => name),
+    );
     const configs = new Map<string, CommittedConfig>();
     for (const [index, file] of files.entries()) {
       const blob = blobs[index];

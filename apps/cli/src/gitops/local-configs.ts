@@ -9,16 +9,16 @@ import { FormatError } from '../files/file-format';
 import { readConfigFile } from '../files/file-formats';
 import { resolveLinkTarget } from '../files/link-target';
 import { systemErrorReason } from '../files/system-error';
-import type { ConfigFile, FileMappings } from './file-mappings';
+import type { FileMapping, FileMappings } from './file-mappings';
 import { isAllowedPath, mappingsFileName, readMappings } from './file-mappings';
 
-export interface LocalFile extends ConfigFile {
+export interface LocalFile extends FileMapping {
   /** The path for opening the file and for messages. */
   readonly path: string;
 }
 
 /** The content of a config file. */
-export type FileContent = Omit<ReturnType<typeof readConfigFile>, 'format'>;
+export type FileContent = Pick<ReturnType<typeof readConfigFile>, 'value' | 'isUntyped' | 'warnings'>;
 
 /** A config stored in a local file. */
 export interface LocalConfig extends LocalFile, FileContent {
@@ -45,7 +45,7 @@ export function parseDirectory(input: string): string {
 }
 
 /** Parses a config file from the working tree or from a commit. Throws `FormatError`. */
-export function parseConfigFile({ name, format, isTemplate }: ConfigFile, bytes: Buffer): FileContent {
+export function parseConfigFile({ name, format, isTemplate }: FileMapping, bytes: Buffer): FileContent {
   const { value, isUntyped, warnings } = readConfigFile(name, bytes, format);
   const content: JsonValue = isTemplate ? { $template: value } : value;
   return { value: content, isUntyped, warnings };
@@ -85,7 +85,8 @@ export function readFiles(directory: string, keys: readonly string[]): Directory
         duplicate === undefined
           ? describeBadTarget(directory, path)
           : `and ${duplicate} both define the config ${key}. Remove one of them.`;
-      if (problem !== undefined) abortCommand('differs', `${locateEntry(directory, mappings, name)}: ${path} ${problem}`);
+      if (problem !== undefined)
+        abortCommand('differs', `${locateEntry(directory, mappings, name)}: ${path} ${problem}`);
       if (!existsSync(path)) {
         missingFiles.push({ ...file, message: `${locateEntry(directory, mappings, name)}: ${path} does not exist.` });
         continue;
@@ -118,7 +119,8 @@ export function describeBadTarget(directory: string, path: string): string | und
   let target = resolveLinkTarget(path);
   while (!existsSync(target) && dirname(target) !== target) target = resolveLinkTarget(dirname(target));
   const name = relative(realpathSync.native(directory), realpathSync.native(target)).replaceAll(sep, '/');
-  if (name !== '' && !isAllowedPath(name)) return 'is a symbolic link that leaves the directory. Copy the file instead.';
+  if (name !== '' && !isAllowedPath(name))
+    return 'is a symbolic link that leaves the directory. Copy the file instead.';
   return existsSync(path) && !statSync(path).isFile() ? 'is not a file. Map each file by its own path.' : undefined;
 }
 

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { formatNames } from '@config-guardian/values';
 import { abortCommand } from '../command-line/command-error';
-import { isExtension } from '../files/file-formats';
+import { extensions } from '../files/file-formats';
 import type { Comparison } from './compare-directory';
 import { mappingsFileName } from './file-mappings';
 import { findSkippedFiles, guessKey, configFileRule } from './skipped-files';
@@ -11,8 +10,7 @@ import { findSkippedFiles, guessKey, configFileRule } from './skipped-files';
  * Fails unless the missing files were clearly removed on purpose. A file may also be missing because it was renamed,
  * moved, ignored or excluded from the checkout, and then its config must not be deleted.
  */
-export async function requireSafePrune(
-  comparison: Comparison, hasExplicitKeys: boolean): Promise<void> {
+export async function requireSafePrune(comparison: Comparison, hasExplicitKeys: boolean): Promise<void> {
   const { directory, plan, files, serverConfigs, mergeBase, folder, project, targetFlags } = comparison;
   const keys = [
     ...plan.steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : [])),
@@ -35,7 +33,6 @@ export async function requireSafePrune(
     if (key !== undefined) warnings.push(`${join(directory, path)} looks like the file for ${key}, but is not read.`);
   }
   if (typeof folder !== 'string') {
-    const extensions = formatNames.filter(isExtension);
     const names = [...keys.flatMap((key) => extensions.map((extension) => `${key}.${extension}`)), ...mappedNames];
     const excluded = await folder.findExcludedFiles(names);
     for (const name of names)

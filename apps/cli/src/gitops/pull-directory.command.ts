@@ -36,7 +36,12 @@ export const pullCommand = (): Command =>
   ])
     .argument('<dir>', 'Directory with one file per config; created if it does not exist', parseDirectory)
     .argument('[keys...]', 'Config keys to pull; defaults to all')
-    .addOption(new Option('--format <format>', 'Format of all new files; by default JSON, and text files for multi-line text').choices(['json', 'yaml']))
+    .addOption(
+      new Option(
+        '--format <format>',
+        'Format of all new files; by default JSON, and text files for multi-line text',
+      ).choices(['json', 'yaml']),
+    )
     .option(
       '--force',
       "Overwrite conflicting, invalid or removed files with the server's version, keeping copies in DIR/.cg",
@@ -46,7 +51,11 @@ export const pullCommand = (): Command =>
       withContext(async (context, directory: string, keys: readonly string[], options: Options) => {
         const { format, force = false, asOf } = options;
         if (keys.length === 0 && existsSync(directory)) await reportUnmappedFiles(context.out, directory, true);
-        const { configs: files, invalidFiles, missingFiles } = existsSync(directory) ? readFiles(directory, keys) : noFiles;
+        const {
+          configs: files,
+          invalidFiles,
+          missingFiles,
+        } = existsSync(directory) ? readFiles(directory, keys) : noFiles;
         const replaceableFiles = requireReplaceable(invalidFiles, files, force);
         const comparison = await compareDirectory(context, directory, files, { keys, asOf });
         const { project, serverConfigs, pulledVersions, plan } = comparison;
@@ -124,7 +133,8 @@ export const pullCommand = (): Command =>
         const removedKeys = force ? [] : deletedKeys(comparison);
         for (const key of removedKeys)
           context.out.message(
-            describeLostMapping(comparison, key) ?? `The file for ${key} was removed. To restore it, run: cg pull ${directory} ${key} --force${context.targetFlags}`,
+            describeLostMapping(comparison, key) ??
+              `The file for ${key} was removed. To restore it, run: cg pull ${directory} ${key} --force${context.targetFlags}`,
           );
         const backupHint = `keep a copy of yours in ${backupDirectory(directory)}`;
         const hint =

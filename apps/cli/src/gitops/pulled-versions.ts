@@ -7,7 +7,7 @@ import { abortCommand } from '../command-line/command-error';
 import type { StoredConfig } from '../configs/stored-config';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
-import type { ConfigFile } from './file-mappings';
+import type { FileMapping } from './file-mappings';
 import { mappedNameOf } from './file-mappings';
 
 interface VersionRecord {
@@ -80,7 +80,10 @@ export class PulledVersions {
     return this.#records.get(key)?.version === version;
   }
 
-  record({ key, version, content }: Pick<StoredConfig, 'key' | 'version' | 'content'>, file: ConfigFile | undefined): void {
+  record(
+    { key, version, content }: Pick<StoredConfig, 'key' | 'version' | 'content'>,
+    file: FileMapping | undefined,
+  ): void {
     this.#records.set(key, { version, hash: hashOf(content), mappedName: mappedNameOf(file) });
     this.#sent.delete(key);
   }

@@ -59,7 +59,10 @@ export async function mergeSchemaNames(
   schemas: SchemasFile,
 ): Promise<ReadonlyMap<string, string>> {
   const configs = [...serverConfigs.values()];
-  const namesById = await fetchSchemaNames(api, configs.map(({ schemaId }) => schemaId));
+  const namesById = await fetchSchemaNames(
+    api,
+    configs.map(({ schemaId }) => schemaId),
+  );
   const serverNames = new Map(configs.map(({ key, schemaId }) => [key, namesById.get(schemaId) ?? '']));
   let committedNames: JsonValue | undefined;
   for (const [key, serverName] of serverNames) {

@@ -8,7 +8,7 @@ import { formatCount } from '../command-line/output';
 import { abortCommand } from '../command-line/command-error';
 import { findSchema } from '../configs/find-schema';
 import type { ChangesetItem } from '../change-requests/open-request';
-import { fileFormats } from '../files/file-formats';
+import { decodeConfigFile, fileFormats } from '../files/file-formats';
 import { yamlFile } from '../files/yaml-file';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import type { SchemasFile } from './schemas-file';
@@ -105,10 +105,12 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
     const step = steps[Number(index)];
     if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
-    const { path, extension, file } = step.local;
+    const { path, format, bytes } = step.local;
     if (field !== 'content') return `${path}: ${withFlagNames(message)}`;
+    // An error in a text concerns no particular line.
+    if (format === 'text') return `${path}: The text ${withFlagNames(message)}`;
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-    return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${location} ${withFlagNames(message)}`;
+    return `${path}:${fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens)}: ${location} ${withFlagNames(message)}`;
   });
   return [...lines, ...missingSecretHints(errors, targetFlags), 'Nothing was changed.'];
 }

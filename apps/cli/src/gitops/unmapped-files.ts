@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { formatOfFileName } from '@config-guardian/values';
 import { confirm } from '../auth/prompt';
 import type { Output } from '../command-line/output';
-import type { ConfigFile } from './file-mappings';
+import type { FileMapping } from './file-mappings';
 import {
   addMapping,
   defaultKeyOf,
@@ -58,7 +58,7 @@ export async function reportUnmappedFiles(out: Output, directory: string, mayPro
 }
 
 /** Returns undefined for a file of unknown format, and for what looks like a copy of another config's file. */
-function proposeMapping(directory: string, name: string, usedKeys: ReadonlySet<string>): ConfigFile | undefined {
+function proposeMapping(directory: string, name: string, usedKeys: ReadonlySet<string>): FileMapping | undefined {
   const format = formatOfFileName(name);
   const key = defaultKeyOf(name)
     .replace(/[^\w.-]+/g, '-')

@@ -9,7 +9,7 @@ import { FormatError } from '../files/file-format';
 import { renderConfigFile } from '../files/file-formats';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
-import type { ConfigFile } from './file-mappings';
+import type { FileMapping } from './file-mappings';
 import {
   addMapping,
   mappingsFileName,
@@ -57,7 +57,7 @@ export function createFile(
   { key, content }: StoredConfig,
   format: 'json' | 'yaml' | undefined,
   out: Output,
-): ConfigFile {
+): FileMapping {
   const mappings = readMappings(directory);
   const textFile = format === undefined ? toTextFile(key, content) : undefined;
   if (textFile) {
@@ -75,14 +75,18 @@ export function createFile(
   }
   const name = `${key}.${format ?? 'json'}`;
   const path = join(directory, name);
-  if (mappings.has(name)) throw new FormatError(`${name} has another purpose in ${mappingsFileName}. Map a file to this key.`);
+  if (mappings.has(name))
+    throw new FormatError(`${name} has another purpose in ${mappingsFileName}. Map a file to this key.`);
   if (existsSync(path)) throw new FormatError(`${name} collides with another config's file name on this file system.`);
   replaceFile(path, renderConfigFile(format ?? 'json', content));
   return { name, key, format: format ?? 'json', isTemplate: false, isMapped: false };
 }
 
 /** Returns undefined for content that is not text, or that a text file cannot hold exactly, such as a NUL character. */
-function toTextFile(key: string, content: JsonValue): { readonly file: ConfigFile; readonly bytes: Buffer } | undefined {
+function toTextFile(
+  key: string,
+  content: JsonValue,
+): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
   const text = textOf(content);
   const isTemplate = templateText(content) !== undefined;
   if (text === undefined || (!isTemplate && !text.includes('\n'))) return undefined;
