@@ -65,7 +65,7 @@ it('applies only mapped files, and pulls only the lines that changed', async () 
   write('.schemas.yaml', `app: ${schema}\njava: ${schema}\nca.pem: ${schema}\n`);
   const unmapped = await shell.cg('diff', 'configs', '-o', 'json');
   expect(unmapped).toMatchObject({ code: 0, out: '[]\n', err: expect.not.stringContaining('README') });
-  write('.files.yaml', unmapped.err.slice(unmapped.err.indexOf('\napp.toml:')));
+  write('.files.yaml', unmapped.err.slice(unmapped.err.indexOf('\napp.toml:'), unmapped.err.indexOf('No differences')));
   expect(await run('apply')).toContain('Changed 3 configs');
   expect(await contentOf('java')).toEqual({ port: 1, city: 'Köln', zip: '50667' });
   expect(await contentOf('ca.pem')).toBe(certificate);

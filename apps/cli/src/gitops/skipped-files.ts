@@ -10,7 +10,7 @@ const ownFiles: readonly string[] = ['.schemas.yaml', mappingsFileName];
 const maxFiles = 10_000;
 
 /** Recursively lists the files that cg does not read as configs, relative to the directory and with forward slashes. */
-export function findSkippedFiles(directory: string): readonly string[] {
+export function findSkippedFiles(directory: string, { ignoresErrors = false } = {}): readonly string[] {
   const mappings = readMappings(directory);
   const mappedNames = new Set(mappings.files.map(({ name }) => name));
   const isRead = (name: string): boolean =>
@@ -20,7 +20,7 @@ export function findSkippedFiles(directory: string): readonly string[] {
         statSync(join(directory, name), { throwIfNoEntry: false })?.isFile() === true;
   const skipped: string[] = [];
   const walk = (folder: string): void => {
-    for (const entry of entriesOf(join(directory, folder))) {
+    for (const entry of entriesOf(join(directory, folder), ignoresErrors)) {
       const path = posix.join(folder, entry.name);
       if (ignoredFolders.has(entry.name) || skipped.length >= maxFiles) continue;
       if (!entry.isDirectory()) {
@@ -34,8 +34,14 @@ export function findSkippedFiles(directory: string): readonly string[] {
   return skipped.filter((path) => !ownFiles.includes(path));
 }
 
-const entriesOf = (folder: string): readonly Dirent[] =>
-  readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+function entriesOf(folder: string, ignoresErrors: boolean): readonly Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+  } catch (error) {
+    if (ignoresErrors) return [];
+    throw error;
+  }
+}
 
 export const configFileRule = `Only KEY.json, .jsonc, .yaml, .yml and .env outside of subdirectories are read, and the files in ${mappingsFileName}.`;
 

@@ -28,14 +28,15 @@ const maxListed = 10;
 export async function reportUnmappedFiles(out: Output, directory: string, mayPrompt: boolean): Promise<void> {
   const mappings = readMappings(directory);
   const keys = new Set(mappings.configFiles(listDirectory(directory)).map(({ key }) => key));
-  let names = findSkippedFiles(directory).filter((name) => !mappings.has(name) && !nonConfigFiles.test(basename(name)));
+  let names = findSkippedFiles(directory, { ignoresErrors: true }).filter((name) => !mappings.has(name) && !nonConfigFiles.test(basename(name)));
   const proposals = names.slice(0, maxListed).flatMap((name) => {
     const file = proposeMapping(directory, name, keys);
     if (file) keys.add(file.key);
     return file ?? [];
   });
   const mappingsPath = join(directory, mappingsFileName);
-  const isInteractive = process.stdin.isTTY === true && process.stderr.isTTY === true && out.format === undefined;
+  // Some CI systems provide a terminal, where a prompt would block the job.
+  const isInteractive = process.stdin.isTTY && process.stdout.isTTY && out.format === undefined && !process.env['CI'];
   if (mayPrompt && isInteractive && names.length <= maxListed)
     for (const file of proposals) {
       const path = join(directory, file.name);
