@@ -1,4 +1,3 @@
-import { isJsonObject } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
@@ -9,13 +8,13 @@ import { findSchema } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
 import { inferTypes, wholeContent } from '../configs/infer-types';
-import { withTypesOf } from '../files/env-file';
 import type { Project } from '../projects/find-project';
 import { AppliedCommits } from './applied-commits';
 import { CommitMergeBase } from './commit-merge-base';
 import { GitFolder } from './git-folder';
 import { requireExactLineEndings } from './line-endings';
 import type { LocalConfig } from './local-configs';
+import { withKnownTypes } from './local-configs';
 import type { MergeRange } from './merged-commits';
 import { findUnpublished } from './merged-commits';
 import type { SchemasFile } from './schemas-file';
@@ -94,7 +93,7 @@ export async function compareDirectory(
   const selectedFiles = new Map(
     [...files]
       .filter(([key]) => isSelected(key))
-      .map(([key, local]) => [key, withStoredTypes(local, serverConfigs.get(key))]),
+      .map(([key, local]) => [key, withKnownTypes(local, serverConfigs.get(key)?.content)]),
   );
   const baseKeys = [...mergeBase.keys].filter(isSelected);
   const unknownKey = keys.find((key) => !files.has(key) && !serverConfigs.has(key) && !baseKeys.includes(key));
@@ -119,12 +118,6 @@ export async function compareDirectory(
     merge,
   };
 }
-
-/** Some formats only hold strings. Where the stored config has a number with the same text, use the number. */
-const withStoredTypes = (local: LocalConfig, stored: StoredConfig | undefined): LocalConfig =>
-  local.isUntyped && stored && isJsonObject(local.value)
-    ? { ...local, value: withTypesOf(local.value, stored.content) }
-    : local;
 
 /** Converts values from .env and .properties files to the types that the schema expects. */
 export async function convertUntypedValues(

@@ -1,10 +1,11 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { formatOfFileName } from '@config-guardian/values';
+import { formatOfFileName, isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { abortCommand } from '../command-line/command-error';
 import { quoteForShell } from '../command-line/shell-quoting';
+import { withTypesOf } from '../files/env-file';
 import { FormatError } from '../files/file-format';
 import { readConfigFile } from '../files/file-formats';
 import { resolveLinkTarget } from '../files/link-target';
@@ -50,6 +51,10 @@ export function parseConfigFile({ name, format, isTemplate }: FileMapping, bytes
   const content: JsonValue = isTemplate ? { $template: value } : value;
   return { value: content, isUntyped, warnings };
 }
+
+/** Some formats only hold strings. Where `known` has a number, boolean or null with the same text, uses that. */
+export const withKnownTypes = (local: LocalConfig, known: JsonValue | undefined): LocalConfig =>
+  local.isUntyped && isJsonObject(local.value) ? { ...local, value: withTypesOf(local.value, known ?? null) } : local;
 
 /** Returns the command that sends the file as the directory reads it. */
 export const formatSetCommand = ({ key, name, path, format, isTemplate }: LocalFile): string =>

@@ -2,6 +2,7 @@ import type { JsonValue, LineConflict, Override } from '@config-guardian/values'
 import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
 import type { StoredConfig } from '../configs/stored-config';
 import type { LocalConfig } from './local-configs';
+import { withKnownTypes } from './local-configs';
 import { mergeText } from './merge-text';
 
 /** Provides the common ancestor of a file and the server's config, from either the last pull or a commit. */
@@ -100,13 +101,15 @@ export async function createPlan(
 
 async function classify(
   key: string,
-  local: LocalConfig | undefined,
+  file: LocalConfig | undefined,
   stored: StoredConfig | undefined,
   mergeBase: MergeBase,
 ): Promise<Outcome | undefined> {
-  if (local && stored && isSameJsonValue(local.value, stored.content)) return { kind: 'same', stored };
-  if (!local && !stored) return undefined;
-  const base = await mergeBase.contentOf(key, local, stored);
+  if (file && stored && isSameJsonValue(file.value, stored.content)) return { kind: 'same', stored };
+  if (!file && !stored) return undefined;
+  const base = await mergeBase.contentOf(key, file, stored);
+  // Without the base's types, `port=1` would look like an edit once the server has another number.
+  const local = file && withKnownTypes(file, base);
   const conflict: Conflict = { kind: 'conflict', key, local, stored };
   if (!local) {
     if (!stored || base === undefined) return undefined;
