@@ -54,12 +54,13 @@ export function removeFile(directory: string, { name, path, isMapped }: LocalFil
  */
 export function createFile(
   directory: string,
-  { key, content }: StoredConfig,
+  stored: StoredConfig,
   format: 'json' | 'yaml' | undefined,
   out: Output,
 ): FileMapping {
+  const { key, content } = stored;
+  const textFile = format === undefined ? toTextFile(stored) : undefined;
   const mappings = readMappings(directory);
-  const textFile = format === undefined ? toTextFile(key, content) : undefined;
   if (textFile) {
     const { file, bytes } = textFile;
     const path = join(directory, file.name);
@@ -83,12 +84,10 @@ export function createFile(
 }
 
 /** Returns undefined for content that is not text, or that a text file cannot hold exactly, such as a NUL character. */
-function toTextFile(
-  key: string,
-  content: JsonValue,
-): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
-  const text = textOf(content);
-  const isTemplate = templateText(content) !== undefined;
+function toTextFile({ key, content, hasTemplates }: StoredConfig): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
+  // A `$template` that an earlier release stored is plain data.
+  const text = typeof content === 'string' || hasTemplates ? textOf(content) : undefined;
+  const isTemplate = typeof content !== 'string';
   if (text === undefined || (!isTemplate && !text.includes('\n'))) return undefined;
   // Without its entry, a file named `values.yaml` would be read as the config `values`.
   const name = parseConfigFileName(key) ? `${key}.txt` : key;
