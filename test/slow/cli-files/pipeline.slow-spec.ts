@@ -66,7 +66,7 @@ describe('apply --base, in a pipeline', () => {
 
   it('previews a pull request and applies the merge with the workflow from the GitOps guide', async () => {
     const [, workflowYaml = ''] =
-      /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
+      /^```yaml\n(name: .*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
     const { jobs } = parse(workflowYaml) as { jobs: Record<string, { steps: readonly { run?: string }[] }> };
     const lastScript = (job: string): string => jobs[job]?.steps.at(-1)?.run ?? '';
     const largeConfig = (value: number) =>

@@ -58,7 +58,7 @@ describe('editing', () => {
   const motd = { name: 'motd', key: 'motd', format: 'text', isTemplate: false, isMapped: true } as const;
 
   it('preserves comments, line endings and the other entries', () => {
-    const text = '# Ours\r\na.conf: # the proxy\r\nb.conf: { key: b } # short\r\n';
+    const text = '# Ours\r\na.conf: # the proxy\nb.conf: { key: b } # short\r\n';
     writeFileSync(path(), text);
     addMapping(directory, motd);
     expect(readFileSync(path(), 'utf8')).toBe(`${text}motd:\r\n  format: text\r\n`);

@@ -6,7 +6,7 @@ import type { FormatName, JsonObject, JsonValue } from '@config-guardian/values'
 import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
 import { isExtension } from '../files/file-formats';
-import { decodeFile, encodeFile } from '../files/file-text';
+import { decodeFile, encodeEdit } from '../files/file-text';
 import { replaceFile } from '../files/replace-file';
 import { systemErrorReason } from '../files/system-error';
 import { yamlFile } from '../files/yaml-file';
@@ -186,12 +186,13 @@ export function setTemplate(directory: string, name: string, isTemplate: boolean
 /** Changes the entries of `.files.yaml`, preserving its comments, encoding and line endings. */
 function editMappings(directory: string, change: (entries: JsonObject) => JsonObject): void {
   const path = join(directory, mappingsFileName);
-  const file = decodeFile(existsSync(path) ? readFileSync(path) : Buffer.from(heading));
+  const bytes = existsSync(path) ? readFileSync(path) : Buffer.from(heading);
+  const file = decodeFile(bytes);
   const entries = change(readEntries(file.text));
   let text: string;
   if (Object.keys(entries).length === 0) text = file.text.match(/^#.*\n?/gm)?.join('') ?? '';
   else if (hasOnlyComments(file.text)) text = file.text.replace(/[^\n]$/, '$&\n') + yamlFile.write(entries);
   else text = yamlFile.edit(file.text, entries);
   if (text === heading) rmSync(path);
-  else replaceFile(path, encodeFile(text, file));
+  else replaceFile(path, encodeEdit(text, file, bytes));
 }

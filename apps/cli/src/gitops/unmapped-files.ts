@@ -28,7 +28,9 @@ const maxListed = 10;
 export async function reportUnmappedFiles(out: Output, directory: string, mayPrompt: boolean): Promise<void> {
   const mappings = readMappings(directory);
   const keys = new Set(mappings.configFiles(listDirectory(directory)).map(({ key }) => key));
-  let names = findSkippedFiles(directory, { ignoresErrors: true }).filter((name) => !mappings.has(name) && !nonConfigFiles.test(basename(name)));
+  let names = findSkippedFiles(directory, { ignoresErrors: true }).filter(
+    (name) => !mappings.has(name) && !nonConfigFiles.test(basename(name)),
+  );
   const proposals = names.slice(0, maxListed).flatMap((name) => {
     const file = proposeMapping(directory, name, keys);
     if (file) keys.add(file.key);

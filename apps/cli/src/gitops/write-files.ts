@@ -84,7 +84,11 @@ export function createFile(
 }
 
 /** Returns undefined for content that is not text, or that a text file cannot hold exactly, such as a NUL character. */
-function toTextFile({ key, content, hasTemplates }: StoredConfig): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
+function toTextFile({
+  key,
+  content,
+  hasTemplates,
+}: StoredConfig): { readonly file: FileMapping; readonly bytes: Buffer } | undefined {
   // A `$template` that an earlier release stored is plain data.
   const text = typeof content === 'string' || hasTemplates ? textOf(content) : undefined;
   const isTemplate = typeof content !== 'string';
