@@ -24,7 +24,7 @@ const directory = join('.github', 'workflows');
 /** The example workflow in the GitOps guide must follow the same rules. */
 const exampleWorkflowPath = join(mkdtempSync(join(tmpdir(), 'workflow-')), 'configs.yml');
 const [, exampleWorkflow = ''] =
-  /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
+  /^```yaml\n(name: .*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
 writeFileSync(exampleWorkflowPath, exampleWorkflow);
 afterAll(() => rmSync(dirname(exampleWorkflowPath), { recursive: true }));
 const files = [...readdirSync(directory).map((name) => join(directory, name)), exampleWorkflowPath];
