@@ -9,7 +9,7 @@ import { replaceFile } from '../files/replace-file';
 import { yamlFile } from '../files/yaml-file';
 
 /** Config keys never start with a dot, so this name cannot collide with a config file. */
-const fileName = '.schemas.yaml';
+export const schemasFileName = '.schemas.yaml';
 const heading = '# Maps config keys to schema names. cg apply uses this when it creates a config.\n';
 
 /** The file that maps each config to its schema. */
@@ -18,7 +18,7 @@ export class SchemasFile {
   readonly #schemaNames: Record<string, JsonValue>;
 
   constructor(directory: string) {
-    this.path = join(directory, fileName);
+    this.path = join(directory, schemasFileName);
     this.#schemaNames = existsSync(this.path) ? readNames(this.path) : {};
   }
 
