@@ -2,8 +2,8 @@ import { ConfigError } from './config-error';
 import type { ConfigValue } from './config-value';
 import type { ConfigChange, Listener, GlobalListener } from './listeners';
 import type { LiveValues, Source } from './live-values';
-import type { AnyConfigs } from './options';
 import { rejectOption } from './options';
+import type { AnyConfigs } from './options';
 import type { Trials, Validator } from './trials';
 
 /** The result of `get` is deeply frozen. */
@@ -114,6 +114,15 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   /** Whether `get` returns the candidate of a rollout instead of the published value. */
   isCandidate(key: Key<Configs>): boolean {
     return this.#values.isCandidate(key);
+  }
+
+  /**
+   * Returns the config's last candidate that was published while this instance held it, even if the config has changed
+   * since. A finished rollout calls no listener, so this tells it from a halted one afterwards.
+   */
+  finishedCandidate(key: Key<Configs>): { readonly text: string; readonly version: number | null } | undefined {
+    const finished = this.#values.finishedCandidates.get(key);
+    return finished && { text: finished.text, version: finished.version };
   }
 
   /**

@@ -1,6 +1,6 @@
 import type { Clock } from './clock';
-import type { StoredChanges } from './config-store';
 import { ConfigStore } from './config-store';
+import type { StoredChanges } from './config-store';
 import type { ConfigValue } from './config-value';
 import { Listeners } from './listeners';
 import type { ReceivedConfig } from './received-config';
@@ -53,6 +53,8 @@ export class LiveValues {
   unavailable: readonly string[] = [];
   /** Undefined while there are none, so that a read then costs no extra lookup. */
   #candidates: ReadonlyMap<string, Candidate> | undefined;
+  /** For each config, the last candidate that was published while this instance held it. */
+  readonly finishedCandidates: Map<string, ConfigValue> = new Map();
   /** A listener can reject a candidate. The other listeners must see the return to the value after the candidate. */
   readonly #queuedCandidateChanges: StoredChanges[] = [];
   #onChange: () => void = () => undefined;
@@ -203,7 +205,10 @@ export class LiveValues {
   }
 
   #replace({ index, configs, ageMs, project }: ProjectValues): StoredChanges {
-    if (index < this.index || (this.project !== undefined && this.project !== project)) this.generation += 1;
+    if (index < this.index || (this.project !== undefined && this.project !== project)) {
+      this.generation += 1;
+      this.finishedCandidates.clear();
+    }
     const changes = this.#withoutHidden(this.#store.replace(index, configs));
     if (changes.changes.length > 0) this.lastChangeIndex = index;
     this.project = project;
@@ -219,6 +224,8 @@ export class LiveValues {
 
   /** A change beneath a candidate reaches the listeners when the candidate is removed, if the contents differ. */
   #withoutHidden({ index, changes }: StoredChanges): StoredChanges {
+    for (const { key, after } of changes)
+      if (after && after.text === this.#candidates?.get(key)?.value.text) this.finishedCandidates.set(key, after);
     return { index, changes: changes.filter(({ key }) => !this.#candidates?.has(key)) };
   }
 

@@ -136,6 +136,17 @@ describeUnless(withoutProc, 'the agent', () => {
     expect([await instances('?key=other'), await instances('?key=menu')]).toEqual([[], [expect.anything()]]);
   });
 
+  it('keeps the value of a finished rollout if a change that fails --validate follows immediately', async () => {
+    await start('--validate', '! grep 200 menu.json', ...logReloads, '--', 'sleep', '600');
+    const id = await suite.roll(20, oneHour);
+    await waitForHolder(id, 'healthy');
+    await suite.world.asAdmin('post', `/v1/rollouts/${id}/finish`).send({}).expect(200);
+    await suite.rollouts.waitFor(id, { state: 'finished' });
+    await suite.menu.patch(discount(200)).expect(201);
+    await eventually(async () => (await instances())[0]?.problem?.includes('--validate'));
+    expect([written(), reloads(), isMarked()]).toEqual([20, ['20'], false]);
+  });
+
   it('reports a crash of its child, restores the files and exits with the code of the child', async () => {
     const agent = await start('--restart', '--', 'sh', '-c', '[ $discount = 200 ] && exit 7; exec sleep 600');
     await suite.rollouts.waitFor(await suite.roll(200), halted('sh exited with code 7'));

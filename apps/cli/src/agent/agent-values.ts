@@ -13,6 +13,8 @@ export interface AgentConfig {
 export interface AgentValues {
   /** Returns undefined if the config does not exist. */
   get(key: string): AgentConfig | undefined;
+  /** The config's last candidate that was published, even if the config has been changed or deleted since. */
+  finishedCandidate?(key: string): AgentConfig | undefined;
   keys(): readonly string[];
   /**
    * The least healthy `LiveConfigs.status` among the projects. Until every project has loaded, the source is
@@ -24,4 +26,10 @@ export interface AgentValues {
     readonly ageMs: number;
     readonly unavailable?: readonly string[];
   };
+}
+
+/** Returns the config's finished candidate if it was published after `known`. */
+export function findFinishedAfter(values: AgentValues, key: string, known?: AgentConfig): AgentConfig | undefined {
+  const finished = values.finishedCandidate?.(key);
+  return (finished?.version ?? 0) > (known?.version ?? 0) ? finished : undefined;
 }

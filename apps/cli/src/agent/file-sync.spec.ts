@@ -97,6 +97,40 @@ describe.each(['files', 'a directory', 'a directory with listed files'])('writin
     expect(logged).toContain('Unless the service rereads');
   });
 
+  describe('after a rollout has finished without a write', () => {
+    const finished = (values: AgentValues, version = 2): AgentValues => ({
+      ...values,
+      finishedCandidate: (key) => (key === 'a' ? { text: '2', version } : undefined),
+    });
+    let sync: FileSync;
+    beforeEach(async () => {
+      sync = startAgent();
+      await sync.write(valuesOf({ a: 1, b: 1 }), validate);
+      await sync.write(valuesOf({ a: 2, b: 1 }, 'a'), validate);
+    });
+
+    it.each([undefined, 'a'])('keeps its value if the next one is invalid (candidate: %p)', async (candidate) => {
+      const result = await sync.write(finished(valuesOf({ a: 0, b: 1 }, candidate)), validate);
+      expect([result.hasChanged, read(), sync.hasMarkedFile]).toEqual([false, [2, 1], false]);
+    });
+
+    it('returns to its value if the next rollout halts while another config is invalid', async () => {
+      await sync.write(finished(valuesOf({ a: 3, b: 1 }, 'a')), validate);
+      await sync.write(finished(valuesOf({ a: 2, b: 0 })), validate);
+      expect(read()).toEqual([2, 1]);
+    });
+
+    it('keeps its value if the config is deleted', async () => {
+      await sync.write(finished(valuesOf({ b: 1 })), validate);
+      expect(read()).toEqual([kind === 'a directory' ? undefined : 2, 1]);
+    });
+
+    it('does not mistake an earlier rollout of the same value for it', async () => {
+      await sync.write(finished(valuesOf({ a: 0, b: 1 }), 1), validate);
+      expect(read()).toEqual([1, 1]);
+    });
+  });
+
   it.each([
     ['removes a halted', 1],
     ['keeps a published', 2],

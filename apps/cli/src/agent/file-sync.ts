@@ -1,7 +1,7 @@
 import { isJsonObject, parseStored } from '@config-guardian/values';
 import { describeUnsafeVariables, isUnsafeVariable } from '../processes/unsafe-variables';
 import type { AgentLog } from './agent-log';
-import type { AgentConfig, AgentValues } from './agent-values';
+import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 import type { Output, WriteOutcome } from './outputs/output';
 import { WrittenFile } from './outputs/written-file';
 import { WrittenFolder } from './outputs/written-folder';
@@ -90,9 +90,14 @@ export class FileSync {
       if (config?.publishedText !== undefined)
         this.#published.set(key, { text: config.publishedText, version: config.version });
       else if (config && this.#published.has(key)) this.#published.set(key, config);
-      return config ?? this.#published.get(key);
+      const published = this.#published.get(key);
+      return config ?? (published && (findFinishedAfter(values, key, published) ?? published));
     };
-    const result = await this.#writeValid({ get, keys: () => values.keys(), status: values.status }, validate);
+    const finishedCandidate = (key: string) => values.finishedCandidate?.(key);
+    const result = await this.#writeValid(
+      { get, finishedCandidate, keys: () => values.keys(), status: values.status },
+      validate,
+    );
     if (!this.hasMarkedFile) this.#published.clear();
     return result;
   }

@@ -1,4 +1,4 @@
-import type { AgentConfig, AgentValues } from './agent-values';
+import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 
 /**
  * Remembers the configs in the files when they last passed validation. While a published value is invalid, no write of
@@ -17,10 +17,9 @@ export class ValidatedValues {
       if (config) read.set(key, config);
       return config;
     };
-    const before = (key: string) => (this.#written.get(key)?.isCandidate ? this.#replaced : this.#written).get(key);
     const accept = (): void => {
       this.#replaced = new Map(
-        [...read].flatMap(([key, { isCandidate }]) => (isCandidate ? [[key, before(key)]] : [])),
+        [...read].flatMap(([key, { isCandidate }]) => (isCandidate ? [[key, this.#lastPublished(key, values)]] : [])),
       );
       this.#written = read;
     };
@@ -30,12 +29,25 @@ export class ValidatedValues {
   /** Returns the last valid configs without the candidates that have ended, or undefined if none has. */
   withoutEndedCandidates(values: AgentValues): AgentValues | undefined {
     const configs = new Map<string, AgentConfig | undefined>(this.#written);
-    const ended = [...this.#replaced].filter(([key]) => !values.get(key)?.isCandidate || !this.#isWritten(key, values));
+    const ended = [...this.#replaced.keys()].filter(
+      (key) => !values.get(key)?.isCandidate || !this.#isWritten(key, values),
+    );
     // A candidate that was published stays.
-    for (const [key, replaced] of ended)
-      configs.set(key, (this.#isWritten(key, values) ? undefined : replaced) ?? values.get(key));
+    for (const key of ended)
+      configs.set(
+        key,
+        (this.#isWritten(key, values) ? undefined : this.#lastPublished(key, values)) ?? values.get(key),
+      );
     if (ended.length === 0) return undefined;
     return { get: (key) => configs.get(key), keys: () => [...configs.keys()], status: values.status };
+  }
+
+  /** Returns the last published config that passed validation, possibly while it was still a candidate. */
+  #lastPublished(key: string, values: AgentValues): AgentConfig | undefined {
+    const [written, replaced] = [this.#written.get(key), this.#replaced.get(key)];
+    if (!written?.isCandidate) return written;
+    const finished = findFinishedAfter(values, key, replaced);
+    return finished?.text === written.text ? finished : replaced;
   }
 
   #isWritten(key: string, values: AgentValues): boolean {

@@ -49,6 +49,10 @@ export class WatchedProjects implements AgentValues {
     return { ...config, isCandidate: true, publishedText: live.publishedText(key) };
   }
 
+  finishedCandidate(key: string): AgentConfig | undefined {
+    return this.#projects.map((project) => project.finishedCandidate(key)).find((config) => config !== undefined);
+  }
+
   /** The keys of the current candidates that the agent has passed on to the service. */
   get candidatesInUse(): readonly string[] {
     return [...this.#usedCandidates].flatMap(([key, live]) => (live.isCandidate(key) ? key : []));
