@@ -32,6 +32,7 @@ import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-r
 import type { Reopening } from './commands/open-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
 import { intentOf } from './core/change-intent';
+import { optionsOf } from './core/change-intent.rules';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
   approvalsNeeded,
@@ -180,19 +181,13 @@ export class ChangeRequestsService {
     { note, items }: ChangeRequestContent,
     context: RequestContext,
   ): Promise<{ readonly metadata: ChangeRequestMetadata; readonly items: readonly ChangeInput[] }> {
-    const { title, until, timeZone, source, authors, reverts, publishOnApproval, confirm, stages, checks } =
-      changeRequest;
+    const { title, until, timeZone, source, authors, reverts } = changeRequest;
     // If the scheduled time has passed, drop it: the change must then be published manually.
     const isLate =
       changeRequest.publishAt !== null && changeRequest.publishAt <= new Date(this.consensus.now).toISOString();
     const publishAt = isLate ? null : changeRequest.publishAt;
     const origin = { source, authors: authors === '' ? [] : authors.split(',') };
-    const options = {
-      ...(reverts && { reverts }),
-      ...(publishOnApproval && !isLate && { publishOnApproval }),
-      ...(confirm && { confirm }),
-      ...(stages && { stages, checks }),
-    };
+    const options = optionsOf(isLate ? { ...changeRequest, publishOnApproval: false } : changeRequest);
     return {
       metadata: { title, note, publishAt, until, timeZone, ...origin, ...options },
       items: reverts
@@ -282,10 +277,7 @@ export class ChangeRequestsService {
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
     const needsV2 =
-      metadata.reverts ||
-      metadata.publishOnApproval ||
-      metadata.confirm ||
-      metadata.stages ||
+      Object.keys(optionsOf(metadata)).length > 0 ||
       metadata.reopens ||
       items.some(({ operation }) => operation === 'patch');
     const v2 = command === openChangeRequest ? openChangeRequestV2 : editChangeRequestV2;

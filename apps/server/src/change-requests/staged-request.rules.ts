@@ -30,7 +30,7 @@ export function requireSafeguards(
     const { projectId, key } = item;
     const before = state.of(configs).get(projectId, key);
     if (!before || !('content' in item)) return;
-    const write = { projectId, key, version: before.version + 1, before, after: item, confirm };
+    const write = { projectId, key, version: before.version + 1, before, after: item, confirm: confirm === true };
     const decision = decideWrite(state, write, { ...context, authorization: 'request', stages, isUndo, isUrgent });
     if (decision instanceof Rejected) throw decision;
   });

@@ -13,6 +13,7 @@ import type { RoleName } from '../roles/role.entity';
 import { includesRole } from '../roles/role.rules';
 import { removeRollout } from '../rollouts/core/rollout.rules';
 import { changeRequestItems } from './change-request-items.table';
+import { optionsOf } from './core/change-intent.rules';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
   approvalsByProject,
@@ -74,8 +75,8 @@ export function writeChangeRequest(
   current: ChangeRequestEntity | undefined,
   context: ApplyContext,
 ): ChangeRequestEntity {
-  const { title, publishAt, until, timeZone, items, reverts, publishOnApproval, confirm, stages, checks } = input;
-  const options = { reverts, publishOnApproval, confirm, stages, checks };
+  const { title, publishAt, until, timeZone, items, reverts, stages } = input;
+  const options = optionsOf(input);
   const { index, at } = context;
   tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
   tryEach(items, (item) => requireExpectedVersion(state, item));
@@ -83,7 +84,7 @@ export function writeChangeRequest(
   if (until !== null && until <= (publishAt ?? at))
     reject('validation-failed', `/until: must be after ${publishAt === null ? 'now' : 'publishAt'}.`);
   if (stages) requireStageable(items);
-  requireSafeguards(state, { ...input, isUndo: Boolean(reverts), isUrgent: true }, context);
+  requireSafeguards(state, { ...options, items, isUndo: Boolean(reverts), isUrgent: true }, context);
   removeRollout(state, id, 'The change request was edited.', context);
   const [{ projectId, role }, ...others] = requiredRolesFor(state, items);
   const previousProjectIds = new Set(current && requiredRolesOf(state, current).map((entry) => entry.projectId));

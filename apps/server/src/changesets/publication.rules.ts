@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { optionsOf, optionsToHash, type RequestOptions } from '../change-requests/core/change-intent.rules';
 import type { ChangeRequestEntity } from '../change-requests/core/change-request.entity';
 import {
   approvalShortfallOf,
@@ -35,38 +36,16 @@ export const maxPublishDelayMs = 15 * 60_000;
 /** An item without its schema versions, which may change while the change request is open. */
 type RequestedItem = ChangesetItem extends infer Item ? (Item extends unknown ? Omit<Item, 'closure'> : never) : never;
 
-export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'> {
+export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'>, RequestOptions {
   readonly publishAt: string | null;
   readonly until: string | null;
   readonly items: readonly RequestedItem[];
-  /** The log index of the change that the items undo. */
-  readonly reverts?: number | null;
-  readonly publishOnApproval?: boolean | null;
-  readonly confirm?: boolean | undefined;
-  /** The stages and checks of its rollout, as JSON text. */
-  readonly stages?: string | null | undefined;
-  readonly checks?: string | null | undefined;
 }
 
 /** Hashes everything that an approval covers. Any edit changes the hash and so invalidates the approvals. */
-export function hashChangeRequest({
-  title,
-  note,
-  publishAt,
-  until,
-  items,
-  reverts,
-  publishOnApproval,
-  confirm,
-  stages,
-  checks,
-}: RequestedChange): string {
+export function hashChangeRequest({ title, note, publishAt, until, items, ...options }: RequestedChange): string {
   const hasher = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
-  // Options count only if they are set, so that change requests from earlier releases keep their hashes.
-  if (reverts || publishOnApproval)
-    hasher.update(JSON.stringify({ reverts: reverts ?? null, publishOnApproval: publishOnApproval ?? false }));
-  if (confirm) hasher.update(JSON.stringify({ confirm }));
-  if (stages) hasher.update(JSON.stringify({ stages, checks: checks ?? null }));
+  hasher.update(optionsToHash(options));
   for (const item of items) {
     if (item.operation === 'update' && item.patch !== undefined) {
       hasher.update(JSON.stringify([item.projectId, item.key, 'patch', item.schemaId, item.patch, item.guards]));
@@ -135,8 +114,8 @@ export function requirePublishable(
   context: ApplyContext,
 ): ChangeRequestEntity {
   const changeRequest = requireChangeRequest(state, context, changesetId);
-  const { publishAt, until, publishOnApproval, stages, checks } = changeRequest;
-  const options = { reverts: undo?.index, publishOnApproval, confirm, stages, checks };
+  const { publishAt, until } = changeRequest;
+  const options = { ...optionsOf(changeRequest), reverts: undo?.index, confirm };
   if (changeRequest.state === 'published') reject('request-closed', 'It is published already.');
   if (changeRequest.state === 'rejected') reject('request-not-ready', 'It was rejected: its author can edit it.');
   if (hasLostProject(changeRequest)) reject('request-not-ready', deletedProjectProblem);

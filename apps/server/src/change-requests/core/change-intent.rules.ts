@@ -31,3 +31,29 @@ export const itemFieldsOf = ({ note, confirm }: ChangeIntent): IntentFields => (
 /** Adds the intent to the audit summary of a single-config command. `withNote` appends the note. */
 export const withIntent = (summary: string, { emergency }: IntentFields): string =>
   emergency ? `${summary} in an emergency (${emergency.reason})` : summary;
+
+/** The options that a change request stores and its approvals cover. All need cluster version 4. */
+export interface RequestOptions {
+  /** The log index of the change that the items undo. */
+  readonly reverts?: number | null | undefined;
+  readonly publishOnApproval?: boolean | null | undefined;
+  readonly confirm?: boolean | null | undefined;
+  /** The stages and checks of its rollout, as JSON text. */
+  readonly stages?: string | null | undefined;
+  readonly checks?: string | null | undefined;
+}
+
+/** Returns only the options that are set. */
+export const optionsOf = ({ reverts, publishOnApproval, confirm, stages, checks }: RequestOptions) => ({
+  ...(reverts && { reverts }),
+  ...(publishOnApproval && { publishOnApproval }),
+  ...(confirm && { confirm }),
+  ...(stages && { stages, checks: checks ?? null }),
+});
+
+/** Options count only if they are set, so that change requests from earlier releases keep their hashes. */
+export function optionsToHash(options: RequestOptions): string {
+  const { reverts = null, publishOnApproval = false, confirm, ...others } = optionsOf(options);
+  const parts = [(reverts || publishOnApproval) && { reverts, publishOnApproval }, confirm && { confirm }, others];
+  return parts.map((part) => (part && Object.keys(part).length > 0 ? JSON.stringify(part) : '')).join('');
+}

@@ -3,6 +3,7 @@ import { StrictValidationPipe } from '../../common/http/strict-validation.pipe';
 import { ConfigDeletionBody, ConfigDeletionQuery } from '../../configs/config-deletion.dto';
 import type { StateView } from '../../consensus/state/state';
 import { intentOf, toChangesetFields, toCommandFields } from './change-intent';
+import { optionsOf, optionsToHash } from './change-intent.rules';
 
 const [protectedProject, openProject] = [{ projectId: 'p1' }, { projectId: 'p2' }];
 
@@ -54,5 +55,25 @@ describe('the intent in a request', () => {
   it.each([{ confirm: 'yes' }, { emergency: ' ' }, { note: 'x'.repeat(501) }])('rejects invalid field %#', (fields) => {
     expect(() => parseBody(fields)).toThrow(expect.objectContaining({ code: 'validation-failed' }));
     expect(() => parseQuery(fields)).toThrow(expect.objectContaining({ code: 'validation-failed' }));
+  });
+});
+
+describe('the options of a change request', () => {
+  it('add nothing to the hash or the row unless they are set', () => {
+    const unset = { reverts: null, publishOnApproval: false, confirm: null, stages: null, checks: null };
+    expect([optionsOf(unset), optionsToHash(unset)]).toStrictEqual([{}, '']);
+  });
+
+  it('each change the hash', () => {
+    const stages = '[]';
+    const options = [
+      {},
+      { reverts: 7 },
+      { publishOnApproval: true },
+      { confirm: true },
+      { stages },
+      { stages, checks: '[]' },
+    ];
+    expect(new Set(options.map(optionsToHash)).size).toBe(options.length);
   });
 });
