@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { parse } from 'yaml';
-import { parseSettings } from './common/settings/settings';
 import { problems } from './common/problems/problems';
+import { parseSettings } from './common/settings/settings';
 import { createApp } from './create-app';
 import { openApiDocument, openApiYaml } from './openapi';
 
@@ -28,6 +28,14 @@ const operationsOf = (document: OpenAPIObject) =>
 describe('the OpenAPI document', () => {
   it('matches the committed file (regenerate it with npm run generate -- openapi)', async () => {
     expect(openApiYaml(await generateDocument())).toBe(committed);
+  });
+
+  it('has one class for each schema name, because a second class would silently get the schema of the first', () => {
+    const names = readdirSync(__dirname, { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.ts') && !file.endsWith('spec.ts'))
+      .flatMap((file) => readFileSync(join(__dirname, file), 'utf8').match(/(?<=\bclass )\w+Dto\b/g) ?? []);
+    expect(names).toContain('PersonDto');
+    expect(names.filter((name, position) => names.indexOf(name) !== position)).toEqual([]);
   });
 
   it('documents success, errors and authentication for every operation under /v1', () => {

@@ -10,7 +10,7 @@ export class PeopleQuery extends ReadQuery {
   readonly ids: string;
 }
 
-export class PersonDto {
+export class PersonNameDto {
   @ApiProperty({ example })
   readonly id: string;
 
@@ -20,9 +20,9 @@ export class PersonDto {
 
 export class PeopleDto {
   @ApiProperty({
-    type: [PersonDto],
+    type: [PersonNameDto],
     description:
       'The requested users who sign in with SSO and have a role in one of your projects, in no particular order.',
   })
-  readonly items: readonly PersonDto[];
+  readonly items: readonly PersonNameDto[];
 }
