@@ -1,6 +1,8 @@
+import { Rejected } from '../../../apps/server/src/common/problems/rejected';
+import { ConsensusNode } from '../../../apps/server/src/consensus/consensus-node';
 import { expectProblem } from '../../support/problem';
-import type { World } from '../../support/world';
 import { aWorld } from '../../support/world';
+import type { World } from '../../support/world';
 
 const userLimit = 12;
 const keyLimit = 5;
@@ -26,6 +28,26 @@ const runConcurrently = <T>(count: number, action: () => PromiseLike<T>): Promis
   Promise.all(Array.from({ length: count }, () => action()));
 const statuses = (responses: readonly { status: number }[]): number[] => responses.map(({ status }) => status).sort();
 
+const reportApplied = (apiKey: string, fields: object) =>
+  world
+    .http('post', '/v1/watch/applied')
+    .set('X-API-Key', apiKey)
+    .send({ app: 'shop', instance: 'one', index: 1, ...fields });
+
+describe('a node that cannot confirm reads', () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  it('accepts health reports and goodbyes, but no other reports', async () => {
+    const { apiKey } = await world.aProject();
+    jest
+      .spyOn(world.app.get(ConsensusNode).barrier, 'confirm')
+      .mockRejectedValue(new Rejected('no-leader', { retryAfterSeconds: 1 }));
+    expectProblem(await reportApplied(apiKey, { leaving: false }), 503, 'no-leader');
+    await reportApplied(apiKey, { leaving: true }).expect(204);
+    await world.http('post', '/v1/watch/health').set('X-API-Key', apiKey).send(healthReport).expect(204);
+  });
+});
+
 describe('rate limits', () => {
   it('apply per API key', async () => {
     const [project, other] = [await world.aProject(), await world.aProject()];
@@ -43,6 +65,13 @@ describe('rate limits', () => {
     const reads = await runConcurrently(keyLimit + 1, () => world.http('get', '/v1/read').set('X-API-Key', apiKey));
     expect(statuses(reads)).toEqual([...Array<number>(keyLimit).fill(200), 429]);
     await report();
+  });
+
+  it('let the goodbye of an instance through, but not its other reports', async () => {
+    const { apiKey } = await world.aProject();
+    await runConcurrently(keyLimit, () => world.http('get', '/v1/read').set('X-API-Key', apiKey).expect(200));
+    await reportApplied(apiKey, { leaving: false }).expect(429);
+    await reportApplied(apiKey, { leaving: true }).expect(204);
   });
 
   it('apply per user', async () => {
@@ -89,6 +118,15 @@ describe('the rate limit per IP address', () => {
     });
     await getFrom(address, '/health').expect(200);
     await getFrom('192.0.2.99', path).expect(template === '/v1/nowhere' ? 404 : 200);
+  });
+
+  it('neither counts nor rejects the health reports of a rollout', async () => {
+    const headers = { 'X-Forwarded-For': '192.0.2.4', 'X-API-Key': apiKey };
+    const report = () => limited.http('post', '/v1/watch/health').set(headers).send(healthReport).expect(204);
+    await report();
+    const responses = await runConcurrently(requests + 1, () => getFrom('192.0.2.4', '/problems'));
+    expect(responses.filter(({ status }) => status === 429)).toHaveLength(1);
+    await report();
   });
 });
 
