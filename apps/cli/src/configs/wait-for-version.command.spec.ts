@@ -1,5 +1,5 @@
-import type { Instances } from './wait-for-version.command';
 import { listBlockers } from './wait-for-version.command';
+import type { Instances } from './wait-for-version.command';
 
 const createInstance = (instance: string, overrides: object = {}): Instances['items'][number] => ({
   app: 'shop',
@@ -24,7 +24,9 @@ describe('listBlockers', () => {
   });
 
   it('lists a lost instance, whatever version it had', () => {
-    expect(blockers([createInstance('a'), createInstance('b', { lost: true })])).toEqual(['shop b is lost']);
+    expect(blockers([createInstance('a'), createInstance('b', { lost: true })])).toEqual([
+      expect.stringMatching(/^shop b is lost: /),
+    ]);
   });
 
   it('lists an outdated instance whose API key is rejected', () => {

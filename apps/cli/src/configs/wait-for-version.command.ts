@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../command-line/command';
-import { formatCount } from '../command-line/output';
 import { abortCommand } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
 import { escapeControls, hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from './config-path';
 import { configUrlPath, requireConfig } from './stored-config';
@@ -86,6 +86,6 @@ export function listBlockers(
 
 function describeBlocker({ lost, refused, problem }: Instances['items'][number]): string {
   if (refused) return 'is stuck on an older version: its API key was rotated, and it needs the new one';
-  if (lost) return 'is lost';
+  if (lost) return 'is lost: it disconnected without shutting down, and counts for a minute even if restarted';
   return problem === undefined ? 'has an older version' : `has not applied it: ${escapeControls(problem)}`;
 }
