@@ -1,12 +1,15 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { Socket } from 'node:net';
+import { stopChangeRequest } from '../../../apps/server/src/change-requests/commands/stop-change-request.command';
+import { ConsensusService } from '../../../apps/server/src/consensus/consensus.service';
 import { CommandLine, like, waitForExit } from '../../support/command-line';
 import { eventually } from '../../support/eventually';
 import { freePort } from '../../support/free-port';
 import { RolloutHolder } from '../../support/rollout-holder';
 import type { HolderOptions } from '../../support/rollout-holder';
 import { sharedWorld } from '../../support/shared-node';
+import { replace } from '../../support/value-changes';
 import type { TestProject, World } from '../../support/world';
 
 let world: World;
@@ -230,6 +233,31 @@ describe('safeguards', () => {
       checks: [],
       sizeGuard: true,
     });
+  });
+
+  it('name the scheduled changes that they will reject, which then get no advice to publish', async () => {
+    const open = async (fields: object): Promise<string> => {
+      const items = [{ projectId: project.id, key: 'web', operation: 'patch', patch: [replace('/port', 2)] }];
+      return (
+        await world
+          .asAdmin('post', '/v1/requests')
+          .send({ title: 'Port', items, ...fields })
+          .expect(201)
+      ).body.id;
+    };
+    const [publishAt, stages] = ['2099-01-01T00:00:00Z', [{ percent: 100, seconds: 60 }]];
+    const [scheduled] = [await open({ publishAt }), await open({ publishAt, stages })];
+
+    const { err } = await shell.cg('safeguards', project.name, '--stages', '100%/1m');
+    expect(err.match(/"Port" will fail .*/g)).toEqual([like(new RegExp(`cg requests show ${scheduled.slice(0, 8)}$`))]);
+
+    // The scheduler's command, without waiting for the time.
+    const { hash } = await get(`/v1/requests/${scheduled}`);
+    const failure = { requestId: scheduled, hash, as: 'failed', problem: 'It needs stages.' } as const;
+    await world.app.get(ConsensusService).executeAsSystem(stopChangeRequest, failure);
+    const { out } = await shell.cg('requests', 'show', scheduled);
+    expect(out).toMatch(/failed.*\n {2}The safeguards reject it\. .*cg withdraw/);
+    expect(out).not.toContain('cg publish');
   });
 
   it('name --stages in writes and previews, and let an emergency through', async () => {

@@ -31,7 +31,7 @@ describe('during a rollout', () => {
       await world.asAdmin('delete', menu.path),
       await rollouts.start(second),
     ])
-      expect(expectProblem(response, 409, 'rollout-running').detail).toContain(id);
+      expect(expectProblem(response, 409, 'rollout-running').errors).toMatchObject([{ rolloutId: id }]);
     expect(await menu.request(id)).toMatchObject({
       isBehind: false,
       items: [{ errors: [] }],
@@ -225,9 +225,26 @@ describe('safeguards', () => {
       await world.asAdmin('post', '/v1/requests').send(request),
     ];
     for (const response of refused)
-      expect(expectProblem(response, 409, 'suspicious-change').detail).toContain('menu#/discount');
+      expect(expectProblem(response, 409, 'suspicious-change').errors).toMatchObject([
+        { cause: expect.stringMatching(/^menu#\/discount .* entries\.$/) as string },
+      ]);
     await rollouts.control(await suite.roll(list(40), { confirm: true }), 'finish').expect(200);
     expect(await menu.undo(await menu.lastIndex())).toMatchObject({ status: 201 });
     expect(await suite.served()).toMatchObject({ discount: list(10) });
   });
+});
+
+it('reports who may make an emergency change', async () => {
+  const { world, shop, rollouts } = suite;
+  const path = `/v1/projects/${shop.id}`;
+  const callers = [await world.aMember(shop, 'viewer'), await world.aMember(shop, 'editor'), world.admin];
+  const permitted = (): Promise<unknown> =>
+    Promise.all(
+      callers.map(async (caller) => (await world.as(caller, 'get', `${path}/safeguards`)).body.canMakeEmergency),
+    );
+  expect(await permitted()).toEqual([false, true, true]);
+  await rollouts.setSafeguards({ stages: [{ percent: 100, seconds: 60 }] }).expect(200);
+  expect(await permitted()).toEqual([false, false, true]);
+  await world.asAdmin('put', `${path}/protection`).send({ approvals: 1, emergency: 'nobody' }).expect(200);
+  expect(await permitted()).toEqual([false, false, false]);
 });

@@ -1,5 +1,5 @@
 import type { ApiSchemas } from './api-schemas';
-import { withFlagNames } from './policy-errors';
+import { errorMessage, withFlagNames } from './policy-errors';
 import type { ApiResponse } from './send-request';
 
 /** A validation error, located by a JSON Pointer into the request or by a parameter name. */
@@ -47,14 +47,10 @@ export class ApiError extends Error {
     const problem = parseProblem(text);
     const redirect = headers.location === undefined ? '' : ` with a redirect to ${headers.location}`;
     const unexpectedResponse = `${url} returned HTTP ${status}${redirect}, which is not a Config Guardian response. Check the URL.`;
-    super(
-      problem === undefined
-        ? unexpectedResponse
-        : withFlagNames(problem.detail ?? problem.title ?? `The server returned HTTP ${status}.`),
-    );
+    super(problem === undefined ? unexpectedResponse : describeProblem(problem, status));
     this.status = status;
     this.code = problem?.code ?? '';
-    this.errors = problem?.errors?.map((error) => ({ ...error, message: withFlagNames(error.message) })) ?? [];
+    this.errors = problem?.errors?.map((error) => ({ ...error, message: errorMessage(error) })) ?? [];
     this.currentVersion = problem?.currentVersion;
     this.breaks = problem?.breaks ?? [];
   }
@@ -89,6 +85,12 @@ export class ApiError extends Error {
 
 /** Converts a pointer into the request body to a pointer into the config or schema. */
 export const stripContentPrefix = (pointer: string): string => pointer.replace(/^\/content(?=\/|$)/, '');
+
+/** The detail usually quotes the first error. */
+function describeProblem({ detail, title, errors: [first] = [] }: Problem, status: number): string {
+  const text = detail ?? title ?? `The server returned HTTP ${status}.`;
+  return withFlagNames(first ? text.replace(first.message, () => errorMessage(first)) : text);
+}
 
 function parseProblem(text: string): Problem | undefined {
   try {

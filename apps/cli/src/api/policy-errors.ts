@@ -11,12 +11,19 @@ export const isDirectWriteError = ({ keyword = '' }: InputError): boolean =>
 export const isPolicyError = (error: InputError): boolean =>
   isDirectWriteError(error) || error.keyword === 'suspicious-change';
 
+/** On an item of a change request, these errors mean that it cannot be published as it is. */
+export const isSafeguardError = ({ keyword }: InputError): boolean =>
+  keyword === 'stages-required' || keyword === 'suspicious-change';
+
 /** The server names an API field together with its flag, as in `"confirm": true (cg: --confirm)`. Keeps only the flag. */
 export const withFlagNames = (message: string): string =>
-  message
-    .replace(/"\w+"(?:: true)? \(cg: (--[a-z-]+)\)/g, '$1')
-    .replace(
-      /Open a change request with --stages\.$/,
-      'Use --stages to roll it out in these stages, or --emergency "REASON" to skip them.',
-    )
-    .replace(/"(cg rollout halt \w{8})[\w-]*"\.$/, '`$1`. --emergency "REASON" halts it and applies the change.');
+  message.replace(/"\w+"(?:: true)? \(cg: (--[a-z-]+)\)/g, '$1');
+
+/** Returns the error's message, with advice for users of `cg`. */
+export function errorMessage({ keyword, message, cause, rolloutId }: InputError): string {
+  if (cause && keyword === 'stages-required')
+    return `${cause} Use --stages to roll it out in these stages, or --emergency "REASON" to skip them.`;
+  if (cause && rolloutId)
+    return `${cause} Wait until it finishes, or halt it with \`cg rollout halt ${rolloutId.slice(0, 8)}\`. --emergency "REASON" halts it and applies the change.`;
+  return withFlagNames(message);
+}

@@ -1,13 +1,13 @@
 import { jsonText } from '@config-guardian/values';
-import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
-import { withFlagNames } from '../api/policy-errors';
+import type { ApiSchemas } from '../api/api-schemas';
+import { errorMessage, isSafeguardError, withFlagNames } from '../api/policy-errors';
 import type { Output } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
-import type { SchemaChange } from '../configs/describe-changes';
 import { describeChanges, describeSchemas } from '../configs/describe-changes';
-import type { Project } from '../projects/find-project';
+import type { SchemaChange } from '../configs/describe-changes';
 import { qualifiedName } from '../projects/find-project';
+import type { Project } from '../projects/find-project';
 import { describeRolloutStep, describeStaging } from '../rollouts/staged-request';
 import { formatTime } from './time-arguments';
 
@@ -48,8 +48,8 @@ export const describeItems = (
           ...describeChanges(changes, { isComplete: true }),
           ...describeHiddenSteps(patch, changes),
           ...errors.map(
-            ({ pointer = '', message }) =>
-              `${pointer.replace(/^\/items\/\d+(?:\/content|\/patch\/\d+\/path)?/, '')} ${withFlagNames(message)}`,
+            (error) =>
+              `${(error.pointer ?? '').replace(/^\/items\/\d+(?:\/content|\/patch\/\d+\/path)?/, '')} ${errorMessage(error)}`,
           ),
         ],
         4,
@@ -80,10 +80,20 @@ export const describeState = ({ state, isLive, rollout }: ChangeRequest): string
   return rollout && state === 'approved' ? `rollout ${rollout.state}` : state;
 };
 
-function describeNextAction(request: ChangeRequest): readonly string[] {
+/** Returns undefined unless a project's safeguards reject the change request. A running rollout is not checked again. */
+export function describeSafeguardBlock(request: ChangeRequestDetails): string | undefined {
+  const isBlocked = request.items.some(({ errors }) => errors.some(isSafeguardError));
+  return isBlocked && (request.rollout?.state ?? 'halted') === 'halted'
+    ? `The safeguards reject it. Edit it in the console, or open a new one and run: cg withdraw ${shortId(request)}`
+    : undefined;
+}
+
+function describeNextAction(request: ChangeRequestDetails): readonly string[] {
   const { state, problem, isLive, isBehind, publishAt, publishOnApproval } = request;
   const id = shortId(request);
   if (isBehind) return [describeUpdateHint(request)];
+  const block = describeSafeguardBlock(request);
+  if (block) return [block];
   const rolloutStep = describeRolloutStep(request, id);
   if (rolloutStep) return rolloutStep;
   if (isLive && state === 'failed') return ['The server retries the expiry until the cause is fixed.'];

@@ -1,16 +1,16 @@
 import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
 import { confirm } from '../auth/prompt';
-import type { Context } from '../command-line/command';
 import { defineCommand, noteOption, withContext } from '../command-line/command';
-import type { Examples } from '../command-line/examples';
+import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
+import type { Examples } from '../command-line/examples';
 import { confirmOption } from '../rollouts/rollout-options';
 import { describeRolloutStep } from '../rollouts/staged-request';
 import { previewItems, warnAboutAffectedRequests } from './affected-requests';
-import { findRequest } from './find-request';
+import { describeRequest, describeSafeguardBlock, describeUpdateHint, shortId, showItems } from './change-request';
 import type { ChangeRequestDetails } from './change-request';
-import { describeRequest, describeUpdateHint, shortId, showItems } from './change-request';
+import { findRequest } from './find-request';
 import type { ChangesetItem } from './open-request';
 import { formatTime } from './time-arguments';
 
@@ -117,6 +117,8 @@ function describeApproval(request: ChangeRequestDetails): string {
   const { state, problem, publishAt, timeZone, approvals, approvalsNeeded, publishOnApproval } = request;
   if (state === 'published' || state === 'ended') return 'Approved and published.';
   if (approvals.length < approvalsNeeded) return `Approved. ${problem ?? ''}`;
+  const block = describeSafeguardBlock(request);
+  if (block) abortCommand('differs', `Approved, but it cannot be published. ${block}`);
   const rolloutStep = describeRolloutStep(request, shortId(request))?.join(' ');
   if (rolloutStep && (request.rollout || !publishOnApproval)) return `Approved. ${rolloutStep}`;
   // If the scheduled time is all that it waits for, `problem` names that time.

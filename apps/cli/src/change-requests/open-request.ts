@@ -1,23 +1,23 @@
 import { shorten } from '@config-guardian/values';
-import type { ApiSchemas } from '../api/api-schemas';
-import { confirm } from '../auth/prompt';
-import type { InputError } from '../api/api-error';
 import { ApiError } from '../api/api-error';
-import { isPolicyError, withFlagNames } from '../api/policy-errors';
+import type { InputError } from '../api/api-error';
+import type { ApiSchemas } from '../api/api-schemas';
+import { errorMessage, isPolicyError } from '../api/policy-errors';
+import { confirm } from '../auth/prompt';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
-import { rollOut, toRolloutFields } from '../rollouts/start-rollout';
 import { loadProjectLabels } from '../projects/project-labels';
+import { rollOut, toRolloutFields } from '../rollouts/start-rollout';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import { checkPendingRequests, findSchedules, reportSchedules } from './affected-requests';
 import type { PendingWrite } from './affected-requests';
-import type { ChangeOptions, Schedule } from './change-options';
 import { opensChangeRequest, parseSchedule } from './change-options';
-import { formatTime } from './time-arguments';
-import type { ChangeRequestDetails } from './change-request';
+import type { ChangeOptions, Schedule } from './change-options';
 import { shortId, showItems } from './change-request';
+import type { ChangeRequestDetails } from './change-request';
 import { confirmPartialUndo } from './partial-undo';
+import { formatTime } from './time-arguments';
 
 /** A change to one config, as sent in a changeset or change request. */
 export type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
@@ -97,9 +97,9 @@ export function approvalHint(
   options: ChangeOptions = {},
 ): string {
   const hintFor = (error: InputError): string => {
-    if (error.keyword === 'stages-required' && options.stages) return ` ${error.message.replace(/(?<=\.) .*/, '')}`;
+    if (error.keyword === 'stages-required' && options.stages) return ` ${error.cause ?? error.message}`;
     if (error.keyword === 'suspicious-change' && options.confirm) return '';
-    if (!isApprovalError(error)) return ` ${withFlagNames(error.message)}`;
+    if (!isApprovalError(error)) return ` ${errorMessage(error)}`;
     return opensChangeRequest(options)
       ? ' The change request will need approval.'
       : ' Approval is required: use --request to open a change request.';

@@ -2,7 +2,7 @@ import { pointerOf } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
-import { isDirectWriteError, withFlagNames } from '../api/policy-errors';
+import { errorMessage, isDirectWriteError } from '../api/policy-errors';
 import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
@@ -125,7 +125,7 @@ export const promoteCommand = (): Command =>
         report(promotion);
         const errors = items.flatMap((item) =>
           (item.errors ?? []).flatMap((error) =>
-            isDirectWriteError(error) ? [] : `${error.pointer ?? item.key} ${withFlagNames(error.message)}`,
+            isDirectWriteError(error) ? [] : `${error.pointer ?? item.key} ${errorMessage(error)}`,
           ),
         );
         const hints = missingSecretHints(

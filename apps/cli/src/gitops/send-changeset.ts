@@ -1,18 +1,18 @@
 import { jsonText, tokensOf } from '@config-guardian/values';
-import type { InputError } from '../api/api-error';
 import type { Api } from '../api/api';
-import type { ApiSchemas } from '../api/api-schemas';
 import { ApiError } from '../api/api-error';
-import { isDirectWriteError, withFlagNames } from '../api/policy-errors';
-import { formatCount } from '../command-line/output';
-import { abortCommand } from '../command-line/command-error';
-import { findSchema } from '../configs/find-schema';
+import type { InputError } from '../api/api-error';
+import type { ApiSchemas } from '../api/api-schemas';
+import { errorMessage, isDirectWriteError } from '../api/policy-errors';
 import type { ChangesetItem } from '../change-requests/open-request';
+import { abortCommand } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
+import { findSchema } from '../configs/find-schema';
 import { fileFormats } from '../files/file-formats';
 import { yamlFile } from '../files/yaml-file';
 import { missingSecretHints } from '../secrets/missing-secrets';
-import type { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
+import type { SchemasFile } from './schemas-file';
 
 /** The response to a changeset. Only the items of a dry run have `errors`. */
 export interface Changeset {
@@ -101,14 +101,15 @@ export async function withFileLocations<Result extends Changeset | undefined>(
 }
 
 function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
-  const lines = errors.map(({ pointer = '', message }) => {
+  const lines = errors.map((error) => {
+    const [pointer, message] = [error.pointer ?? '', errorMessage(error)];
     const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
     const step = steps[Number(index)];
     if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
     const { path, extension, file } = step.local;
-    if (field !== 'content') return `${path}: ${withFlagNames(message)}`;
+    if (field !== 'content') return `${path}: ${message}`;
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-    return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${location} ${withFlagNames(message)}`;
+    return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${location} ${message}`;
   });
   return [...lines, ...missingSecretHints(errors, targetFlags), 'Nothing was changed.'];
 }

@@ -1,17 +1,20 @@
 import type { Command } from 'commander';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
+import type { ApiSchemas } from '../api/api-schemas';
+import { shortId } from '../change-requests/change-request';
 import { defineCommand, withContext } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { formatCount } from '../command-line/output';
+import type { Output } from '../command-line/output';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../environments/sibling-environments';
-import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
+import type { Project } from '../projects/find-project';
 import { addStagesOption, checkOption } from './rollout-options';
-import type { Check, Stage } from './stages';
 import { formatCheck, formatStages } from './stages';
-import type { Safeguards } from './start-rollout';
+import type { Check, Stage } from './stages';
 import { fetchSafeguards } from './start-rollout';
+import type { Safeguards } from './start-rollout';
 
 interface Changes {
   /** `true` selects the default stages, and `false` makes stages optional. */
@@ -24,6 +27,8 @@ interface Changes {
 interface Options extends Changes {
   readonly allEnvironments?: true;
 }
+
+type Result = Safeguards & Partial<ApiSchemas['UpdatedSafeguardsDto']>;
 
 export function safeguardsCommand(): Command {
   const command = defineCommand('safeguards', "Show or change a project's required stages, checks and size guard", [
@@ -57,10 +62,12 @@ export function safeguardsCommand(): Command {
           abortCommand('failed', `Nothing was changed: ${projectName} has no check "${unknown}".`);
         const updated = await applyChanges(api, project, current, changes);
         out.object(updated, describeSafeguards(projectName, updated));
+        warnAboutSchedules(out, updated);
         if (allEnvironments)
           return changeEach(environments, async (environment) => {
             const result = await applyChanges(api, environment, await fetchSafeguards(api, environment.id), changes);
             out.message(describeSafeguards(labelOf(environment), result));
+            warnAboutSchedules(out, result);
           });
         for (const environment of environments)
           out.message(await describeUntouched(api, environment, labelOf(environment)));
@@ -73,7 +80,7 @@ export function safeguardsCommand(): Command {
 const hasChanges = (changes: Changes): boolean => Object.keys(changes).length > 0;
 
 /** The API replaces all safeguards at once, so the unchanged ones are sent back. */
-async function applyChanges(api: Api, { id }: Project, current: Safeguards, changes: Changes): Promise<Safeguards> {
+async function applyChanges(api: Api, { id }: Project, current: Safeguards, changes: Changes): Promise<Result> {
   if (!hasChanges(changes)) return current;
   const { stages = current.stages, check: added = [], removeCheck = [], sizeGuard = current.sizeGuard } = changes;
   const dropped = new Set([...removeCheck, ...added.map(({ name }) => name)]);
@@ -82,6 +89,14 @@ async function applyChanges(api: Api, { id }: Project, current: Safeguards, chan
     checks: [...current.checks.filter(({ name }) => !dropped.has(name)), ...added],
     sizeGuard,
   });
+}
+
+function warnAboutSchedules(out: Output, { blockedSchedules = [] }: Result): void {
+  for (const request of blockedSchedules)
+    out.message(
+      `Warning: the scheduled change request "${request.title}" will fail under these safeguards. ` +
+        `For details, run: cg requests show ${shortId(request)}`,
+    );
 }
 
 const describeSafeguards = (projectLabel: string, { stages, checks, sizeGuard }: Safeguards): readonly string[] => [

@@ -23,7 +23,7 @@ const noTimes = { publishAt: null, until: null, timeZone: null };
 const stages = [10, 100].map((percent) => ({ percent, seconds: 600 }));
 
 interface Options {
-  readonly role?: string;
+  readonly canMakeEmergency?: boolean;
   readonly error?: Error;
   readonly respond?: () => unknown;
   readonly requiredStages?: typeof stages;
@@ -32,12 +32,20 @@ interface Options {
 describe('PublishActions', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const renderActions = (approvals: number, { role = 'editor', error, respond, requiredStages }: Options = {}) => {
+  const renderActions = (
+    approvals: number,
+    { canMakeEmergency = false, error, respond, requiredStages }: Options = {},
+  ) => {
     mockApi({
       [`GET ${path}/protection`]: { approvals, undoHours: 24, emergency: 'admin' },
-      [`GET ${path}/permissions`]: { role, isAdmin: false, permissions: [] },
+      [`GET ${path}/permissions`]: { role: 'editor', isAdmin: false, permissions: [] },
       [`GET ${path}/instances`]: { items: [], unreachableNodes: [] },
-      [`GET ${path}/safeguards`]: { stages: requiredStages ?? null, checks: [], defaultStages: stages },
+      [`GET ${path}/safeguards`]: {
+        stages: requiredStages ?? null,
+        checks: [],
+        defaultStages: stages,
+        canMakeEmergency,
+      },
       'POST /v1/requests': respond ?? request,
     });
     const [onPublish, onRequested] = [jest.fn(), jest.fn()];
@@ -100,8 +108,8 @@ describe('PublishActions', () => {
     expect(postedBodies('/v1/requests')[1]).toEqual({ title: draft.title, items, ...noTimes });
   });
 
-  it('allows an emergency change only for permitted roles, and only with a reason', async () => {
-    const { user, onPublish } = renderActions(1, { role: 'admin' });
+  it('allows an emergency change only if the server permits it, and only with a reason', async () => {
+    const { user, onPublish } = renderActions(1, { canMakeEmergency: true });
     await user.click(await findButton('Emergency…'));
     const bypass = await findButton('Publish without approval');
     await user.click(bypass);
@@ -128,7 +136,7 @@ describe('PublishActions', () => {
   });
 
   it('skips required stages only in an emergency', async () => {
-    const { user, onPublish } = renderActions(0, { role: 'admin', requiredStages: stages });
+    const { user, onPublish } = renderActions(0, { canMakeEmergency: true, requiredStages: stages });
     await findButton('Start rollout');
     expect(screen.queryByRole('button', { name: /^Publish/ })).toBeNull();
     await user.click(await findButton('Emergency…'));

@@ -17,16 +17,16 @@ type Keyword = (typeof keywords)[number];
 export const isSafeguardError = ({ keyword }: Pick<InputError, 'keyword'>): boolean =>
   keywords.includes(keyword as Keyword);
 
-const errorsOf = (error: unknown): readonly InputError[] =>
+export const errorsOf = (error: unknown): readonly InputError[] =>
   error instanceof Problem ? (error.document?.errors ?? []) : [];
 
-export const messagesOf = (errors: readonly InputError[], keyword: Keyword): readonly string[] => [
-  ...new Set(errors.filter((error) => error.keyword === keyword).map(({ message }) => message)),
+/** The server's advice is for users of the API and `cg`, so the console shows only the causes. */
+export const causesOf = (errors: readonly InputError[], keyword: Keyword | 'no-participants'): readonly string[] => [
+  ...new Set(errors.filter((error) => error.keyword === keyword).map(({ cause, message }) => cause ?? message)),
 ];
 
-/** Removes the last sentence of a server's message if it tells API and `cg` users what to do. */
-export const withoutApiHint = (message: string): string =>
-  message.replace(/ (If that is intended|To publish the change immediately)[^.]*\(cg: --\w+\)\.$/, '');
+const rolloutIdsOf = (errors: readonly InputError[]): readonly string[] =>
+  errors.flatMap(({ rolloutId }) => rolloutId ?? []);
 
 /**
  * Collects what previews and rejected attempts have reported about a change. Rejections are remembered, because the
@@ -43,12 +43,12 @@ export function useSafeguardErrors(failure: unknown, previewErrors: readonly Inp
     setKnown({ failure, errors: [...others, ...reported] });
   }
   const errors = [...previewErrors, ...known.errors];
-  const sizeWarnings = messagesOf(errors, 'suspicious-change');
+  const sizeWarnings = causesOf(errors, 'suspicious-change');
   // A confirmation covers only the warnings that the user saw.
   const isConfirmed = sizeWarnings.length > 0 && confirmedText === sizeWarnings.join();
   return {
-    areStagesRequired: messagesOf(errors, 'stages-required').length > 0,
-    rolloutConflicts: messagesOf(errors, 'rollout-running'),
+    areStagesRequired: causesOf(errors, 'stages-required').length > 0,
+    rolloutConflicts: rolloutIdsOf(errors),
     sizeWarnings,
     isConfirmed,
     setConfirmed: (isChecked: boolean) => setConfirmedText(isChecked ? sizeWarnings.join() : ''),
@@ -65,13 +65,13 @@ export function SafeguardNotices({ state }: { readonly state: ReturnType<typeof 
   const { rolloutConflicts, sizeWarnings, isConfirmed, setConfirmed } = state;
   return (
     <>
-      {rolloutConflicts.length > 0 && <RolloutConflict messages={rolloutConflicts} />}
+      {rolloutConflicts.length > 0 && <RolloutConflict rolloutIds={rolloutConflicts} />}
       {sizeWarnings.length > 0 && (
         <Alert color="orange" icon={<Icon name="alert" />} role="alert" title="This change is unusually large">
           <ul className="changes">
             {sizeWarnings.map((message) => (
               <li key={message}>
-                <UserText>{withoutApiHint(message)}</UserText>
+                <UserText>{message}</UserText>
               </li>
             ))}
           </ul>
@@ -87,10 +87,10 @@ export function SafeguardNotices({ state }: { readonly state: ReturnType<typeof 
   );
 }
 
-/** Disappears once the rollouts that the messages name have ended. */
-export function RolloutConflict({ messages }: { readonly messages: readonly string[] }) {
+/** Disappears once the rollouts have ended. */
+export function RolloutConflict({ rolloutIds }: { readonly rolloutIds: readonly string[] }) {
   const { data: active, isFetchedAfterMount } = useQuery(activeRolloutsQuery(undefined));
-  const rollouts = active?.filter(({ requestId }) => messages.some((message) => message.includes(requestId)));
+  const rollouts = active?.filter(({ requestId }) => rolloutIds.includes(requestId));
   if (isFetchedAfterMount && rollouts?.length === 0) return null;
   return (
     <Alert color="orange" icon={<Icon name="rollouts" />} role="alert" title="A rollout is in progress">
@@ -138,18 +138,16 @@ export function WriteErrorAlert({ error, title }: { readonly error: unknown; rea
 
 /** Explains what keeps an existing change request from being published. */
 export function BlockedRequest({ errors }: { readonly errors: readonly InputError[] }) {
-  const conflicts = messagesOf(errors, 'rollout-running');
+  const conflicts = rolloutIdsOf(errors);
   const remedies = [
-    ...messagesOf(errors, 'suspicious-change').map(
-      (message) => `${withoutApiHint(message)} Edit the change request to confirm this.`,
-    ),
-    ...(messagesOf(errors, 'stages-required').length > 0
+    ...causesOf(errors, 'suspicious-change').map((message) => `${message} Edit the change request to confirm this.`),
+    ...(causesOf(errors, 'stages-required').length > 0
       ? ['This project requires a rollout with more cautious stages. Edit the change request to set them.']
       : []),
   ];
   return (
     <>
-      {conflicts.length > 0 && <RolloutConflict messages={conflicts} />}
+      {conflicts.length > 0 && <RolloutConflict rolloutIds={conflicts} />}
       {remedies.map((remedy) => (
         <Alert key={remedy} color="orange" icon={<Icon name="protection" />} role="alert">
           <UserText>{remedy}</UserText>

@@ -11,7 +11,7 @@ import { ChangeButton } from '../ui/change-button';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
 import { toRollout } from './rollout-link';
-import { withoutApiHint, WriteErrorAlert } from './safeguard-notices';
+import { causesOf, errorsOf, WriteErrorAlert } from './safeguard-notices';
 
 /** Why the last start failed. It outlives the dialog that tried it, because the change request's page shows it. */
 const lastFailure = new Subject<(Pick<ChangeRequest, 'id' | 'hash'> & { readonly error: Error }) | undefined>(
@@ -56,8 +56,8 @@ export function StartFailure({ request }: { readonly request: ChangeRequest }) {
   if (!hasCode(error, 'no-participants')) return <WriteErrorAlert title="The rollout did not start" error={error} />;
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="alert" title="No instance can try this change first">
-      <UserText>{withoutApiHint(error.message)}</UserText> Start the rollout once instances are connected, or publish
-      the change without stages.
+      <UserText>{causesOf(errorsOf(error), 'no-participants').join(' ')}</UserText> Start the rollout once instances are
+      connected, or publish the change without stages.
       <Group mt="xs">
         <ChangeButton
           size="xs"

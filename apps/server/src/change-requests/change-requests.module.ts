@@ -30,6 +30,6 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
     InvalidItems,
     OutdatedItems,
   ],
-  exports: [ChangeRequestPublisher, ChangeRequestsService],
+  exports: [ChangeRequestPublisher, ChangeRequestReader, ChangeRequestsService],
 })
 export class ChangeRequestsModule {}

@@ -9,7 +9,7 @@ import { ChangesetWriter } from '../changesets/changeset-writer';
 import type { ChangesetInput } from '../changesets/changeset-writer';
 import type { RequestContext } from '../common/http/request-context';
 import { listNames } from '../common/problems/list-names';
-import { reject, Rejected } from '../common/problems/rejected';
+import { reject, Rejected, rejectionWithAdvice } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import { validateAndPropose } from '../schemas/validate-and-propose';
 import { controlRollout } from './commands/control-rollout.command';
@@ -144,9 +144,10 @@ export class RolloutsService implements OnModuleInit {
         bystanders.length === 0
           ? 'No connected instance follows these configs.'
           : `None of the connected instances can use candidates: ${listNames(bystanders.map(nameOf))}.`;
-      reject(
+      throw rejectionWithAdvice(
         'no-participants',
-        `${cause} To publish the change immediately instead, start it with "unstaged": true (cg: --unstaged).`,
+        cause,
+        'To publish the change immediately instead, start it with "unstaged": true (cg: --unstaged).',
       );
     }
     await this.checks.requireGood(

@@ -1,6 +1,9 @@
 import { Body, Controller, Get, Param, Put } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiProperty, ApiPropertyOptional, ApiTags } from '@nestjs/swagger';
 import { IsBoolean, IsOptional } from 'class-validator';
+import { ChangeRequestReader } from '../change-requests/change-request-reader';
+import { changeRequestsOf } from '../change-requests/core/change-request.rules';
+import { mayMakeEmergency } from '../change-requests/core/write-policy.rules';
 import { precheckAccess } from '../change-requests/precheck-access';
 import { Reads, Writes } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
@@ -9,6 +12,7 @@ import { AllowApiTokens, Executes, Requires } from '../consensus/access.decorato
 import { ConsensusService } from '../consensus/consensus.service';
 import { projectRole } from '../roles/roles.permissions';
 import { setSafeguards } from './commands/set-safeguards.command';
+import { activeRolloutOf } from './core/rollout.rules';
 import { safeguardsOf } from './core/safeguards.rules';
 import type { Safeguards } from './core/safeguards.rules';
 import {
@@ -56,23 +60,35 @@ export class SafeguardsDto {
     description: 'The stages to propose for a rollout: the required ones, if there are any.',
   })
   readonly defaultStages: readonly StageDto[];
+
+  @ApiProperty({ example: true, description: 'Whether the caller may make emergency changes in the project.' })
+  readonly canMakeEmergency: boolean;
 }
 
-function toDto(safeguards: Partial<Safeguards> = {}): SafeguardsDto {
-  const stages = stagesOf(safeguards);
-  return {
-    stages,
-    checks: checksOf(safeguards),
-    sizeGuard: safeguards.sizeGuard ?? false,
-    defaultStages: stages ?? defaultStages,
-  };
+export class BlockedScheduleDto {
+  @ApiProperty({ example: '3f2a9c1e-5f0e-4f52-9b2e-3a4f1f1b7c11', description: 'The ID of the change request.' })
+  readonly id: string;
+
+  @ApiProperty({ example: 'Start the sale' })
+  readonly title: string;
+}
+
+export class UpdatedSafeguardsDto extends SafeguardsDto {
+  @ApiProperty({
+    type: [BlockedScheduleDto],
+    description: 'The scheduled change requests that the safeguards would reject now. Unless edited, they will fail.',
+  })
+  readonly blockedSchedules: readonly BlockedScheduleDto[];
 }
 
 @ApiTags('Rollouts')
 @ApiBearerAuth()
 @Controller('v1/projects/:projectId/safeguards')
 export class SafeguardsController {
-  constructor(private readonly consensus: ConsensusService) {}
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly reader: ChangeRequestReader,
+  ) {}
 
   @Get()
   @AllowApiTokens()
@@ -83,8 +99,8 @@ export class SafeguardsController {
     description: 'Requires the `viewer` role.',
   })
   @Reads(SafeguardsDto, { problems: ['project-not-found'] })
-  get(@Param('projectId') projectId: string): SafeguardsDto {
-    return toDto(safeguardsOf(this.consensus.state, projectId));
+  get(@Param('projectId') projectId: string, @Ctx() context: RequestContext): SafeguardsDto {
+    return this.#toDto(projectId, context, safeguardsOf(this.consensus.state, projectId));
   }
 
   @Put()
@@ -96,12 +112,12 @@ export class SafeguardsController {
       'Omitted fields are turned off. Project admins can add or tighten safeguards. Only system administrators can ' +
       'weaken them. Each environment has its own.',
   })
-  @Writes(SafeguardsDto, { problems: ['project-not-found', 'cluster-upgrading'] })
+  @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'cluster-upgrading'] })
   async set(
     @Param('projectId') projectId: string,
     @Body() dto: SetSafeguardsDto,
     @Ctx() context: RequestContext,
-  ): Promise<SafeguardsDto> {
+  ): Promise<UpdatedSafeguardsDto> {
     const payload = {
       projectId,
       stages: serializeStages(dto.stages),
@@ -110,6 +126,36 @@ export class SafeguardsController {
     };
     precheckAccess(this.consensus, setSafeguards, payload, context);
     await this.consensus.execute(setSafeguards, payload, context);
-    return toDto(payload);
+    const blockedSchedules = await this.#findBlockedSchedules(projectId, context);
+    return { ...this.#toDto(projectId, context, payload), blockedSchedules };
+  }
+
+  #toDto(projectId: string, context: RequestContext, safeguards: Partial<Safeguards> = {}): SafeguardsDto {
+    const stages = stagesOf(safeguards);
+    return {
+      stages,
+      checks: checksOf(safeguards),
+      sizeGuard: safeguards.sizeGuard ?? false,
+      defaultStages: stages ?? defaultStages,
+      canMakeEmergency: mayMakeEmergency(this.consensus.state, projectId, context),
+    };
+  }
+
+  /** Uses the dry run of each change request, so that the write policy decides. */
+  async #findBlockedSchedules(projectId: string, context: RequestContext): Promise<readonly BlockedScheduleDto[]> {
+    const { state } = this.consensus;
+    const safeguards = safeguardsOf(state, projectId);
+    if (!safeguards?.stages && !safeguards?.sizeGuard) return [];
+    const scheduled = [...changeRequestsOf(state, projectId)].filter(
+      (request) => request.state === 'open' && request.publishAt !== null && !activeRolloutOf(state, request.id),
+    );
+    const blocked: BlockedScheduleDto[] = [];
+    for (const { id, title } of scheduled) {
+      const { items } = await this.reader.get(id, context);
+      const errors = items.flatMap((item) => (item.projectId === projectId ? item.errors : []));
+      if (errors.some(({ keyword }) => keyword === 'stages-required' || keyword === 'suspicious-change'))
+        blocked.push({ id, title });
+    }
+    return blocked;
   }
 }

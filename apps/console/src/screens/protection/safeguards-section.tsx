@@ -1,4 +1,4 @@
-import { Checkbox, Group, Stack, Text, Title } from '@mantine/core';
+import { Alert, Checkbox, Group, Stack, Text, Title } from '@mantine/core';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
@@ -19,7 +19,13 @@ import { TextLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 
-type Settings = Omit<Safeguards, 'defaultStages'>;
+type Settings = Pick<Safeguards, 'stages' | 'checks' | 'sizeGuard'>;
+
+interface BlockedSchedule {
+  readonly projectId: string;
+  readonly id: string;
+  readonly title: string;
+}
 
 interface SafeguardsProps {
   readonly projectId: string;
@@ -30,6 +36,8 @@ interface SafeguardsProps {
 export function SafeguardsSection({ projectId, environments }: SafeguardsProps) {
   const query = useQuery(safeguardsQuery(projectId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  // Saving replaces the form, so its result is kept here.
+  const [blocked, setBlocked] = useState<readonly BlockedSchedule[]>([]);
   return (
     <Stack component="section" aria-label="Safeguards" maw="36rem" mt="lg">
       <div>
@@ -42,15 +50,39 @@ export function SafeguardsSection({ projectId, environments }: SafeguardsProps) 
       <QueryView query={query}>
         {(current) =>
           access?.isAdmin || access?.role === 'admin' ? (
-            <SafeguardsForm key={`${projectId} ${JSON.stringify(current)}`} {...{ projectId, environments, current }} />
+            <SafeguardsForm
+              key={`${projectId} ${JSON.stringify(current)}`}
+              {...{ projectId, environments, current }}
+              onBlocked={setBlocked}
+            />
           ) : (
             <SafeguardsSummary current={current} />
           )
         }
       </QueryView>
+      {blocked.length > 0 && <BlockedSchedules requests={blocked} />}
     </Stack>
   );
 }
+
+const BlockedSchedules = ({ requests }: { readonly requests: readonly BlockedSchedule[] }) => (
+  <Alert color="orange" role="alert" title="These scheduled changes will fail unless they are edited">
+    <ul className="changes">
+      {requests.map(({ projectId, id: requestId, title }) => (
+        <li key={`${projectId} ${requestId}`}>
+          <TextLink
+            to="/projects/$projectId/requests/$requestId"
+            params={{ projectId, requestId }}
+            underline="always"
+            inherit
+          >
+            <UserText>{title}</UserText>
+          </TextLink>
+        </li>
+      ))}
+    </ul>
+  </Alert>
+);
 
 const SafeguardsSummary = ({ current: { stages, checks, sizeGuard } }: { readonly current: Settings }) => (
   <dl className="facts">
@@ -63,12 +95,17 @@ const SafeguardsSummary = ({ current: { stages, checks, sizeGuard } }: { readonl
   </dl>
 );
 
-const saveSafeguards = (projectId: string, body: Settings): Promise<unknown> =>
+const saveSafeguards = (projectId: string, body: Settings) =>
   retryWrite((header) =>
     dataOf(api.PUT('/v1/projects/{projectId}/safeguards', { params: { path: { projectId }, header }, body })),
   );
 
-function SafeguardsForm({ projectId, environments, current }: SafeguardsProps & { readonly current: Safeguards }) {
+interface FormProps extends SafeguardsProps {
+  readonly current: Safeguards;
+  readonly onBlocked: (requests: readonly BlockedSchedule[]) => void;
+}
+
+function SafeguardsForm({ projectId, environments, current, onBlocked }: FormProps) {
   const savedPlan = toPlan(current.defaultStages, current.checks);
   const [plan, setPlan] = useState(savedPlan);
   const [requiresStages, setRequiresStages] = useState(current.stages !== null);
@@ -76,8 +113,14 @@ function SafeguardsForm({ projectId, environments, current }: SafeguardsProps & 
   const [includesEnvironments, setIncludesEnvironments] = useState(false);
   const save = useChange(
     async (requested: Settings) => {
-      await saveSafeguards(projectId, requested);
-      if (includesEnvironments) await changeEach(environments, ({ id }) => saveSafeguards(id, requested));
+      const blocked: BlockedSchedule[] = [];
+      const saveIn = async (id: string): Promise<void> => {
+        const { blockedSchedules } = await saveSafeguards(id, requested);
+        blocked.push(...blockedSchedules.map((request) => ({ ...request, projectId: id })));
+        onBlocked([...blocked]);
+      };
+      await saveIn(projectId);
+      if (includesEnvironments) await changeEach(environments, ({ id }) => saveIn(id));
     },
     {
       invalidates: [['project'], ['requests']],

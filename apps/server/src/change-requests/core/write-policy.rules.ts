@@ -120,7 +120,7 @@ function approvalRequiredError({ approvals, emergency }: WriteRules): Rejected {
 /** Returns undefined if the caller may make emergency changes in the project. */
 export function findEmergencyRejection(
   state: StateView,
-  { projectId, emergency }: WriteRules,
+  { projectId, emergency }: Pick<WriteRules, 'projectId' | 'emergency'>,
   caller: Caller,
 ): Rejected | undefined {
   try {
@@ -132,6 +132,12 @@ export function findEmergencyRejection(
     if (error instanceof Rejected) return error;
     throw error;
   }
+}
+
+/** Without approvals or required stages, an emergency only halts a rollout, which every editor may do. */
+export function mayMakeEmergency(state: StateView, projectId: string, caller: Caller): boolean {
+  const rules = writeRulesOf(state, projectId) ?? { projectId, emergency: 'editor' };
+  return findEmergencyRejection(state, rules, caller) === undefined;
 }
 
 export const hourMs = 3_600_000;

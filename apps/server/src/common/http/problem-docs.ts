@@ -1,7 +1,7 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiExtraModels, ApiProperty, ApiResponse, getSchemaPath } from '@nestjs/swagger';
-import type { ProblemCode } from '../problems/problems';
 import { problems } from '../problems/problems';
+import type { ProblemCode } from '../problems/problems';
 
 export class InputErrorDto {
   @ApiProperty({ required: false, description: 'A JSON Pointer into the request body.', example: '/content/port' })
@@ -49,6 +49,18 @@ export class InputErrorDto {
     description: "The config's current version, if a changeset expected a different one.",
   })
   readonly currentVersion?: number;
+
+  @ApiProperty({
+    required: false,
+    description: 'For errors of rollouts and safeguards: `message` without the advice on what to do.',
+  })
+  readonly cause?: string;
+
+  @ApiProperty({
+    required: false,
+    description: 'For `rollout-running`: the ID of the change request whose rollout blocks the write.',
+  })
+  readonly rolloutId?: string;
 }
 
 /** An RFC 9457 problem document. */

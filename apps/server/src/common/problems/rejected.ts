@@ -15,6 +15,10 @@ export interface InputError {
   readonly pattern?: string;
   /** The config's current version, if a changeset expected a different one. */
   readonly currentVersion?: number;
+  /** The message without its advice, for clients that offer their own remedy. */
+  readonly cause?: string;
+  /** The change request whose rollout blocks the write. */
+  readonly rolloutId?: string;
 }
 
 /** Formats the first error as a sentence. */
@@ -61,4 +65,15 @@ export class Rejected extends Error {
 
 export function reject(code: RejectionCode, detail?: RejectionDetail | string): never {
   throw new Rejected(code, typeof detail === 'string' ? { detail } : detail);
+}
+
+/** Builds a rejection whose message ends with advice for users of the API. */
+export function rejectionWithAdvice(
+  code: ProblemCode,
+  cause: string,
+  advice: string,
+  fields: Pick<InputError, 'rolloutId'> = {},
+): Rejected {
+  const detail = `${cause} ${advice}`;
+  return new Rejected(code, { detail, errors: [{ keyword: code, message: detail, cause, ...fields }] });
 }

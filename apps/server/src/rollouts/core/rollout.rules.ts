@@ -1,4 +1,4 @@
-import { Rejected } from '../../common/problems/rejected';
+import { type Rejected, rejectionWithAdvice } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../consensus/command';
 import type { StateView } from '../../consensus/state/state';
 import type { WritableState } from '../../consensus/state/transaction';
@@ -28,8 +28,12 @@ export function rolloutOfConfig(state: StateView, projectId: string, key: string
 }
 
 export function rolloutRunningError({ requestId, title }: Rollout, key: string): Rejected {
-  const detail = `${key} is in the rollout ${JSON.stringify(title)} (${requestId}). Wait until it finishes, or halt it with "cg rollout halt ${requestId}".`;
-  return new Rejected('rollout-running', { detail, errors: [{ keyword: 'rollout-running', message: detail }] });
+  return rejectionWithAdvice(
+    'rollout-running',
+    `${key} is in the rollout ${JSON.stringify(title)} (${requestId}).`,
+    `Wait until it finishes, or halt it with "cg rollout halt ${requestId}".`,
+    { rolloutId: requestId },
+  );
 }
 
 /** Stores the next state of a rollout, and records the step if it has a type. A rollout that ends loses its candidates. */

@@ -1,4 +1,4 @@
-import { Rejected } from '../../common/problems/rejected';
+import { type Rejected, rejectionWithAdvice } from '../../common/problems/rejected';
 import type { StateView } from '../../consensus/state/state';
 import type { SafeguardsEntity } from './rollout.entity';
 import { safeguards } from './rollouts.table';
@@ -28,6 +28,9 @@ export function isWeaker(current: Safeguards, next: Safeguards): boolean {
 
 export function stagesRequiredError(current: Safeguards): Rejected {
   const stages = formatStages(stagesOf(current) ?? []);
-  const detail = `This project requires a rollout for updates, at least as cautious as ${stages}. Open a change request with "stages" (cg: --stages).`;
-  return new Rejected('stages-required', { detail, errors: [{ keyword: 'stages-required', message: detail }] });
+  return rejectionWithAdvice(
+    'stages-required',
+    `This project requires a rollout for updates, at least as cautious as ${stages}.`,
+    'Open a change request with "stages" (cg: --stages).',
+  );
 }

@@ -1,5 +1,5 @@
 import { pointerOf } from '@config-guardian/values';
-import { Rejected } from '../../common/problems/rejected';
+import { type Rejected, rejectionWithAdvice } from '../../common/problems/rejected';
 
 /** Smaller lists and objects often double or halve on purpose. */
 const minEntries = 10;
@@ -38,6 +38,9 @@ export function findSuspiciousChange(key: string, before: string, after: string)
   const change = findSizeChange(JSON.parse(before), JSON.parse(after));
   if (!change) return undefined;
   const location = change.path.length === 0 ? key : `${key}#${pointerOf(change.path).slice(0, 200)}`;
-  const detail = `${location} would go from ${change.before} to ${change.after} entries. If that is intended, repeat the change with "confirm": true (cg: --confirm).`;
-  return new Rejected('suspicious-change', { detail, errors: [{ keyword: 'suspicious-change', message: detail }] });
+  return rejectionWithAdvice(
+    'suspicious-change',
+    `${location} would go from ${change.before} to ${change.after} entries.`,
+    'If that is intended, repeat the change with "confirm": true (cg: --confirm).',
+  );
 }
