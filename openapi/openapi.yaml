@@ -378,6 +378,14 @@ paths:
             enum:
               - "true"
               - "false"
+        - name: format
+          required: false
+          in: query
+          description: With `text`, returns the exact bytes of a config whose content is a string, as `text/plain` in UTF-8. Any other content is rejected with `config-not-text`. Takes precedence over `raw`.
+          schema:
+            type: string
+            enum:
+              - text
         - name: waitIndex
           required: false
           in: query
@@ -436,6 +444,10 @@ paths:
                   - $ref: "#/components/schemas/ReadConfigDto"
                   - description: With `raw=true`, only the content, which can be any JSON value.
                   - $ref: "#/components/schemas/ReadSnapshotDto"
+            text/plain:
+              schema:
+                type: string
+                description: With `format=text`, the text.
         "304":
           description: Not modified. The response has no body.
           headers:
@@ -501,6 +513,20 @@ paths:
                 detail: The project has no config with this key. If the config was deleted, its revisions are still readable.
                 instance: /v1/...
                 code: config-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`config-not-text`: Config is not text."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/config-not-text
+                title: Config is not text
+                status: 422
+                detail: A read with `format=text` needs a config whose content is a string of well-formed Unicode. Read any other config as JSON, without `format`.
+                instance: /v1/...
+                code: config-not-text
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -610,6 +636,14 @@ paths:
             enum:
               - "true"
               - "false"
+        - name: format
+          required: false
+          in: query
+          description: With `text`, returns the exact bytes of a config whose content is a string, as `text/plain` in UTF-8. Any other content is rejected with `config-not-text`. Takes precedence over `raw`.
+          schema:
+            type: string
+            enum:
+              - text
         - name: waitIndex
           required: false
           in: query
@@ -661,6 +695,10 @@ paths:
                 anyOf:
                   - $ref: "#/components/schemas/ReadConfigDto"
                   - description: With `raw=true`, only the content, which can be any JSON value.
+            text/plain:
+              schema:
+                type: string
+                description: With `format=text`, the text.
         "304":
           description: Not modified. The response has no body.
           headers:
@@ -726,6 +764,20 @@ paths:
                 detail: The project has no config with this key. If the config was deleted, its revisions are still readable.
                 instance: /v1/...
                 code: config-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`config-not-text`: Config is not text."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/config-not-text
+                title: Config is not text
+                status: 422
+                detail: A read with `format=text` needs a config whose content is a string of well-formed Unicode. Read any other config as JSON, without `format`.
+                instance: /v1/...
+                code: config-not-text
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -6709,7 +6761,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SafeguardsDto"
+                $ref: "#/components/schemas/UpdatedSafeguardsDto"
         "400":
           description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
           content:
@@ -24090,7 +24142,7 @@ paths:
         - Configs
   /v1/projects/{projectId}/import:
     post:
-      description: Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. The whole file is validated first and then applied as a series of atomic changesets. Requires the `editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a system administrator imports them.
+      description: 'Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. The whole file is validated first and then applied as a series of atomic changesets. Requires the `editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a system administrator imports them. A `$template` is a template only in a config with `"hasTemplates": true`, as an export writes it.'
       operationId: importConfigs
       parameters:
         - name: projectId
@@ -24552,7 +24604,7 @@ paths:
         - Configs
   /v1/replacements:
     post:
-      description: Searches the projects where you have a role and returns the resulting changes without applying them. Submit them as a changeset or a change request. Substrings are replaced in string values. A number is replaced only if it matches exactly and the replacement is also a number. Keys, field names and secret references are not changed, and neither is a match inside text that already equals the replacement.
+      description: Searches the projects where you have a role and returns the resulting changes without applying them. Submit them as a changeset or a change request. Substrings are replaced in string values. A number is replaced only if it matches exactly and the replacement is also a number. Keys, field names, secret references and the placeholders of templates are not changed, and neither is a match inside text that already equals the replacement.
       operationId: proposeReplacement
       parameters:
         - name: consistency
@@ -26906,6 +26958,12 @@ components:
         currentVersion:
           type: integer
           description: The config's current version, if a changeset expected a different one.
+        cause:
+          type: string
+          description: "For errors of rollouts and safeguards: `message` without the advice on what to do."
+        rolloutId:
+          type: string
+          description: "For `rollout-running`: the ID of the change request whose rollout blocks the write."
       required:
         - message
     ProblemDto:
@@ -28492,11 +28550,16 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/StageDto"
+        canMakeEmergency:
+          type: boolean
+          example: true
+          description: Whether the caller may make emergency changes in the project.
       required:
         - stages
         - checks
         - sizeGuard
         - defaultStages
+        - canMakeEmergency
     SetSafeguardsDto:
       type: object
       properties:
@@ -28518,6 +28581,58 @@ components:
           type: boolean
           default: false
           description: Rejects a change without `confirm` if a list or object of ten or more entries loses over half of them or doubles.
+    BlockedScheduleDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 3f2a9c1e-5f0e-4f52-9b2e-3a4f1f1b7c11
+          description: The ID of the change request.
+        title:
+          type: string
+          example: Start the sale
+      required:
+        - id
+        - title
+    UpdatedSafeguardsDto:
+      type: object
+      properties:
+        stages:
+          nullable: true
+          description: If set, updates need a rollout that is at least as cautious. Undo within the window and emergencies do not.
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        checks:
+          description: The checks that every rollout of the project runs, in addition to its own.
+          type: array
+          items:
+            $ref: "#/components/schemas/PrometheusCheckDto"
+        sizeGuard:
+          type: boolean
+          example: false
+          description: Rejects a change without `confirm` if a list or object of ten or more entries loses over half of them or doubles.
+        defaultStages:
+          description: "The stages to propose for a rollout: the required ones, if there are any."
+          type: array
+          items:
+            $ref: "#/components/schemas/StageDto"
+        canMakeEmergency:
+          type: boolean
+          example: true
+          description: Whether the caller may make emergency changes in the project.
+        blockedSchedules:
+          description: The scheduled change requests that the safeguards would reject now. Unless edited, they will fail.
+          type: array
+          items:
+            $ref: "#/components/schemas/BlockedScheduleDto"
+      required:
+        - stages
+        - checks
+        - sizeGuard
+        - defaultStages
+        - canMakeEmergency
+        - blockedSchedules
     ProtectionDto:
       type: object
       properties:
@@ -28882,7 +28997,7 @@ components:
         patch:
           minItems: 1
           maxItems: 1000
-          description: A JSON Patch (RFC 6902). Required for `patch`. It is applied to the content that the config has when the change is published, so it needs no `expectedVersion`. It takes over any temporary values that it names.
+          description: A JSON Patch (RFC 6902). Required for `patch`. It is applied to the content that the config has when the change is published, so it needs no `expectedVersion`. It takes over any temporary values that it names. A single operation that replaces the text of a text config by another writes only the lines that differ; in a change request, they are merged with later edits of other lines.
           type: array
           items:
             $ref: "#/components/schemas/JsonPatchOperationDto"
@@ -30740,6 +30855,10 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -30901,6 +31020,10 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -31128,6 +31251,10 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -31245,6 +31372,37 @@ components:
             $ref: "#/components/schemas/LastChangeDto"
       required:
         - items
+    LineHunkDto:
+      type: object
+      properties:
+        beforeLine:
+          type: integer
+          example: 11
+          description: The one-based number of the hunk's first line in the old text.
+        afterLine:
+          type: integer
+          example: 11
+          description: The one-based number of the hunk's first line in the new text.
+        lines:
+          example:
+            - |2
+               server {
+            - |
+              -  listen 80;
+            - |
+              +  listen 8080;
+          description: Each line starts with a space (unchanged), `-` (removed) or `+` (added), and keeps its line ending. Only the last line of a text can lack one.
+          type: array
+          items:
+            type: string
+        isCut:
+          type: boolean
+          example: true
+          description: Present if a line of this hunk was shortened, or if further lines or hunks were omitted after it.
+      required:
+        - beforeLine
+        - afterLine
+        - lines
     ShownChangeDto:
       type: object
       properties:
@@ -31292,6 +31450,11 @@ components:
           type: boolean
           example: false
           description: True if a value longer than 1,000 characters was omitted, or a pointer longer than 256 was truncated. Get the revision for the full data.
+        hunks:
+          description: A unified diff of up to 40 lines. Present if both values are strings or templates, or one is absent, and one of them has a line feed. Empty if a string became a template with the same text, or the reverse.
+          type: array
+          items:
+            $ref: "#/components/schemas/LineHunkDto"
       required:
         - pointer
         - kind
@@ -31318,6 +31481,10 @@ components:
             - update
             - rollback
             - delete
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
         schemaId:
           type: string
           example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
@@ -31381,7 +31548,7 @@ components:
             - type: boolean
         changes:
           maxItems: 5
-          description: The first few values changed by this version. Present only with `changes=true`, and omitted if this or the previous content exceeds 50,000 bytes. Use `GET .../diff` for larger contents.
+          description: The first few values changed by this version. Present only with `changes=true`, and omitted if this or the previous content exceeds 50,000 bytes, unless it is one of the first 24 MiB of texts in the page. Use `GET .../diff` for larger contents.
           type: array
           items:
             $ref: "#/components/schemas/ShownChangeDto"
@@ -31453,6 +31620,10 @@ components:
             - type: string
             - type: number
             - type: boolean
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
         schemaId:
           type: string
           example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
@@ -32938,6 +33109,18 @@ components:
             - $ref: "#/components/schemas/RoleName"
       required:
         - role
+    PersonNameDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        name:
+          type: string
+          example: Ada Lovelace
+      required:
+        - id
+        - name
     PeopleDto:
       type: object
       properties:
@@ -32945,7 +33128,7 @@ components:
           description: The requested users who sign in with SSO and have a role in one of your projects, in no particular order.
           type: array
           items:
-            $ref: "#/components/schemas/PersonDto"
+            $ref: "#/components/schemas/PersonNameDto"
       required:
         - items
     LoginDto:
@@ -33601,6 +33784,13 @@ components:
             - schema-changed
           example: changed
           description: Whether a later write changed the value, deleted the config, or switched it to another schema.
+        lines:
+          example:
+            - 12
+          description: "For a text config: the one-based numbers, in its current text, of up to 20 lines that are left alone. Its other lines are undone."
+          type: array
+          items:
+            type: number
       required:
         - projectId
         - key
