@@ -13,8 +13,6 @@ const constants = new Map<string, JsonValue>([
 ]);
 /** Words that are booleans in YAML 1.1 but strings in 1.2. */
 const yaml11Boolean = /^(?:yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF)$/;
-/** Single letters are booleans in YAML 1.1 too, but nearly all parsers treat them as strings: `axis: y`. */
-const shortBoolean = /^[yYnN]$/;
 
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** In YAML 1.1, an exponent needs a decimal point and a sign. */
@@ -89,20 +87,21 @@ function toPortableNumber(digits: string): string {
   return `${mantissa.includes('.') ? mantissa : `${mantissa}.0`}e${/^[-+]/.test(exponent) ? '' : '+'}${exponent}`;
 }
 
+/** In every parser, numbers, dates, times and symbols start with a digit, a sign, a dot or a colon. */
+const wordStart = /^[\p{L}/_$]/u;
+/** Ruby ignores case, and go-yaml reads y and n as booleans. */
+const keyword = /^(?:y|n|yes|no|on|off|true|false|null)$/i;
 /** Strings that a popular YAML 1.1 parser reads as numbers, although the specification does not. */
-const numberLookalike = /^[-+]?[\d_]*(?:\.[\d_]*)?(?:[eE][-+]?\d+)?$/;
-const documentMarker = /^(?:---|\.\.\.)(?=\s|$)/;
-const sexagesimal = /^[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?$/;
+const numberLookalike = /^[\d_]*(?:\.[\d_]*)?(?:[eE][-+]?\d+)?$/;
+const documentMarker = /^(?:---|\.\.\.)\s/;
 
-/** Whether every parser reads this as a string when it is unquoted, both as a value and as a key. */
+/**
+ * Whether every parser reads this as a string without quotes, both as a value and as a key. Parsers resolve more than
+ * the specification lists, so a single line must start like a word. Several lines become a block scalar.
+ */
 export function isPortableString(source: string): boolean {
-  if (constants.has(source) || yaml11Boolean.test(source) || anyNumber.test(source)) return false;
-  return !(
-    shortBoolean.test(source) ||
-    documentMarker.test(source) ||
-    numberLookalike.test(source) ||
-    sexagesimal.test(source) ||
-    typographicQuotes.test(source) ||
-    specialSpaceInName(source) !== undefined
-  );
+  if (specialSpaceInName(source) !== undefined) return false;
+  if (source.includes('\n')) return !documentMarker.test(source) && !typographicQuotes.test(source);
+  // Ruby's case folding also matches ligatures, as in "oﬀ".
+  return wordStart.test(source) && !keyword.test(source.normalize('NFKC')) && !numberLookalike.test(source);
 }
