@@ -1,13 +1,24 @@
 import type { AgentValues } from '../agent-values';
 import type { Reply } from './reply';
 import { etagOf } from './reply';
+import { RequestError } from './request-error';
 import type { ServedConfig } from './served-configs';
 import { allConfigs, hasValues, requireConfig } from './served-configs';
 
-/** Responds with the content of one config. */
-export function configReply(values: AgentValues, key: string): Reply {
+/** Responds with the content of one config, as JSON or as the bytes of a text config. */
+export function configReply(values: AgentValues, key: string, query?: URLSearchParams): Reply {
   const { text } = requireConfig(values, key);
-  return { etag: etagOf([text]), body: text };
+  if (query?.get('format') !== 'text') return { etag: etagOf([text]), body: text };
+  const content: unknown = JSON.parse(text);
+  if (typeof content !== 'string' || !content.isWellFormed())
+    throw new RequestError(422, 'config-not-text', `The content of ${key} is not text. Read it without format=text.`);
+  return {
+    etag: etagOf(['text', text]),
+    type: 'text/plain; charset=utf-8',
+    // An editor can store HTML or a script as a text config.
+    headers: { 'Content-Security-Policy': "default-src 'none'; sandbox" },
+    body: content,
+  };
 }
 
 /** Responds with an object that maps each key to its content. */

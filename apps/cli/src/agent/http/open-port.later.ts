@@ -102,13 +102,13 @@ async function respond(
   values: AgentValues,
   onLoopback: boolean,
 ): Promise<void> {
-  const [path = ''] = (request.url ?? '').split('?');
+  const [path = '', query] = (request.url ?? '').split('?');
   try {
     rejectWebPages(request.headers, onLoopback);
     const { method, handle } = findRoute(path);
     if ((request.method === 'HEAD' ? 'GET' : request.method) !== method) rejectMethod(method);
     if (method === 'POST') await requireJson(request);
-    await sendReply(request, response, handle(values));
+    await sendReply(request, response, handle(values, new URLSearchParams(query)));
   } catch (error) {
     if (response.headersSent) throw error;
     await sendReply(request, response, errorReply(path, error));

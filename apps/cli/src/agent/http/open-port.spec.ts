@@ -31,6 +31,24 @@ describe('agent HTTP server', () => {
     expect(await (await get('/configs/payments-stopped?now=1')).json()).toBe(false);
   });
 
+  it('returns the exact bytes of a text config with format=text, under another ETag', async () => {
+    const text = '\ufeff<b>é</b>\r\nlast';
+    values.set('page', JSON.stringify(text));
+    const etag = (await get('/configs/page')).headers.get('etag') ?? '';
+    const response = await get('/configs/page?format=text', { headers: { 'If-None-Match': etag } });
+    expect(Buffer.from(await response.arrayBuffer())).toEqual(Buffer.from(text));
+    expect(Object.fromEntries(response.headers)).toMatchObject({
+      'content-type': 'text/plain; charset=utf-8',
+      'x-content-type-options': 'nosniff',
+    });
+  });
+
+  it.each(['{"a":"b"}', '1', '"\\ud800"'])('rejects format=text for the content %s', async (json) => {
+    values.set('page', json);
+    const response = await get('/configs/page?format=text');
+    expect([response.status, await response.json()]).toMatchObject([422, { code: 'config-not-text' }]);
+  });
+
   it('returns all configs by key, or an empty object', async () => {
     expect(await (await get('/configs')).text()).toBe(`{"checkout":${checkoutJson},"payments-stopped":false}`);
     const empty = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, new FakeAgentValues());

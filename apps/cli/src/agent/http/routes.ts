@@ -6,7 +6,7 @@ import { problemReply, RequestError } from './request-error';
 
 interface Route {
   readonly method: 'GET' | 'POST';
-  readonly handle: (values: AgentValues) => Reply;
+  readonly handle: (values: AgentValues, query: URLSearchParams) => Reply;
 }
 
 const flagsPath = '/ofrep/v1/evaluate/flags';
@@ -17,7 +17,8 @@ export function findRoute(path: string): Route {
   const flag = stripPrefix(`${flagsPath}/`, path);
   if (path === '/health') return { method: 'GET', handle: healthReply };
   if (path === '/configs') return { method: 'GET', handle: configsReply };
-  if (key !== undefined) return { method: 'GET', handle: (values) => configReply(values, decodeSegment(key)) };
+  if (key !== undefined)
+    return { method: 'GET', handle: (values, query) => configReply(values, decodeSegment(key), query) };
   if (path === flagsPath) return { method: 'POST', handle: flagsReply };
   if (flag !== undefined) return { method: 'POST', handle: (values) => flagReply(values, decodeSegment(flag)) };
   throw new RequestError(
