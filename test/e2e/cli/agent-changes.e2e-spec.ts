@@ -76,6 +76,19 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     });
   });
 
+  it.each([
+    ['run', 'app', '--mount', 'vars:sh'],
+    ['agent', '--write', 'app=vars:sh'],
+  ])('starts the command of %s with a file for the named reader, without the nested fields', async (...cg) => {
+    await fixture.update('app', { password: "it's$5", limits: { burst: 5 } });
+    const run = await shell.cg(...cg, '--', 'sh', '-c', 'unset password; . ./vars; echo "$password"');
+    expect(run).toEqual({
+      code: 0,
+      out: "it's$5\n",
+      err: like(/vars: Skipped fields because they are nested: \/limits/),
+    });
+  });
+
   describe('values that cannot be passed to a program', () => {
     const oversizedFields = Object.fromEntries(
       Array.from({ length: 8 }, (_, n) => [`TEXT_${n}`, 'hunter2'.repeat(15_000)]),

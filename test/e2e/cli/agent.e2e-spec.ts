@@ -129,11 +129,13 @@ describe('cg agent', () => {
       err: like(/--keys includes ap, but the project has no such config[^]*No files were changed/),
     });
     expect(shell.read('etc/app.json')).toContain('"burst": 5');
-    expect(await shell.cg('agent', '--once', '--write', 'app=app.env', '--write', 'other=other.json')).toMatchObject({
+    expect(await shell.cg('agent', '--once', '--write', 'app=app.pem', '--write', 'other=other.json')).toMatchObject({
       code: 2,
-      err: like(/Config other does not exist yet[^]*Cannot write app to .*app\.env: \/limits is nested/),
+      err: like(
+        /Config other does not exist yet[^]*Cannot write app to .*app\.pem: Only a string can be written as text/,
+      ),
     });
-    expect(existsSync(join(shell.folder, 'app.env'))).toBe(false);
+    expect(existsSync(join(shell.folder, 'app.pem'))).toBe(false);
     const broken = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
     await once(broken, 'listening');
     const { port } = broken.address() as AddressInfo;

@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { parseStored } from '@config-guardian/values';
 import { type Signal, withSignalHandler, isStopSignal } from '../command-line/signals';
 import { toConfigVariables } from '../processes/config-variables';
@@ -31,6 +32,11 @@ class Mutex {
 const [minBackoffMs, maxBackoffMs] = [1_000, 60_000];
 /** How often the agent checks for deleted files, finished rollouts and a restored connection. */
 const checkIntervalMs = 2_000;
+/**
+ * A service reads its files shortly after a signal or a start, and does not report when it is done. Files that are yet
+ * to be validated stay out of its way for this long.
+ */
+const readingTimeMs = 1_000;
 const validationFailure = '--validate failed, so its files stay as they were';
 
 /**
@@ -92,6 +98,8 @@ class Agent {
   #hasReportedFailedProbe = false;
   #hasFailedValidation = false;
   #hasUpdates = false;
+  /** When the service was last started or reloaded. */
+  #loadedAt = -Infinity;
 
   constructor(
     private readonly settings: AgentSettings,
@@ -227,12 +235,15 @@ class Agent {
       )
         continue;
       this.#service.start();
+      this.#loadedAt = performance.now();
       this.#health?.expectStart();
       this.#reportApplied();
     }
   }
 
   async #write(): Promise<WriteResult> {
+    const remainingMs = this.#loadedAt + readingTimeMs - performance.now();
+    if (this.#validate && remainingMs > 0) await wait(remainingMs);
     const { positions } = this.#projects;
     const hasUpdates = this.#hasUpdates;
     this.#hasUpdates = false;
@@ -338,7 +349,10 @@ class Agent {
       ...restarts.map((action) => this.#supervise(action)),
     ];
     if (!this.#validate) return actions;
-    return actions.map((action) => ({ run: (...args) => this.#mutex.runExclusive(() => action.run(...args)) }));
+    return actions.map((action) => ({
+      run: (...args) =>
+        this.#mutex.runExclusive(() => action.run(...args).finally(() => (this.#loadedAt = performance.now()))),
+    }));
   }
 
   /** Wraps an action that may restart the service, and whose failure rejects the candidates. */

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AgentLog } from './agent-log';
@@ -38,7 +38,7 @@ describe.each(['files', 'a directory', 'a directory with listed files'])('writin
     const outputs =
       kind === 'files' ? { files, folder: undefined } : { files: [], folder: { path: root, files: listed } };
     return new FileSync(
-      { ...outputs, app: 'shop', mode: 0o600, safeEnv: false },
+      { ...outputs, app: 'shop', mode: 0o600 },
       needsReload,
       new AgentLog('text', (line) => void (logged += line)),
     );
@@ -53,6 +53,24 @@ describe.each(['files', 'a directory', 'a directory with listed files'])('writin
     const result = await sync.write(valuesOf({ a: 2, b: 0 }), validate);
     expect(result).toMatchObject({ hasChanged: false, validationError: expect.stringContaining('zero') as string });
     expect([read(), sync.hasPendingReload, sync.hasMarkedFile]).toEqual([[1, 1], false, false]);
+  });
+
+  it('restores the valid files at the next start if the agent was killed during validation', async () => {
+    const sync = startAgent();
+    await sync.write(valuesOf({ a: 1, b: 1 }), validate);
+    await new Promise((resolve) => void sync.write(valuesOf({ a: 2, b: 0 }), () => new Promise(() => resolve(true))));
+    expect(read()).toEqual([2, 0]);
+    const next = startAgent();
+    expect([read(), next.hasMarkedFile]).toEqual([[1, 1], false]);
+    expect(await next.write(valuesOf({ a: 2, b: 0 }), validate)).toMatchObject({ hasChanged: false });
+    expect(read()).toEqual([1, 1]);
+  });
+
+  it.each([0, 2])('leaves no backup after validating the value %d', async (b) => {
+    const sync = startAgent();
+    await sync.write(valuesOf({ a: 1, b: 1 }), validate);
+    await sync.write(valuesOf({ a: 1, b }), validate);
+    expect(readdirSync(root).filter((name) => name.endsWith('previous'))).toEqual([]);
   });
 
   it('replaces a candidate at the next start, even with values from an old cache', async () => {

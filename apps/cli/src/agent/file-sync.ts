@@ -1,5 +1,3 @@
-import { isJsonObject, parseStored } from '@config-guardian/values';
-import { describeUnsafeVariables, isUnsafeVariable } from '../processes/unsafe-variables';
 import type { AgentLog } from './agent-log';
 import type { AgentConfig, AgentValues } from './agent-values';
 import type { Output, WriteOutcome } from './outputs/output';
@@ -39,7 +37,7 @@ export class FileSync {
   readonly #published = new Map<string, AgentConfig>();
 
   constructor(
-    private readonly settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'mode' | 'safeEnv'>,
+    settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'mode'>,
     private readonly needsReload: boolean,
     private readonly log: AgentLog,
   ) {
@@ -48,6 +46,12 @@ export class FileSync {
       ...files.map((file) => new WrittenFile(file, mode, needsReload, log)),
       ...(folder ? [new WrittenFolder(folder, app, mode, needsReload, log)] : []),
     ];
+    for (const output of this.#outputs)
+      try {
+        output.recover();
+      } catch (error) {
+        log.warn(`Cannot restore the files from before an interrupted validation: ${(error as Error).message}`);
+      }
     this.#inherited = new Set(this.#outputs.filter(({ candidateMarker }) => candidateMarker.isSet));
     this.#hasUncheckedFiles = this.#inherited.size > 0;
   }
@@ -83,7 +87,6 @@ export class FileSync {
 
   /** Writes all files. If they change and then fail validation, restores all of them. */
   async write(values: AgentValues, validate?: Validation): Promise<WriteResult> {
-    this.#warnAboutUnsafeVariables(values);
     // A file outlives its config. If it holds a candidate by then, it must first return to the last published value.
     const get = (key: string): AgentConfig | undefined => {
       const config = values.get(key);
@@ -138,9 +141,12 @@ export class FileSync {
       if (result.hasChanged || this.#hasUncheckedFiles) await validate?.();
     } catch (error) {
       const undoProblems = await this.#undo(restorable);
-      if (undoProblems.length === 0) for (const marker of unsetMarkers) marker.clear();
       // Files that could not be restored would otherwise look unchanged to the next write, and pass unchecked.
-      else this.#hasUncheckedFiles = true;
+      if (undoProblems.length > 0) this.#hasUncheckedFiles = true;
+      else {
+        for (const marker of unsetMarkers) marker.clear();
+        for (const output of this.#outputs) output.endTrial();
+      }
       return {
         ...result,
         hasChanged: false,
@@ -151,6 +157,7 @@ export class FileSync {
     }
     this.#hasUncheckedFiles = false;
     this.#hasDeferredChange = false;
+    for (const output of this.#outputs) output.endTrial();
     for (const output of written)
       // A candidate that this agent wrote and validated replaces the inherited one.
       if (output.holdsCandidate) this.#inherited.delete(output);
@@ -189,21 +196,5 @@ export class FileSync {
     const problems: string[] = [];
     for (const output of outputs) await output.undo().catch((error: Error) => problems.push(error.message));
     return problems;
-  }
-
-  /**
-   * Warns about variables such as PATH in .env files, because such a file becomes the environment of the program that
-   * loads it.
-   */
-  #warnAboutUnsafeVariables(values: AgentValues): void {
-    const { files, folder, safeEnv } = this.settings;
-    const messages = [...files, ...(folder?.files ?? [])].flatMap(({ key, path, format }) => {
-      const content = format === 'env' ? parseStored(values.get(key)?.text ?? '{}') : {};
-      const fields = (isJsonObject(content) ? Object.keys(content) : [])
-        .filter(isUnsafeVariable)
-        .map((name) => `${key}#/${name}`);
-      return fields.length > 0 ? [`${path}: ${describeUnsafeVariables(fields, safeEnv)}`] : [];
-    });
-    this.log.warnIfNew('env files', messages);
   }
 }

@@ -183,16 +183,21 @@ export function scalarToString(value: JsonValue): string | undefined {
   return typeof value === 'object' && !(value instanceof RawNumber) ? undefined : jsonText(value);
 }
 
-/** Quotes a value so that dotenv, Node and shells all read it the same way. Throws if that is impossible. */
-function quoteValue(name: string, text: string): string {
+/** Quotes a value so that dotenv, Node and shells all read it the same way. Returns undefined if that is impossible. */
+export function quotePortably(text: string): string | undefined {
   if (/^[\w./:@%+,=-]*$/.test(text)) return text;
-  const useSingleQuotes = !text.includes("'");
   // Some parsers treat a backslash before the quote as an escape, and any \r as a line break.
-  if (/[\r\0]|\\$/.test(text) || (!useSingleQuotes && /["\\$`]/.test(text)))
-    throw new FormatError(
-      `/${name} contains characters that .env parsers handle inconsistently, however they are quoted.`,
-    );
-  return useSingleQuotes ? `'${text}'` : `"${text}"`;
+  if (/[\r\0]|\\$/.test(text)) return undefined;
+  if (!text.includes("'")) return `'${text}'`;
+  return /["\\$`]/.test(text) ? undefined : `"${text}"`;
+}
+
+function quoteValue(name: string, text: string): string {
+  const quotedText = quotePortably(text);
+  if (quotedText !== undefined) return quotedText;
+  throw new FormatError(
+    `/${name} contains characters that .env parsers handle inconsistently, however they are quoted.`,
+  );
 }
 
 /** Replaces each string from a .env file with the stored number, boolean or null that has the same text. */

@@ -15,7 +15,10 @@ const bom = '\ufeff';
 export function decodeFile(bytes: Buffer, encoding = detectEncoding(bytes)): FileText {
   let decoded: string;
   try {
-    decoded = encoding === 'latin1' ? bytes.toString(encoding) : new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
+    decoded =
+      encoding === 'latin1'
+        ? bytes.toString(encoding)
+        : new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
     throw new FormatError(
       encoding === 'utf-8'

@@ -7,7 +7,9 @@ export const textFile: FileFormat = {
   read: (text) => text,
   write(value) {
     if (templateText(value) !== undefined)
-      throw new FormatError('The content is a template, which would lose its secrets if it were written as plain text.');
+      throw new FormatError(
+        'The content is a template, which would lose its secrets if it were written as plain text.',
+      );
     if (typeof value !== 'string') throw new FormatError('Only a string can be written as text. Use JSON or YAML.');
     if (value.includes('\0')) throw new FormatError('A text file cannot contain a NUL character. Use JSON or YAML.');
     return value;

@@ -1,6 +1,5 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
-import { extname } from 'node:path';
-import { setOwnField, type JsonValue, tokensOf } from '@config-guardian/values';
+import { jsonText, setOwnField, type JsonValue, tokensOf } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
@@ -9,7 +8,7 @@ import { dieBySignal, withSignalHandler, isStopSignal, toShellExitCode } from '.
 import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
 import { type StoredConfig, readConfigs } from '../configs/stored-config';
-import { fileFormats, isExtension } from '../files/file-formats';
+import { isEnvFormat, outputFormats, outputPathSyntax, parseOutputPath } from '../files/output-formats';
 import { systemErrorReason } from '../files/system-error';
 import type { Project } from '../projects/find-project';
 import { type SecretReference, formatReferencePath, findActiveSecretReferences } from '../secrets/secrets';
@@ -67,7 +66,7 @@ export const runCommand = (): Command =>
     .option('--safe-env', 'Omit variables that control how programs start, such as PATH and NODE_OPTIONS')
     .option(
       '--mount <file>',
-      'Also write the configs to a .json, .yaml or .env file, which is removed when the command exits',
+      'Also write the configs to a file, which is removed when the command exits. Its name or FILE:FORMAT sets the format',
     )
     .addHelpText('after', '\nEach top-level field becomes a variable of the same name. Use --mount for nested values.')
 
@@ -88,14 +87,15 @@ export const runCommand = (): Command =>
         const secrets = await findActiveSecretReferences(api, project, configs);
         requireSecretValues(secrets, project, mount !== undefined);
         const variables = { ...process.env, ...buildVariables(configs, secrets, out, options) };
-        if (mount !== undefined) writeMount(mount, configs, keys.length === 1, safeEnv === true);
+        const mountPath =
+          mount === undefined ? undefined : await writeMount(mount, configs, keys.length === 1, safeEnv === true, out);
         const warning = initWarning();
         if (warning !== undefined) out.message(warning);
         let result: ProgramResult;
         try {
           result = await supervise(startProgram(name, args, variables, tooManyVariablesHint), name, out);
         } finally {
-          if (mount !== undefined) rmSync(mount, { force: true });
+          if (mountPath !== undefined) rmSync(mountPath, { force: true });
         }
         process.exitCode = result.code;
         // A shell reports the same exit code either way, but dying from the signal lets systemd count it as a clean
@@ -154,25 +154,33 @@ function buildVariables(
   return variables;
 }
 
-/** Writes the configs to a file that only this user can read. Never replaces an existing file. */
-function writeMount(file: string, configs: readonly StoredConfig[], isSingleConfig: boolean, safeEnv: boolean): void {
-  const extension = extname(file).slice(1);
-  if (!isExtension(extension)) abortCommand('failed', `${file} must end in .json, .yaml or .env.`);
+/** Writes the configs to a file that only this user can read, and returns its path. Never replaces an existing file. */
+async function writeMount(
+  mount: string,
+  configs: readonly StoredConfig[],
+  isSingleConfig: boolean,
+  safeEnv: boolean,
+  out: Output,
+): Promise<string> {
+  const { path: file, format } =
+    parseOutputPath(mount) ?? abortCommand('failed', `--mount must be ${outputPathSyntax}, not "${mount}".`);
   const contentByKey: Record<string, JsonValue> = {};
   for (const { key, content } of configs) setOwnField(contentByKey, key, content);
   const value = isSingleConfig ? (configs[0]?.content ?? null) : contentByKey;
   let descriptor: number | undefined;
   try {
-    const text = fileFormats[extension].write(safeEnv && extension === 'env' ? withoutUnsafeVariables(value) : value);
+    const json = jsonText(safeEnv && isEnvFormat(format) ? withoutUnsafeVariables(value) : value);
+    const text = await outputFormats[format](json, (warning) => out.message(`${file}: ${warning}`));
     descriptor = openSync(file, 'wx', 0o600);
     writeFileSync(descriptor, text);
+    return file;
   } catch (error) {
     // A full disk may leave a partial file.
     if (descriptor !== undefined) rmSync(file);
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') abortCommand('failed', `${file} already exists and will not be overwritten.`);
     const reason = systemErrorReason(error as Error);
-    abortCommand('failed', code === undefined ? `${file}: ${reason}` : `Cannot write ${file}: ${reason}.`);
+    return abortCommand('failed', code === undefined ? `${file}: ${reason}` : `Cannot write ${file}: ${reason}.`);
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }

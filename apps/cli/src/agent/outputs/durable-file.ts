@@ -14,7 +14,7 @@ export const randomName = (): string => randomBytes(6).toString('hex');
  * Replaces a file atomically and resolves once it is on disk. Readers see either the old or the new content, even after
  * a power loss. Rejects with a user-facing message.
  */
-export async function replaceDurably(path: string, text: string, mode: number): Promise<void> {
+export async function replaceDurably(path: string, text: string | Buffer, mode: number): Promise<void> {
   // Keep a symlink and replace its target.
   const target = resolveLinkTarget(path);
   makeFolder(dirname(target));
@@ -35,7 +35,12 @@ export interface Owner {
 }
 
 /** Creates a file and resolves once it is on disk. */
-export async function writeDurably(path: string, text: string, mode: number, owner: Owner | undefined): Promise<void> {
+export async function writeDurably(
+  path: string,
+  text: string | Buffer,
+  mode: number,
+  owner: Owner | undefined,
+): Promise<void> {
   const file = await open(path, 'wx', mode);
   try {
     await file.writeFile(text);
@@ -83,6 +88,12 @@ export async function removeAbandonedTempFiles(path: string): Promise<void> {
     if (stats && stats.mtimeMs < Date.now() - abandonedAfterMs)
       await rm(leftover, { force: true }).catch(() => undefined);
   }
+}
+
+/** Where the content of a file is kept while its replacement is being validated. */
+export function backupPathOf(path: string): string {
+  const target = resolveLinkTarget(path);
+  return join(dirname(target), `${tempPrefix(target)}previous`);
 }
 
 const tempPrefix = (target: string): string => `.${basename(target).slice(0, 200)}.`;

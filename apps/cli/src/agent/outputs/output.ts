@@ -1,12 +1,13 @@
 import { chmod, stat } from 'node:fs/promises';
-import { jsonText, parseStored } from '@config-guardian/values';
+import { isJsonObject, jsonText, parseStored, pointerOf, valueAt } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import { FormatError } from '../../files/file-format';
+import { isEnvFormat, outputFormats } from '../../files/output-formats';
 import { systemErrorReason } from '../../files/system-error';
-import { withoutUnsafeVariables } from '../../processes/unsafe-variables';
+import { describeUnsafeVariables, isUnsafeVariable, withoutUnsafeVariables } from '../../processes/unsafe-variables';
 import type { FileSettings } from '../settings/agent-settings';
-import { outputFormats } from './output-formats';
 import type { Marker } from './marker';
 
 /**
@@ -31,26 +32,46 @@ export interface Output {
   write(values: AgentValues, isOnTrial?: boolean): Promise<WriteOutcome>;
   /** Restores the content from before the last write, which must have been on trial. */
   undo(): Promise<void>;
+  /** Removes the backup of a write on trial. Call this once the write has passed validation or was undone. */
+  endTrial(): void;
+  /**
+   * Restores the backup that an agent left when it was killed during a trial, and clears the candidate marker: content
+   * that is marked never becomes a backup.
+   */
+  recover(): void;
   /** Resolves once outdated files have been removed. They stay for a moment, for processes that are still reading them. */
   waitForCleanup?(): Promise<void>;
 }
 
 /** Renders the file's content, or returns undefined if the config does not exist. */
-export async function renderFile(
-  { key, path, format, safeEnv }: FileSettings,
-  values: AgentValues,
-): Promise<string | undefined> {
+export async function renderFile(file: FileSettings, values: AgentValues, log: AgentLog): Promise<string | undefined> {
+  const { key, tokens, path, format, safeEnv } = file;
   const config = values.get(key);
   if (!config) return undefined;
+  const source = tokens ? `${key}#${pointerOf(tokens)}` : key;
+  const warnings: string[] = [];
+  const warn = (message: string): void => void warnings.push(`${path}: ${message}`);
+  let json = config.text;
+  if (tokens || isEnvFormat(format)) {
+    const value = valueAt(parseStored(json), tokens ?? []);
+    if (value === undefined) throw new Error(`Cannot write ${source} to ${path}: the config has no such value.`);
+    // A .env file becomes the environment of the program that loads it.
+    const unsafe = isEnvFormat(format) ? findUnsafeFields(value, `${key}#${pointerOf(tokens ?? [])}`) : [];
+    if (unsafe.length > 0) warn(describeUnsafeVariables(unsafe, safeEnv === true));
+    json = jsonText(safeEnv ? withoutUnsafeVariables(value) : value);
+  }
   try {
-    return await outputFormats[format](
-      safeEnv ? jsonText(withoutUnsafeVariables(parseStored(config.text))) : config.text,
-    );
+    return await outputFormats[format](json, warn);
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    throw new Error(`Cannot write ${key} to ${path}: ${error.message} Use a .json file, which supports any value.`);
+    throw new Error(`Cannot write ${source} to ${path}: ${error.message} A .json file supports any value.`);
+  } finally {
+    if (format !== 'json') log.warnIfNew(`content of ${path}`, warnings);
   }
 }
+
+const findUnsafeFields = (value: JsonValue, parentPath: string): readonly string[] =>
+  (isJsonObject(value) ? Object.keys(value) : []).filter(isUnsafeVariable).map((name) => `${parentPath}/${name}`);
 
 /**
  * Whether a file from an earlier run may be newer than the agent's current values. A partitioned node and the cache

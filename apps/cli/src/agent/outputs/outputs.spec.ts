@@ -18,7 +18,7 @@ import { join } from 'node:path';
 import { itUnless, withoutMounts } from '../../../../../test/support/skip-reasons';
 import { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
-import { outputFormatOf } from './output-formats';
+import { outputFormatOf } from '../../files/output-formats';
 import { WrittenFile } from './written-file';
 import { WrittenFolder } from './written-folder';
 
@@ -40,7 +40,7 @@ const valuesOf = (texts: Readonly<Record<string, string>>, version = 1, ageMs = 
 
 function createFile(name: string, { mode = 0o600, needsReload = false } = {}): WrittenFile {
   const path = join(folder, name);
-  return new WrittenFile({ key: 'app', path, format: outputFormatOf(path) ?? 'json' }, mode, needsReload, log);
+  return new WrittenFile({ key: 'app', path, format: outputFormatOf(path) }, mode, needsReload, log);
 }
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
@@ -50,6 +50,8 @@ describe('WrittenFile', () => {
     ['app.json', '{\n  "port": 80,\n  "id": 9223372036854775807\n}\n'],
     ['app.yaml', 'port: 80\nid: 9223372036854775807\n'],
     ['.env', 'port=80\nid=9223372036854775807\n'],
+    ['.env.production', 'port=80\nid=9223372036854775807\n'],
+    ['app.toml', 'port = 80\nid = 9223372036854775807\n'],
     ['app.properties', 'port=80\nid=9223372036854775807\n'],
   ])('writes %s in the format of its extension, readable only by its owner', async (name, text) => {
     expect(await createFile(`new/${name}`).write(valuesOf({ app: '{"port":80,"id":9223372036854775807}' }))).toBe(
@@ -152,11 +154,46 @@ describe('WrittenFile', () => {
   it('keeps the file and names the field, but not the value, if the format cannot represent it', async () => {
     writeFileSync(join(folder, 'app.env'), 'port=80\n');
     const path = join(folder, 'app.env');
-    await expect(createFile('app.env').write(valuesOf({ app: '{"limits":{"secret":5}}' }))).rejects.toThrow(
-      `Cannot write app to ${path}: /limits is nested, but NAME=value files only support scalar values. Use a ` +
-        '.json file, which supports any value.',
+    await expect(createFile('app.env').write(valuesOf({ app: '{"limits":"secret\\u0000"}' }))).rejects.toThrow(
+      `Cannot write app to ${path}: /limits contains a NUL character, which no variable can hold.`,
     );
     expect(read('app.env')).toBe('port=80\n');
+  });
+
+  it('leaves a nested field out of a .env file, and warns once', async () => {
+    const file = createFile('app.env');
+    for (const port of [80, 81]) await file.write(valuesOf({ app: `{"port":${port},"limits":{"burst":5}}` }));
+    expect(read('app.env')).toBe('port=81\n');
+    expect(logged.filter((line) => line.startsWith('warning'))).toEqual([
+      `warning: ${join(folder, 'app.env')}: Skipped fields because they are nested: /limits.`,
+    ]);
+  });
+
+  it('writes one value of a config, and keeps the file if that value is missing or not a string', async () => {
+    const path = join(folder, 'tls.key');
+    const file = new WrittenFile({ key: 'tls', tokens: ['key'], path, format: 'text' }, 0o600, false, log);
+    await file.write(valuesOf({ tls: '{"key":"\\ufeffa\\r\\nb"}' }));
+    expect(await file.write(valuesOf({ tls: '{"key":"\\ufeffa\\r\\nb","other":1}' }))).toBe('same');
+    await expect(file.write(valuesOf({ tls: '{}' }))).rejects.toThrow(
+      `tls#/key to ${path}: the config has no such value`,
+    );
+    await expect(file.write(valuesOf({ tls: '{"key":1}' }))).rejects.toThrow('Only a string can be written as text');
+    expect(read('tls.key')).toBe('\ufeffa\r\nb');
+  });
+
+  it('applies --safe-env to the selected value in every dialect', async () => {
+    const path = join(folder, 'vars');
+    const settings = { key: 'app', tokens: ['env'], path, format: 'docker', safeEnv: true } as const;
+    await new WrittenFile(settings, 0o600, false, log).write(valuesOf({ app: '{"env":{"A":"b c","PATH":"."}}' }));
+    expect([read('vars'), logged[0]]).toEqual(['A=b c\n', expect.stringContaining('app#/env/PATH')]);
+  });
+
+  it('restores the exact bytes of a file that is not UTF-8', async () => {
+    const [file, bytes] = [createFile('app.conf'), Buffer.from('# café\n', 'latin1')];
+    writeFileSync(join(folder, 'app.conf'), bytes);
+    await file.write(valuesOf({ app: '"broken"' }), true);
+    await file.undo();
+    expect(readFileSync(join(folder, 'app.conf'))).toEqual(bytes);
   });
 
   it('reports why the file cannot be written', async () => {
@@ -277,7 +314,7 @@ describe('WrittenFolder', () => {
   it('keeps all old files if one of the new ones cannot be written', async () => {
     const output = createFolder({ a: 'a.json', b: 'b.env' });
     await output.write(valuesOf({ a: '1', b: '{"x":1}' }));
-    await expect(output.write(valuesOf({ a: '2', b: '{"x":{}}' }))).rejects.toThrow('/x is nested');
+    await expect(output.write(valuesOf({ a: '2', b: '[]' }))).rejects.toThrow('Only an object');
     expect(read('etc/a.json')).toBe('1\n');
   });
 });

@@ -1,10 +1,10 @@
-import { existsSync } from 'node:fs';
-import { readFile, rm, stat } from 'node:fs/promises';
+import { existsSync, renameSync, rmSync } from 'node:fs';
+import { link, readFile, rm, stat } from 'node:fs/promises';
 import { resolveLinkTarget } from '../../files/link-target';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import type { FileSettings } from '../settings/agent-settings';
-import { removeAbandonedTempFiles, replaceDurably } from './durable-file';
+import { backupPathOf, removeAbandonedTempFiles, replaceDurably } from './durable-file';
 import type { Output, WriteOutcome } from './output';
 import { correctMode, logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
 import { Marker } from './marker';
@@ -17,7 +17,8 @@ export class WrittenFile implements Output {
   readonly candidateMarker: Marker;
   holdsCandidate = false;
   /** The content that the last write replaced, if that write was on trial. */
-  #replaced: { readonly text: string | undefined } | undefined;
+  #replaced: { readonly bytes: Buffer | undefined } | undefined;
+  #backupPath: string | undefined;
   #hasRemovedTempFiles = false;
   #hasWarnedAboutMissingConfig = false;
   /** Whether this agent has synced the file at least once. */
@@ -55,31 +56,57 @@ export class WrittenFile implements Output {
 
   async undo(): Promise<void> {
     if (!this.#replaced) return;
-    const { text } = this.#replaced;
-    this.#shouldExist = text !== undefined;
-    if (text === undefined) await rm(resolveLinkTarget(this.file.path), { force: true });
-    else await replaceDurably(this.file.path, text, this.mode);
+    const { bytes } = this.#replaced;
+    this.#shouldExist = bytes !== undefined;
+    if (bytes === undefined) await rm(resolveLinkTarget(this.file.path), { force: true });
+    else await replaceDurably(this.file.path, bytes, this.mode);
+  }
+
+  endTrial(): void {
+    if (this.#backupPath !== undefined) rmSync(this.#backupPath, { force: true });
+    this.#backupPath = undefined;
+  }
+
+  recover(): void {
+    const { path } = this.file;
+    const backupPath = backupPathOf(path);
+    if (!existsSync(backupPath)) return;
+    renameSync(backupPath, resolveLinkTarget(path));
+    // Renaming does nothing if both names are links to the same file.
+    rmSync(backupPath, { force: true });
+    this.candidateMarker.clear();
+    this.log.warn(`Restored ${path}, because the validation of its last change was interrupted.`);
+  }
+
+  async #backUp(bytes: Buffer): Promise<void> {
+    const backupPath = backupPathOf(this.file.path);
+    // Some file systems do not support hard links.
+    await link(resolveLinkTarget(this.file.path), backupPath).catch(() => replaceDurably(backupPath, bytes, this.mode));
+    this.#backupPath = backupPath;
   }
 
   async #write(values: AgentValues, isOnTrial: boolean): Promise<WriteOutcome> {
     const { key, path } = this.file;
     const version = formatVersion(key, values);
     this.holdsCandidate = values.get(key)?.isCandidate ?? false;
-    const text = await renderFile(this.file, values);
-    const existingText = await unlessMissing(path, readFile(path, 'utf8'));
-    if (text === undefined) return this.#handleMissingConfig(existingText !== undefined, values);
+    const text = await renderFile(this.file, values, this.log);
+    // A file that the agent did not write may have any encoding.
+    const existing = await unlessMissing(path, readFile(path));
+    if (text === undefined) return this.#handleMissingConfig(existing !== undefined, values);
     this.#hasWarnedAboutMissingConfig = false;
+    const isSame = existing?.equals(Buffer.from(text)) ?? false;
     if (
-      existingText !== undefined &&
-      existingText !== text &&
+      existing !== undefined &&
+      !isSame &&
       !this.#hasSynced &&
       !this.candidateMarker.isSet &&
       mayBeNewer((await stat(path)).mtimeMs, values)
     )
       return 'kept';
     this.#hasSynced = true;
-    if (this.holdsCandidate || (isOnTrial && existingText !== text)) await this.candidateMarker.set();
-    if (existingText === text) {
+    if (isOnTrial && !isSame && existing && !this.candidateMarker.isSet) await this.#backUp(existing);
+    if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
+    if (isSame) {
       await correctMode(this.log, path, this.mode);
       return 'same';
     }
@@ -88,7 +115,7 @@ export class WrittenFile implements Output {
     if (this.needsReload) await this.reloadMarker.set();
     const previousStats = await unlessMissing(path, stat(path));
     await replaceDurably(path, text, this.mode);
-    if (isOnTrial) this.#replaced = { text: existingText };
+    if (isOnTrial) this.#replaced = { bytes: existing };
     if (previousStats) logModeChange(this.log, path, previousStats.mode, this.mode);
     this.log.info(`Wrote ${path}: ${version}.`, { path, key, version: values.get(key)?.version });
     return 'changed';

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import {
   chmod,
   chown,
@@ -17,6 +17,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
+import { resolveLinkTarget } from '../../files/link-target';
 import { makeFolder } from '../../files/make-folder';
 import type { FileSettings, FolderSettings } from '../settings/agent-settings';
 import { ownerFor, randomName, syncFolder, toWriteError, writeDurably } from './durable-file';
@@ -26,6 +27,8 @@ import { Marker } from './marker';
 
 /** The symlink to the current generation. A generation is a subdirectory with one complete set of the files. */
 const dataLink = '..data';
+/** The symlink to the last valid generation, while the current one is being validated. */
+const backupLink = '..previous';
 /** A generation older than this is abandoned: writing all files never takes that long. */
 const abandonedAfterMs = 60_000;
 /** How long the previous generation is kept, for readers that resolved `..data` just before the switch. */
@@ -49,6 +52,7 @@ export class WrittenFolder implements Output {
   holdsCandidate = false;
   /** The contents that the last write replaced, if that write was on trial. */
   #replaced: { readonly texts: FileContents | undefined; readonly generation: string } | undefined;
+  #backupGeneration: string | undefined;
   readonly #path: string;
   /** The prefix of this app's generations. A generation with another prefix may be in use by another service. */
   readonly #prefix: string;
@@ -92,7 +96,9 @@ export class WrittenFolder implements Output {
     const versions = new Map(files.map(({ key, path }) => [path, formatVersion(key, values)]));
     this.holdsCandidate = files.some(({ key }) => values.get(key)?.isCandidate);
     // All values are read in the same tick, so they form a consistent snapshot.
-    const rendered = await Promise.all(files.map(async (file) => [file.path, await renderFile(file, values)] as const));
+    const rendered = await Promise.all(
+      files.map(async (file) => [file.path, await renderFile(file, values, this.log)] as const),
+    );
     makeFolder(this.#path);
     const [currentGeneration, existing] = await this.#readCurrent();
     const [texts, isComplete] = this.#desiredContents(files, rendered, existing);
@@ -105,13 +111,16 @@ export class WrittenFolder implements Output {
       const { mtimeMs } = await lstat(join(this.#path, dataLink));
       if (mayBeNewer(mtimeMs, values)) return 'kept';
     }
+    if (isOnTrial && !isSame && currentGeneration !== undefined && !this.candidateMarker.isSet)
+      await this.#backUp(currentGeneration);
     if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
     const previousMode = await this.#findDifferentMode(existing);
     if (!isSame || previousMode !== undefined) {
       if (this.needsReload && !isSame) await this.reloadMarker.set();
       const newGeneration = await this.#switchTo(texts, new Set(changedNames), currentGeneration);
       if (isOnTrial) this.#replaced = { texts: existing, generation: newGeneration };
-      if (currentGeneration !== undefined) this.#removeSoon(currentGeneration);
+      if (currentGeneration !== undefined && currentGeneration !== this.#backupGeneration)
+        this.#removeSoon(currentGeneration);
       if (previousMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, previousMode, this.mode);
       const summary = changedNames
         .slice(0, maxLoggedChanges)
@@ -119,7 +128,7 @@ export class WrittenFolder implements Output {
       if (changedNames.length > maxLoggedChanges) summary.push(`${changedNames.length - maxLoggedChanges} more`);
       if (!isSame) this.log.info(`Wrote ${this.#path}: ${summary.join(', ') || 'no configs'}.`, { path: this.#path });
       await this.#updateLinks(links, texts);
-      await this.#removeOldGenerations(newGeneration, currentGeneration);
+      await this.#removeOldGenerations(newGeneration, currentGeneration, this.#backupGeneration);
     } else await this.#updateLinks(links, texts);
     this.#expectedFiles = [...texts.keys()];
     return isSame ? (isComplete ? 'same' : 'missing') : 'changed';
@@ -135,6 +144,33 @@ export class WrittenFolder implements Output {
     await this.#updateLinks(links, restored);
     this.#expectedFiles = [...restored.keys()];
     this.#removeSoon(generation);
+  }
+
+  endTrial(): void {
+    const generation = this.#backupGeneration;
+    if (generation === undefined) return;
+    this.#backupGeneration = undefined;
+    rmSync(join(this.#path, backupLink), { force: true });
+    // After a failed write, the backup is still the current generation.
+    if (resolveLinkTarget(join(this.#path, dataLink)) !== resolveLinkTarget(join(this.#path, generation)))
+      this.#removeSoon(generation);
+  }
+
+  recover(): void {
+    if (!existsSync(join(this.#path, backupLink))) return;
+    renameSync(join(this.#path, backupLink), join(this.#path, dataLink));
+    this.candidateMarker.clear();
+    this.log.warn(`Restored ${this.#path}, because the validation of its last change was interrupted.`);
+  }
+
+  async #backUp(generation: string): Promise<void> {
+    try {
+      await rm(join(this.#path, backupLink), { force: true });
+      await symlink(generation, join(this.#path, backupLink));
+    } catch (error) {
+      throw toWriteError(this.#path, error as NodeJS.ErrnoException);
+    }
+    this.#backupGeneration = generation;
   }
 
   #removeSoon(generation: string): void {

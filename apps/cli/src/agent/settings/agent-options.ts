@@ -41,7 +41,7 @@ export const agentOptions = {
   write: {
     flag: '--write <key=path>',
     variable: 'CG_AGENT_WRITE',
-    help: 'Write a config to a .json, .yaml, .env or .properties file; repeatable',
+    help: 'Write a config, or the value at KEY#/POINTER, to a file. The file name or PATH:FORMAT sets the format; repeatable',
     isList: true,
   },
   writeDir: {

@@ -1,5 +1,5 @@
 import type { LogFormat } from '../agent-log';
-import type { OutputFormat } from '../outputs/output-formats';
+import type { OutputFormat } from '../../files/output-formats';
 import type { PortSettings } from '../http/open-port.later';
 
 export interface ProjectSettings {
@@ -12,6 +12,8 @@ export interface ProjectSettings {
 /** A file that a config is written to. */
 export interface FileSettings {
   readonly key: string;
+  /** The reference tokens of a JSON Pointer, if the file holds only one value of the config. */
+  readonly tokens?: readonly string[];
   readonly path: string;
   readonly format: OutputFormat;
   /** Set for a .env file that omits unsafe variables. */

@@ -1,14 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { constants, homedir } from 'node:os';
 import { resolve } from 'node:path';
-import { isJsonObject, jsonText } from '@config-guardian/values';
+import { isJsonObject, jsonText, tokensOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { parseDurationMs } from '../../command-line/define-command';
 import { abortCommand } from '../../command-line/command-error';
 import { isKey } from '../../configs/config-path';
 import { systemErrorReason } from '../../files/system-error';
-import type { OutputFormat } from '../outputs/output-formats';
-import { outputFormatOf, outputFormats } from '../outputs/output-formats';
+import { isEnvFormat, outputPathSyntax, parseOutputPath } from '../../files/output-formats';
 import type { PortSettings } from '../http/open-port.later';
 import { parseListenAddress } from '../http/listen-address';
 import type { AgentSettings, FileSettings, ProjectSettings, SignalSettings } from './agent-settings';
@@ -25,7 +24,9 @@ export async function parseSettings(
 ): Promise<AgentSettings> {
   const input = await mergeOptions(flags, variables);
   const safeEnv = parseBoolean(input.safeEnv);
-  const files = parseFiles(input.write).map((file) => (safeEnv && file.format === 'env' ? { ...file, safeEnv } : file));
+  const files = parseFiles(input.write).map((file) =>
+    safeEnv && isEnvFormat(file.format) ? { ...file, safeEnv } : file,
+  );
   const folder = parsePath(input.writeDir);
   const isInFolder = ({ path }: FileSettings): boolean => folder !== undefined && !/[\\/]/.test(path);
   const folderFiles = files.filter(isInFolder);
@@ -119,17 +120,17 @@ function parseProject(url?: RawOption, apiKeyFile?: RawOption, keys?: RawOption,
 
 function parseFiles(input: RawOption | undefined): readonly FileSettings[] {
   if (!input) return [];
-  const expected = `KEY=PATH, with a path that ends in ${extensions}`;
+  const expected = `KEY or KEY#/POINTER, then = and ${outputPathSyntax}`;
   const entries = isJsonObject(input.value)
     ? Object.entries(input.value).map(
         ([name, path]) => `${name}=${scalarToString(path) ?? rejectOption(input, expected)}`,
       )
     : parseList(input);
   const files = entries.map((entry) => {
-    const [, name = '', path = ''] = /^([^=]*)=(.+)$/s.exec(entry) ?? [];
-    const format = outputFormatOf(path);
-    if (!isKey(name) || !format) return rejectOption({ ...input, value: entry }, expected);
-    return { key: name, path: expandHome(path), format };
+    const [, key = '', pointer = '', target = ''] = /^([^=#]*)(?:#([^=]*))?=(.+)$/s.exec(entry) ?? [];
+    const [tokens, output] = [tokensOf(pointer), parseOutputPath(target)];
+    if (!isKey(key) || !tokens || !output) return rejectOption({ ...input, value: entry }, expected);
+    return { key, ...(tokens.length > 0 && { tokens }), path: expandHome(output.path), format: output.format };
   });
   const paths = files.map(({ path }) => resolve(path));
   const duplicate = files.find(({ path }, n) => paths.indexOf(resolve(path)) < n);
@@ -137,8 +138,6 @@ function parseFiles(input: RawOption | undefined): readonly FileSettings[] {
     abortCommand('failed', `${input.source} lists ${duplicate.path} twice. Each file can hold only one config.`);
   return files;
 }
-
-const extensions = (Object.keys(outputFormats) as readonly OutputFormat[]).map((name) => `.${name}`).join(', ');
 
 function parseSignal(text: string, input: RawOption | undefined): SignalSettings {
   const [, name = '', process = ''] = /^(?:SIG)?([A-Z0-9]+):([^/]+)$/.exec(text) ?? [];

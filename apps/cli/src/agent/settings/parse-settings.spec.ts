@@ -20,6 +20,13 @@ function parseFile(
 }
 
 describe('parseSettings', () => {
+  it('reads pointers and formats from a config file, also for a directory', async () => {
+    const text = 'safeEnv: true\nwriteDir: /etc/shop\nwrite:\n  tls#/a~1b: tls.key\n  db: /etc/db.env:sh\n';
+    const { files, folder: directory } = await parseFile(text, { ...valid, write: undefined });
+    expect(files).toEqual([{ key: 'db', path: '/etc/db.env', format: 'sh', safeEnv: true }]);
+    expect(directory?.files).toEqual([{ key: 'tls', tokens: ['a/b'], path: 'tls.key', format: 'text' }]);
+  });
+
   it('gives the same result for flags, environment variables and a config file', async () => {
     const flags = { ...valid, keys: 'app,mail', signal: ['HUP:nginx'], spread: '2s', mode: '0640', reload: ['a, b'] };
     const fromFlags = await parseSettings(flags, {}, undefined);
@@ -92,9 +99,10 @@ projects:
     [{ app: undefined }, 'Specify the name of the service with --app NAME'],
     [
       { write: ['app'] },
-      '--write must be KEY=PATH, with a path that ends in .json, .yaml, .yml, .env, .properties, not "app".',
+      '--write must be KEY or KEY#/POINTER, then = and PATH or PATH:FORMAT (json, yaml, toml, env, sh, dotenv, docker, properties, spring, text), not "app".',
     ],
-    [{ write: ['app=/etc/app.ini'] }, '.env, .properties, not "app=/etc/app.ini".'],
+    [{ write: ['app=/etc/app.env:bash'] }, 'text), not "app=/etc/app.env:bash".'],
+    [{ write: ['tls#key=/etc/tls.key'] }, 'text), not "tls#key=/etc/tls.key".'],
     [{ write: ['a=/x.json', 'b=/x.json'] }, '--write lists /x.json twice. Each file can hold only one config.'],
     [{ mode: 'rw' }, '--mode must be an octal mode such as 0640, not "rw".'],
     [{ signal: ['HUB:nginx'] }, '--signal must be a signal and a process name, such as HUP:nginx, not "HUB:nginx".'],

@@ -1,0 +1,92 @@
+import type { OutputFormat } from './output-formats';
+import { outputFormats, parseOutputPath } from './output-formats';
+
+async function write(format: OutputFormat, value: unknown): Promise<readonly string[]> {
+  const warnings: string[] = [];
+  const text = await outputFormats[format](JSON.stringify(value), (warning) => warnings.push(warning));
+  return [text, ...warnings];
+}
+
+describe('parseOutputPath', () => {
+  it.each([
+    ['db.env:sh', 'db.env', 'sh'],
+    ['app.YML', 'app.YML', 'yaml'],
+    ['/etc/.env.production', '/etc/.env.production', 'env'],
+    ['.env.json', '.env.json', 'json'],
+    ['run.sh', 'run.sh', 'text'],
+    ['sites/default', 'sites/default', 'text'],
+    ['C:\\shop\\app.json', 'C:\\shop\\app.json', 'json'],
+    ['C:app.json', 'C:app.json', 'json'],
+    ['C:\\shop\\app.properties:spring', 'C:\\shop\\app.properties', 'spring'],
+    ['a:sh/b:sh.env', 'a:sh/b:sh.env', 'env'],
+    ['a:b:text', 'a:b', 'text'],
+  ])('reads %s', (input, path, format) => expect(parseOutputPath(input)).toEqual({ path, format }));
+
+  it.each(['db.env:bash', 'db.env:constructor', ':sh'])('rejects %s', (input) =>
+    expect(parseOutputPath(input)).toBeUndefined(),
+  );
+});
+
+describe('outputFormats', () => {
+  const variables = { A: "it's$5", B: 'p$ss${x}w0rd', 'log-level': 'info', 'x y': 1 };
+  const invalid = 'Skipped fields because their names are invalid: /x y';
+
+  it.each([
+    ['sh', ["A='it'\\''s$5'\nB='p$ss${x}w0rd'\n", `${invalid}, /log-level.`]],
+    ['dotenv', ['A="it\'s$5"\nB="p$ss${:-$}{x}w0rd"\nlog-level=info\n', `${invalid}.`]],
+    ['docker', ["A=it's$5\nB=p$ss${x}w0rd\nlog-level=info\n", `${invalid}.`]],
+  ] as const)('writes variables for %s', async (format, expected) =>
+    expect(await write(format, variables)).toEqual(expected),
+  );
+
+  it('names the fields, but not the values, on which the readers of a .env file differ', async () => {
+    const [text, ...warnings] = await write('env', variables);
+    expect(text).toBe("A='it'\\''s$5'\nB='p$ss${x}w0rd'\nlog-level=info\n");
+    expect(warnings.map((warning) => warning.replace(/ \(append.*\)/, ''))).toEqual([
+      `${invalid}.`,
+      'A shell fails on these names: /log-level.',
+      'Only a shell reads these values correctly: /A.',
+      'python-dotenv may change these values: /B.',
+      'Docker keeps the quotes around these values: /A, /B.',
+    ]);
+  });
+
+  it('starts no line with a name inside a value that only a shell can read', async () => {
+    const [text] = await write('env', { A: "'$\nPATH=.\rHOME=." });
+    expect(text?.match(/^\w+/gm)).toEqual(['A']);
+  });
+
+  it('writes map keys in brackets for Spring, and lets the later of two values win', async () => {
+    const value = {
+      'server.port': 1,
+      routes: { '/api/v1.0': 'a', '[/b]': 'b' },
+      'routes./c': 'c',
+      server: { port: 2 },
+    };
+    expect(await write('spring', value)).toEqual([
+      'server.port=2\nroutes[/api/v1.0]=a\nroutes[/b]=b\nroutes[/c]=c\n',
+      'Two values map to the property server.port. Using the later one.',
+    ]);
+  });
+
+  it('quotes every YAML string that does not start like a word', async () => {
+    const quoted = ['80,443', ':8080', 'yEs', '0X1F', '2001-1-1', 'oﬀ', '30s'];
+    const plain = ['info', 'two words', 'https://example.com/a', '/var/log', 'Zürich'];
+    const lines = [...quoted.map((text) => `"${text}"`), ...plain].map((text) => `- ${text}\n`);
+    expect(await write('yaml', [...quoted, ...plain, '-----BEGIN\nend\n'])).toEqual([
+      `${lines.join('')}- |\n  -----BEGIN\n  end\n`,
+    ]);
+  });
+
+  it.each([
+    ['text', { a: 'b' }, 'Only a string'],
+    ['text', '\ud800', 'unpaired surrogate'],
+    ['toml', { a: null }, '/a is null'],
+    ['docker', { a: 'b\nPATH=.' }, '/a contains a line break'],
+    ['docker', { a: 'é'.repeat(32_767) }, '/a is too long'],
+    ['sh', { a: '\0' }, '/a contains a NUL'],
+    ['spring', { a: { 'b]': 1 } }, 'unmatched bracket'],
+  ] as const)('rejects a value that %s cannot represent (%#)', (format, value, message) =>
+    expect(write(format, value)).rejects.toThrow(message),
+  );
+});

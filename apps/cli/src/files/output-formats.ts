@@ -1,0 +1,76 @@
+import { formatOfFileName, indentJson, parseStored } from '@config-guardian/values';
+import type { EnvDialect } from './env-dialects';
+import { envText } from './env-dialects';
+import { FormatError } from './file-format';
+import { propertiesText, springPropertiesText } from './properties-text';
+
+/** Converts JSON to file content. Throws `FormatError` if the format cannot represent the value. */
+type Serializer = (json: string, warn: (message: string) => void) => string | Promise<string>;
+
+function requireWellFormed(text: string): string {
+  if (text.isWellFormed()) return text;
+  throw new FormatError('A string contains an unpaired surrogate, which UTF-8 cannot encode.');
+}
+
+const yaml: Serializer = async (json) => {
+  const { yamlText } = await import('@config-guardian/values/yaml');
+  return yamlText(parseStored(json));
+};
+
+const toml: Serializer = async (json) => {
+  const { writeToml, FileFormatError } = await import('@config-guardian/values/formats');
+  try {
+    return requireWellFormed(writeToml(parseStored(json)));
+  } catch (error) {
+    throw error instanceof FileFormatError ? new FormatError(error.message) : error;
+  }
+};
+
+const env =
+  (dialect: EnvDialect): Serializer =>
+  (json, warn) =>
+    requireWellFormed(envText(parseStored(json), dialect, warn));
+
+const text: Serializer = (json) => {
+  const value = parseStored(json);
+  if (typeof value === 'string') return requireWellFormed(value);
+  throw new FormatError(
+    'Only a string can be written as text. To name another format, append it to the path, as in :yaml.',
+  );
+};
+
+/** The formats of files that are written for a service. YAML and TOML load on demand, because the agent runs for months. */
+export const outputFormats = {
+  json: (json) => `${indentJson(json)}\n`,
+  yaml,
+  toml,
+  env: (json, warn) => envText(parseStored(json), 'env', warn),
+  sh: env('sh'),
+  dotenv: env('dotenv'),
+  docker: env('docker'),
+  properties: (json) => propertiesText(parseStored(json)),
+  spring: (json, warn) => springPropertiesText(parseStored(json), warn),
+  text,
+} as const satisfies Readonly<Record<string, Serializer>>;
+
+export type OutputFormat = keyof typeof outputFormats;
+
+export const isEnvFormat = (format: OutputFormat): boolean => ['env', 'sh', 'dotenv', 'docker'].includes(format);
+
+/** How to write a path with a format, for error messages. */
+export const outputPathSyntax = `PATH or PATH:FORMAT (${Object.keys(outputFormats).join(', ')})`;
+
+export function outputFormatOf(path: string): OutputFormat {
+  const format = formatOfFileName(path) ?? 'text';
+  return format === 'yml' ? 'yaml' : format === 'jsonc' ? 'json' : format;
+}
+
+/**
+ * Splits `PATH:FORMAT`. Only a final word after a colon is a format, so other colons belong to the path. Returns
+ * undefined for an unknown format, which is more likely a typo than a file name.
+ */
+export function parseOutputPath(input: string): { readonly path: string; readonly format: OutputFormat } | undefined {
+  const [, path, format] = /^(.*):([A-Za-z]+)$/s.exec(input) ?? [];
+  if (path === undefined || format === undefined) return { path: input, format: outputFormatOf(input) };
+  return path !== '' && Object.hasOwn(outputFormats, format) ? { path, format: format as OutputFormat } : undefined;
+}
