@@ -29,6 +29,7 @@ jobs:
             model-mutants,
             drills,
             drills-good,
+            formats,
             coverage,
           ]
         node: ['20.19', '24']
