@@ -22,6 +22,7 @@ const services = steps
 
 /** Sends a running service one order before a config change, and one after it. */
 const ordersAroundChange = (service: string): string => `
+  export CG_PROJECT=webshop
   cg set 'checkout#/currency' EUR > /dev/null 2>&1
   cg wait checkout 2> /dev/null
   mkfifo orders
@@ -55,13 +56,13 @@ describeUnless(withoutTools('bash', 'curl', 'mkfifo', 'npm'), guide, () => {
   });
 
   it('shows the actual output, and its example services pick up a change without a restart', async () => {
-    expect([...languages].sort()).toEqual(['go', 'java', 'python3']);
-    expect(services).toHaveLength(4 - missingTools.length);
+    expect([...languages].sort()).toEqual(['go', 'java', 'nginx', 'python3']);
+    expect(services).toHaveLength(4 - missingTools.filter((tool) => tool !== 'nginx').length);
     const { actual, documented, afterOutput } = await reader.follow(guide, {
       before: login,
       after: services.map((service) => shellStep(ordersAroundChange(service))),
       missingTools,
-      ports: { 8016: await freePort() },
+      ports: { 8016: await freePort(), 9443: await freePort() },
     });
     expect(actual).toEqual(documented);
     expect(afterOutput).toEqual(services.map(() => 'first EUR\nsecond SEK\n'));
