@@ -108,7 +108,7 @@ describe('yamlFile.edit', () => {
     [
       'expands an alias that must differ from its anchor',
       (value) => (value['queue'] = { retries: 3, wait: '9s' }),
-      ['-queue: *common', '+queue:', '+    retries: 3', '+    wait: 9s'],
+      ['-queue: *common', '+queue:', '+    retries: 3', '+    wait: "9s"'],
     ],
     ['overrides a merged field', (value) => (asObject(value['mail'])['retries'] = 1), ['+    retries: 1']],
     [
