@@ -21,13 +21,19 @@ export function withoutRelease(name: ReleasedBuild): SkipReason {
   }
 }
 
-/** Builds the release in the directory, using this checkout's dependencies, and returns the path of its main.js. */
-export function buildRelease(name: ReleasedBuild, directory: string): string {
+/** Extracts the release's source into the directory, links this checkout's dependencies, and returns its path. */
+export function checkOutRelease(name: ReleasedBuild, directory: string): string {
   const checkout = join(directory, name);
   mkdirSync(checkout);
   const archive = execFileSync('git', ['archive', releasedBuilds[name].commit], { maxBuffer: 2 ** 28 });
   execFileSync('tar', ['-x', '-C', checkout], { input: archive });
   symlinkSync(join(process.cwd(), 'node_modules'), join(checkout, 'node_modules'));
+  return checkout;
+}
+
+/** Builds the release in the directory, and returns the path of its main.js. */
+export function buildRelease(name: ReleasedBuild, directory: string): string {
+  const checkout = checkOutRelease(name, directory);
   // A release's own build script may need packages that are no longer installed. The current script produces the same
   // output.
   const build = join(checkout, 'scripts', 'build.mjs');

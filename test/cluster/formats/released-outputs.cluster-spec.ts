@@ -8,7 +8,7 @@ import { outputFormats } from '../../../apps/cli/src/files/output-formats';
 import { jsonValues } from '../../properties/formats/generated-values';
 import { trickyStrings, variables } from '../../properties/formats/written-samples';
 import { describeUnless } from '../../support/skip-reasons';
-import { buildRelease, withoutRelease } from '../builds/released-build';
+import { checkOutRelease, withoutRelease } from '../builds/released-build';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const objects = fc.oneof(variables, fc.dictionary(trickyStrings, trickyStrings, { maxKeys: 3 }));
@@ -20,9 +20,20 @@ const inputs = fc.sample(
   { seed, numRuns: 10_000 },
 );
 
+/** The release's `cg` is one bundle without exports, so its serializers are bundled separately. */
+const bundle = `
+import { build } from 'rolldown';
+await build({
+  input: 'apps/cli/src/agent/files/output-formats.ts',
+  platform: 'node',
+  tsconfig: 'tsconfig.json',
+  output: { dir: 'out', format: 'cjs' },
+});
+`;
+
 /** Prints the output of the release for each input, or null where it rejects the value. */
 const program = `
-const { outputFormats } = require('./apps/cli/src/agent/files/output-formats.js');
+const { outputFormats } = require('./out/output-formats.js');
 const write = async (json) => outputFormats[process.argv[1]](json);
 Promise.all(JSON.parse(fs.readFileSync(0)).map((json) => write(json).catch(() => null)))
   .then((texts) => console.log(JSON.stringify(texts)));
@@ -51,13 +62,17 @@ function withoutNewQuotes(text: string, released: string): string {
 
 describeUnless(withoutRelease('0.3.0'), 'a value that the agent of 0.3.0 could write', () => {
   const folder = mkdtempSync(join(tmpdir(), 'released-outputs-'));
-  beforeAll(() => void buildRelease('0.3.0', folder));
+  let cwd: string;
+  beforeAll(() => {
+    cwd = checkOutRelease('0.3.0', folder);
+    execFileSync(process.execPath, ['--input-type=module', '-e', bundle], { cwd, stdio: 'pipe' });
+  });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it.each(['json', 'env', 'properties', 'yaml'] as const)(
     'has the same bytes as %s, apart from YAML quoting',
     async (format) => {
-      const options = { cwd: join(folder, '0.3.0', 'dist'), input: JSON.stringify(inputs), maxBuffer: 2 ** 28 };
+      const options = { cwd, input: JSON.stringify(inputs), maxBuffer: 2 ** 28 };
       const released = JSON.parse(
         execFileSync(process.execPath, ['-e', program, format], options).toString(),
       ) as readonly (string | null)[];
