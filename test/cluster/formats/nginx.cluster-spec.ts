@@ -52,13 +52,13 @@ async function request(
 }
 
 describeUnless(withoutTools('nginx', 'openssl'), 'nginx under the agent', () => {
-  it.each([
+  it.concurrent.each([
     ['separate files', 'etc/', []],
     ['a directory', '', ['--write-dir', 'etc']],
   ])(
     `follows ${changeCount} changes to %s without a failed request, and never gets a broken file`,
     (kind, prefix, flags) =>
-      withCluster({ size: 1 }, async ({ admin, nodes }) => {
+      withCluster({ size: 1, variables: { SECRETS_KEYS: `tests:${'ab'.repeat(32)}` } }, async ({ admin, nodes }) => {
         const [shell, port] = [new CommandLine(), await freePort()];
         const project = await admin.do('POST', '/v1/projects', { name: 'edge' });
         const { id: schemaId } = await admin.do('POST', '/v1/schemas', { name: 'any', content: {} });

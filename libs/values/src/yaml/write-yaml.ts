@@ -32,7 +32,8 @@ function disambiguate(documents: Document[]): void {
     // 1e-9 is a string in YAML 1.1 unless it is tagged.
     if (node.tag === floatTag && !isPortableNumber(node.value)) Object.assign(node, { tag: '!!float', tagged: true });
     // Ruby merges a "<<" key even if it is quoted, unless it is tagged.
-    else if (node.value === '<<') Object.assign(node, { tag: '!!str', tagged: true, style: SCALAR_STYLE.DOUBLE_QUOTED });
+    else if (node.value === '<<')
+      Object.assign(node, { tag: '!!str', tagged: true, style: SCALAR_STYLE.DOUBLE_QUOTED });
     // Parsers disagree about the indentation of a top-level block scalar.
     else if (depth === 0 && /^\s/.test(node.value)) node.style = SCALAR_STYLE.DOUBLE_QUOTED;
   });
