@@ -19,8 +19,8 @@ export const checkConfig =
   };
 
 /**
- * A schema has no project, so secret references cannot be resolved. They are replaced with placeholder strings, and
- * errors at those paths are ignored.
+ * A schema has no project, so secret references and templates cannot be resolved. They are replaced with placeholder
+ * strings, and errors at those paths are ignored.
  */
 export const checkAgainstSchema =
   (schemaId: string): ContentCheck =>

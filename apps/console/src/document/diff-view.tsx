@@ -3,8 +3,12 @@ import { MergeView, unifiedMergeView } from '@codemirror/merge';
 import { EditorState } from '@codemirror/state';
 import { EditorView, lineNumbers } from '@codemirror/view';
 import { useMediaQuery } from '@mantine/hooks';
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
+import { changesBetween } from '../json/json-changes';
+import { parseJson } from '../json/json-tree';
 import { formatSecretReferences } from '../json/secret-references';
+import { textChangeOf } from '../json/text-values';
+import { ChangeList } from '../ui/change-list';
 import { editorTheme } from './editor-theme';
 
 interface DiffViewProps {
@@ -12,14 +16,39 @@ interface DiffViewProps {
   readonly after: string;
   /** The accessible names of the two sides. */
   readonly labels: readonly [before: string, after: string];
+  /** Whether a `ChangeList` on the page already shows the changed lines of texts. */
+  readonly areChangesListed?: boolean;
 }
 
 const collapseUnchanged = { margin: 3, minSize: 6 };
 /** Fall back to an approximate diff after the timeout. */
 const diffConfig = { scanLimit: 5_000, timeout: 500 };
 
+/** Compares two JSON documents. Multi-line texts are compared by lines, because JSON puts each on a single line. */
+export function DiffView({ areChangesListed = false, ...props }: DiffViewProps) {
+  const { before, after, labels } = props;
+  const isText = useMemo(() => textChangeOf(before, after) !== undefined, [before, after]);
+  const textChanges = useMemo(() => {
+    if (areChangesListed || ![before, after].some((text) => text.includes('\\n'))) return [];
+    const [beforeRoot, afterRoot] = [parseJson(before).root, parseJson(after).root];
+    const changes = beforeRoot && afterRoot ? changesBetween(beforeRoot, afterRoot) : [];
+    return changes.filter((change) => textChangeOf(change.before, change.after));
+  }, [areChangesListed, before, after]);
+  return (
+    <>
+      {!isText && <JsonDiff {...props} />}
+      {(textChanges.length > 0 || (isText && !areChangesListed)) && (
+        <div>
+          <b>{labels.join(' → ')}</b>
+          {textChanges.length > 0 ? <ChangeList changes={textChanges} /> : <p>The texts are identical.</p>}
+        </div>
+      )}
+    </>
+  );
+}
+
 /** A side-by-side diff, or a unified diff on narrow screens. */
-export function DiffView({ labels: [beforeLabel, afterLabel], ...texts }: DiffViewProps) {
+function JsonDiff({ labels: [beforeLabel, afterLabel], ...texts }: DiffViewProps) {
   const [before, after] = [formatSecretReferences(texts.before), formatSecretReferences(texts.after)];
   const container = useRef<HTMLDivElement>(null);
   const isNarrow = useMediaQuery('(max-width: 48em)', false, { getInitialValueInEffect: false });

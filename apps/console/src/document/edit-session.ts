@@ -2,7 +2,7 @@ import type { ApiSchemas } from '../api/client';
 import { Subject } from '../api/subject';
 import type { Change } from '../json/json-changes';
 import { changesBetween } from '../json/json-changes';
-import type { Merge } from '../json/json-merge';
+import type { Merge, Resolutions } from '../json/json-merge';
 import { merge, applyMerge } from '../json/json-merge';
 import type { JsonNode } from '../json/json-tree';
 import { parseJson, pretty } from '../json/json-tree';
@@ -106,12 +106,9 @@ export class EditSession {
     return mine && merge({ base: this.base.get().root, mine, theirs: theirs.root });
   }
 
-  /**
-   * Applies the local edits on top of `theirs`, which becomes the base version. `keepMine` lists the conflicts to
-   * resolve in favor of the local edits.
-   */
-  mergeInto(theirs: BaseVersion, outcome: Merge, keepMine: ReadonlySet<string>): void {
-    const text = applyMerge(theirs.text, outcome, keepMine);
+  /** Applies the local edits on top of `theirs`, which becomes the base version. */
+  mergeInto(theirs: BaseVersion, outcome: Merge, resolutions?: Resolutions): void {
+    const text = applyMerge(theirs.text, outcome, resolutions);
     this.base.set(theirs);
     this.document.reset(text);
   }

@@ -17,12 +17,14 @@ interface ConfigFormProps {
   readonly isReadOnly: boolean;
   /** Whether the config is being created. */
   readonly isNew?: boolean;
+  /** Selects the syntax highlighting of a text config, and names its download. */
+  readonly configKey?: string;
 }
 
 /** Renders JSON text as a form. The form edits the text in place, so opening and closing it changes nothing. */
-export function ConfigForm({ document, root, schema, errors, isReadOnly, isNew }: ConfigFormProps) {
+export function ConfigForm({ document, root, schema, errors, isReadOnly, isNew, configKey }: ConfigFormProps) {
   const subschema = useMemo(() => schema && compileBundle(schema), [schema]);
-  const tools = useFormContextValue(document, errors, isReadOnly, isNew);
+  const tools = useFormContextValue(document, errors, isReadOnly, isNew, configKey);
   return (
     <FormProvider value={tools}>
       <div className="form">

@@ -1,7 +1,7 @@
 import { shorten } from '@config-guardian/values';
 import type { JsonNode } from '../json/json-tree';
 import { itemsOf, kindOf, fieldsOf, textOf } from '../json/json-tree';
-import { referencedSecret } from '../json/secret-references';
+import { referencedSecret, templateIn } from '../json/secret-references';
 
 const maxSummarizedChildren = 6;
 const maxLength = 120;
@@ -23,6 +23,8 @@ export function summarize(json: JsonNode): string {
     case 'object': {
       const secret = referencedSecret(json);
       if (secret !== undefined) return shorten(`secret ${secret}`, maxLength);
+      const template = templateIn(json);
+      if (template !== undefined) return shorten(template, maxLength);
       const fields = fieldsOf(json).slice(0, maxSummarizedChildren);
       return shorten(fields.map((field) => `${field.name}: ${summarize(field)}`).join(', '), maxLength);
     }

@@ -18,6 +18,8 @@ interface FieldFrameProps {
   readonly missingHint?: string | undefined;
   /** Overrides the node's error message, which describes the underlying JSON rather than the input. */
   readonly errorOverride?: string | undefined;
+  /** Whether the control itself shows what the node's error says, and where. */
+  readonly isErrorShown?: boolean;
   readonly onFocusChange?: ((isFocused: boolean) => void) | undefined;
   readonly children: (attributes: ControlAttributes) => ReactNode;
 }
@@ -47,7 +49,7 @@ export function FieldFrame(props: FieldFrameProps) {
   const id = useId();
   const { edit } = useForm();
   const validationError = useErrorsIn(path);
-  const error = validationError && (errorOverride ?? validationError);
+  const error = props.isErrorShown ? undefined : validationError && (errorOverride ?? validationError);
   const title = titleOf(subschema);
   const { description } = keywordsOf(subschema);
   const hint = [hintOf(subschema), missingHint].filter(Boolean).join(' · ');

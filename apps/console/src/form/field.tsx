@@ -1,9 +1,10 @@
-import { pointerOf } from '@config-guardian/values';
+import { formatOfFileName, pointerOf } from '@config-guardian/values';
 import { memo, useState } from 'react';
 import { type Kind, type JsonNode, kindOf, textOf, valueOf } from '../json/json-tree';
-import { referencedSecret } from '../json/secret-references';
+import { referencedSecret, templateIn } from '../json/secret-references';
 import { useProjectSecrets } from '../secrets/secrets-context';
 import { ChoiceField } from './choice-field';
+import { CodeField } from './code-field';
 import type { FieldProps } from './field-props';
 import { useForm } from './form-context';
 import { inferableKinds } from './inferred-type';
@@ -11,7 +12,7 @@ import { ListFields } from './list-fields';
 import { NullField } from './null-field';
 import { ObjectFields } from './object-fields';
 import { RawJsonField } from './raw-json-field';
-import { NumberField, SwitchField, TextField } from './scalar-fields';
+import { longTextLength, NumberField, SwitchField, TextField } from './scalar-fields';
 import { SecretField } from './secret-field';
 import {
   type Subschema,
@@ -54,7 +55,7 @@ export const Field = memo(function Field(props: FieldProps) {
   /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
   const [focusedControl, setFocusedControl] = useState<Control>();
   const bestControl = controlFor(json, subschema);
-  const { justAdded, isNew = false } = useForm();
+  const { justAdded, isNew = false, configKey = '' } = useForm();
   /**
    * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
    */
@@ -78,6 +79,27 @@ export const Field = memo(function Field(props: FieldProps) {
   const projectSecrets = useProjectSecrets();
   const secret = projectSecrets?.resolvesReferences ? referencedSecret(json) : undefined;
   const onFocusChange = (isFocused: boolean): void => setFocusedControl(isFocused ? control : undefined);
+  const template = templateIn(json);
+  const text = template ?? (control === 'string' && kindOf(json) === 'string' ? String(json.node.value) : undefined);
+  const isTextConfig =
+    path.length === 0 &&
+    text !== undefined &&
+    (template !== undefined ||
+      /[\r\n]/.test(text) ||
+      formatOfFileName(configKey) === 'text' ||
+      (text.length > longTextLength && !focusedControl));
+  // Never switch back to an input, because swapping the element would lose the cursor.
+  const [wasTextConfig, setWasTextConfig] = useState(false);
+  if (isTextConfig && !wasTextConfig) setWasTextConfig(true);
+  if (text !== undefined && (template !== undefined || wasTextConfig))
+    return (
+      <CodeField
+        {...props}
+        subschema={subschemaForValue(subschema, '')}
+        value={{ text, isTemplate: template !== undefined }}
+        takesFocus={focusedControl !== undefined}
+      />
+    );
   if (projectSecrets && secret !== undefined)
     return (
       <SecretField

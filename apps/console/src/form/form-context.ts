@@ -23,6 +23,8 @@ export interface FormContextValue {
   readonly Field: ComponentType<FieldProps>;
   /** Edits the JSON text behind the form. */
   readonly edit: (change: (text: string) => readonly TextEdit[]) => void;
+  readonly history: { readonly undo: () => void; readonly redo: () => void };
+  readonly configKey?: string | undefined;
   readonly errors: Subject<ErrorsByPointer>;
   readonly isReadOnly: boolean;
   /** Fields with incomplete input that has not been written to the text yet. */

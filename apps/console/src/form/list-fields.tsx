@@ -3,7 +3,7 @@ import { pointerOf } from '@config-guardian/values';
 import { insertItem, removeValue } from '../json/json-edits';
 import type { JsonNode } from '../json/json-tree';
 import { itemsOf, kindOf, fieldsOf, valueOf } from '../json/json-tree';
-import { referencedSecret } from '../json/secret-references';
+import { resolvesToString } from '../json/secret-references';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
 import { EntryTable } from './entry-table';
@@ -41,7 +41,7 @@ function emptyLike(value: JsonNode): string {
 
 /** Whether the list contains objects, and so is shown as a table. */
 export const containsObjects = (list: JsonNode): boolean =>
-  itemsOf(list).some((item) => kindOf(item) === 'object' && referencedSecret(item) === undefined);
+  itemsOf(list).some((item) => kindOf(item) === 'object' && !resolvesToString(item));
 
 export function ListFields({ path, label, json, subschema, isRemovable, kinds }: TypedFieldProps) {
   const { edit, isReadOnly, justAdded } = useForm();

@@ -1,6 +1,7 @@
 import type { ChangeEvent, ClipboardEvent } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
+import { applyEditorEdits, editBetween, toEditorText } from '../document/exact-text';
 import { setValue } from '../json/json-edits';
 import { kindOf, textOf } from '../json/json-tree';
 import type { TypedFieldProps } from './field-props';
@@ -10,11 +11,12 @@ import { useForm, useIncompleteInput } from './form-context';
 import { inferableKinds, parseLiteral } from './inferred-type';
 import { ClearButton } from './null-field';
 import { MoveToSecretButton } from './move-to-secret-button';
+import { TemplateSwitch } from './template-controls';
 import { kindNames } from './value-kinds';
 
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** Strings longer than this get a textarea. */
-const longTextLength = 80;
+export const longTextLength = 80;
 
 /** Focuses a field that was just added, and selects its initial value so that typing replaces it. */
 export function useFocusWhenAdded<Control extends HTMLElement>({ path }: Pick<TypedFieldProps, 'path'>) {
@@ -57,8 +59,8 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
   // Never switch back to a single-line input, because swapping the element would lose the cursor.
   const [isLong, setIsLong] = useState(value.length > longTextLength || Number(keywordsOf(subschema).maxLength) > 500);
   if (hasLines && !isLong) setIsLong(true);
-  // Browsers convert all line breaks to `\n`.
-  const lineBreak = value.includes('\r\n') ? '\r\n' : '\n';
+  // Browsers convert all line breaks to `\n`, so only the edited range is written back.
+  const shownText = toEditorText(value).replaceAll('\r', '\n');
   /** The cursor position to restore in the textarea after a multi-line paste. */
   const [caret, setCaret] = useState<number>();
   useEffect(() => {
@@ -82,9 +84,9 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
     spellCheck: false,
     autoComplete: 'off',
     readOnly: isReadOnly,
-    value: value.replace(/\r\n?/g, '\n'),
+    value: shownText,
     onChange: ({ currentTarget }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
-      change(currentTarget.value.replaceAll('\n', lineBreak)),
+      change(applyEditorEdits(value, [editBetween(shownText, currentTarget.value)])),
   };
   return (
     <FieldFrame {...props}>
@@ -111,6 +113,7 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
             </select>
           )}
           {kind === 'string' && <MoveToSecretButton {...props} />}
+          {kind === 'string' && <TemplateSwitch {...props} value={{ text: value, isTemplate: false }} isCompact />}
           {kinds.includes('null') && <ClearButton {...props} />}
         </>
       )}

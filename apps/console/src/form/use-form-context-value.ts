@@ -11,6 +11,7 @@ export const useFormContextValue = (
   errors: Subject<ErrorsByPointer>,
   isReadOnly: boolean,
   isNew = false,
+  configKey?: string,
 ): FormContextValue =>
   useMemo(
     () => ({
@@ -22,11 +23,13 @@ export const useFormContextValue = (
           notifyError(error);
         }
       },
+      history: document,
+      configKey,
       errors,
       isReadOnly,
       isNew,
       incompleteFields: document.incompleteFields,
       justAdded: { pointer: undefined },
     }),
-    [document, errors, isReadOnly, isNew],
+    [document, errors, isReadOnly, isNew, configKey],
   );

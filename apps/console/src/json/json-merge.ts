@@ -1,9 +1,10 @@
-import { jsonText, mergeDocuments, mergeLists, overridesIn, tokensOf, valueAt } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
+import { jsonText, mergeDocuments, mergeLines, mergeLists, overridesIn, splitLines, tokensOf, valueAt } from '@config-guardian/values';
+import type { JsonValue, LineConflict, MaybeJson } from '@config-guardian/values';
 import { exactValueOf } from './json-changes';
 import { applyEdits, removeValue, setValue } from './json-edits';
 import type { Path, JsonNode } from './json-tree';
 import { findNearest, parseJson } from './json-tree';
+import { parseTextValue, textValueJson } from './text-values';
 
 /** A path that both sides changed differently. An absent side means that the value was removed. */
 export interface Conflict {
@@ -13,7 +14,13 @@ export interface Conflict {
   readonly base?: string | undefined;
   readonly mine?: string | undefined;
   readonly theirs?: string | undefined;
+  /** Set instead of the three values if only these lines of a text conflict. */
+  readonly lines?: LineConflict;
 }
+
+/** Which side of a conflict to keep. `both` is for lines, and puts the local ones last. */
+export type Resolution = 'mine' | 'theirs' | 'both';
+export type Resolutions = ReadonlyMap<Conflict, Resolution>;
 
 /** A local change at a path that the other side did not change. */
 export interface LocalChange {
@@ -27,8 +34,8 @@ export interface Merge {
 }
 
 /**
- * Three-way merge. Objects are merged field by field, as when promoting to an environment, and arrays of objects entry
- * by entry. Anything else is merged as a single value.
+ * Three-way merge. Objects are merged field by field, as when promoting to an environment, arrays of objects entry by
+ * entry, and multi-line texts line by line. Anything else is merged as a single value.
  */
 export function merge(versions: {
   readonly base: JsonNode;
@@ -56,6 +63,12 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
   for (const { pointer, value, parentValue } of conflictingPaths) {
     const tokens = tokensOf(pointer) ?? [];
     const before = valueAt(base, tokens);
+    const text = mergeTexts(before, parentValue, value);
+    if (text) {
+      local.push({ pointer, value: text.json });
+      for (const lines of text.conflicts) conflicts.push({ pointer, lines });
+      continue;
+    }
     const list = mergeLists(before, parentValue, value);
     if (!list) {
       addConflict({ pointer }, before, parentValue, value);
@@ -83,17 +96,50 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
   return { local, conflicts };
 }
 
+/**
+ * Texts are not merged if one side made a template of them or the reverse, because the other side's lines would change
+ * their meaning.
+ */
+function mergeTexts(...sides: readonly [base: MaybeJson, theirs: MaybeJson, mine: MaybeJson]) {
+  const [base, theirs, mine] = sides.map((side) => parseTextValue(toText(side) ?? ''));
+  if (!base || theirs?.isTemplate !== base.isTemplate || mine?.isTemplate !== base.isTemplate) return undefined;
+  if (![base, theirs, mine].some(({ text }) => text.includes('\n'))) return undefined;
+  const { text, conflicts } = mergeLines(base.text, mine.text, theirs.text);
+  return { json: textValueJson({ ...base, text }), conflicts };
+}
+
 const toText = (value: MaybeJson): string | undefined => (value === undefined ? undefined : jsonText(value));
 
-/** Applies the local changes to the other side's text, plus the local side of each conflict listed in `keepMine`. */
-export function applyMerge(theirs: string, { local, conflicts }: Merge, keepMine: ReadonlySet<string>): string {
+/** Applies the local changes to the other side's text. A conflict without a resolution keeps the other side. */
+export function applyMerge(theirs: string, { local, conflicts }: Merge, resolutions: Resolutions = new Map()): string {
+  const merged = local.map(({ pointer, value }): LocalChange => {
+    const lineConflicts = conflicts.filter((conflict) => conflict.lines && conflict.pointer === pointer);
+    return { pointer, value: value && lineConflicts.length > 0 ? resolveLines(value, lineConflicts, resolutions) : value };
+  });
   const resolved = conflicts
-    .filter(({ pointer }) => keepMine.has(pointer))
+    .filter((conflict) => !conflict.lines && resolutions.get(conflict) === 'mine')
     .map(({ pointer, mine }): LocalChange => ({ pointer, value: mine }));
-  return [...local, ...resolved].reduce((text, { pointer, value }) => {
+  return [...merged, ...resolved].reduce((text, { pointer, value }) => {
     const path = pathIn(text, pointer);
     return applyEdits(text, value === undefined ? removeValue(text, path) : setValue(text, path, value));
   }, theirs);
+}
+
+/** `json` is the merged text, which has the local lines at each conflict. */
+function resolveLines(json: string, conflicts: readonly Conflict[], resolutions: Resolutions): string {
+  const merged = parseTextValue(json);
+  if (!merged) return json;
+  const lines = splitLines(merged.text);
+  const lineBreak = /\r?\n/.exec(merged.text)?.[0] ?? '\n';
+  // From the end, so that the line numbers of the remaining conflicts stay valid.
+  for (const conflict of conflicts.toReversed()) {
+    if (!conflict.lines) continue;
+    const { line, ours, theirs } = conflict.lines;
+    const both = theirs + (theirs === '' || ours === '' || theirs.endsWith('\n') ? '' : lineBreak) + ours;
+    const chosen = { mine: ours, theirs, both }[resolutions.get(conflict) ?? 'theirs'];
+    lines.splice(line - 1, splitLines(ours).length, chosen);
+  }
+  return textValueJson({ ...merged, text: lines.join('') });
 }
 
 /** Converts a pointer to a path, with array indexes as numbers. */

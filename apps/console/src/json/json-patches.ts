@@ -6,6 +6,7 @@ import {
   parseStored,
   pointerOf,
   referencedSecretName,
+  templateText,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
@@ -66,7 +67,7 @@ export function repeatPatch(paths: readonly string[], text: string): readonly Pa
 
 /** The paths of the scalars outside lists. Only there does a scheduled change overwrite what an earlier one wrote. */
 export function* schedulablePaths(value: JsonValue, path = ''): Generator<string> {
-  if (isJsonArray(value) || referencedSecretName(value) !== undefined) return;
+  if (isJsonArray(value) || (referencedSecretName(value) ?? templateText(value)) !== undefined) return;
   if (!isJsonObject(value)) return yield path;
   for (const [name, field] of Object.entries(value)) yield* schedulablePaths(field, path + pointerOf([name]));
 }

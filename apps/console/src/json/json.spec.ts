@@ -1,11 +1,15 @@
 import { changesBetween } from './json-changes';
 import { applyEdits, insertItem, removeValue, setValue, swapItems } from './json-edits';
+import type { Merge, Resolutions } from './json-merge';
 import { merge, applyMerge } from './json-merge';
 import { JsonText, readJson, writeJson } from './json-text';
 import type { ChildrenChange } from './json-children';
 import { matchesChange } from './json-children';
 import type { JsonNode } from './json-tree';
 import { compact, parseJson, pretty } from './json-tree';
+
+const keeping = ({ conflicts }: Merge, pointers: readonly string[] = []): Resolutions =>
+  new Map(conflicts.map((conflict) => [conflict, pointers.includes(conflict.pointer) ? 'mine' : 'theirs']));
 
 const exactText =
   '{\n  "id": 9223372036854775807,\n  "rate": 1.0,\n  "port": 8080,\n  "hosts": [\n    "a",\n    "b"\n  ]\n}';
@@ -108,7 +112,7 @@ describe('merge', () => {
   const base = '{"port":1,"host":"a","pool":{"min":1.0,"max":2},"old":true}';
   const run = (mine: string, theirs: string, keepMine: readonly string[] = []) => {
     const outcome = merge({ base: parse(base), mine: parse(mine), theirs: parse(theirs) });
-    const text = compact(applyMerge(theirs, outcome, new Set(keepMine)));
+    const text = compact(applyMerge(theirs, outcome, keeping(outcome, keepMine)));
     return { text, conflicts: outcome.conflicts.map(({ pointer }) => pointer) };
   };
 
@@ -140,7 +144,7 @@ describe('merging arrays of objects', () => {
     const [before, myText, other] = [base, mine, theirs].map((entries) => `{"rules":[${entries.join()}]}`);
     const versions = { base: parse(before ?? ''), mine: parse(myText ?? ''), theirs: parse(other ?? '') };
     const outcome = merge(versions);
-    const text = compact(applyMerge(other ?? '', outcome, new Set(keepMine)));
+    const text = compact(applyMerge(other ?? '', outcome, keeping(outcome, keepMine)));
     return { rules: text.slice('{"rules":['.length, -2), conflicts: outcome.conflicts.map(({ pointer }) => pointer) };
   };
   const withNewShare = (entry: string) => entry.replace(/"share":[\d.]+/, '"share":9');

@@ -3,8 +3,11 @@ import type { Change } from './json-changes';
 import type { Path, JsonNode } from './json-tree';
 import { itemsOf, fieldsOf, parseJson } from './json-tree';
 
-/** Matches `{"$secret": "name"}` in JSON text. It cannot match inside a string, where the quotes are escaped. */
-const referencePattern = /\{\s*"\$secret"\s*:\s*("(?:[^"\\]|\\.)+")\s*\}/g;
+/**
+ * Matches `{"$secret": "name"}` and `{"$template": "text"}` in JSON text. It cannot match inside a string, where the
+ * quotes are escaped.
+ */
+const referencePattern = /\{\s*"\$(secret(?!"\s*:\s*"")|template)"\s*:\s*("[^"\\]*(?:\\.[^"\\]*)*")\s*\}/g;
 
 export const referenceTo = (name: string): string => JSON.stringify({ $secret: name });
 
@@ -15,36 +18,50 @@ export function referencedSecret(json: JsonNode): string | undefined {
   return typeof name === 'string' && name !== '' ? name : undefined;
 }
 
+/** The text of a value that is a template. */
+export function templateIn(json: JsonNode): string | undefined {
+  const [firstField, ...others] = fieldsOf(json);
+  const text: unknown = firstField?.name === '$template' && others.length === 0 ? firstField.node.value : undefined;
+  return typeof text === 'string' ? text : undefined;
+}
+
+/** Whether the value is a secret reference or a template, in whose place services receive a string. */
+export const resolvesToString = (json: JsonNode): boolean => (referencedSecret(json) ?? templateIn(json)) !== undefined;
+
+/** Whether a JSON text may contain a secret reference or a template. */
+export const mayUseSecrets = (text: string): boolean => /"\$(?:secret|template)"/.test(text);
+
 function* referencePointers(json: JsonNode, path: Path): Generator<string> {
-  if (referencedSecret(json) !== undefined) yield pointerOf(path);
+  if (resolvesToString(json)) yield pointerOf(path);
   else {
     for (const [index, item] of itemsOf(json).entries()) yield* referencePointers(item, [...path, index]);
     for (const field of fieldsOf(json)) yield* referencePointers(field, [...path, field.name]);
   }
 }
 
-/** The pointers of the references in a JSON text. */
+/** The pointers of the references and templates in a JSON text. */
 export function findSecretPointers(text: string): ReadonlySet<string> {
-  const { root } = text.includes('"$secret"') ? parseJson(text) : {};
+  const { root } = mayUseSecrets(text) ? parseJson(text) : {};
   return new Set(root && referencePointers(root, []));
 }
 
-/** Replaces each reference with a placeholder string, since services receive a string there. */
-export const withSecretPlaceholders = (text: string): string => text.replaceAll(referencePattern, '$1');
+/** Replaces each reference and template with a placeholder string, since services receive a string there. */
+export const withSecretPlaceholders = (text: string): string => text.replaceAll(referencePattern, '$2');
 
-/** Replaces each reference with `secret "db"` for display. The result is not valid JSON. */
-export const formatSecretReferences = (text: string): string => text.replaceAll(referencePattern, 'secret $1');
+/** Shows references as `secret "db"` and templates as `template "text"`. The result is not valid JSON. */
+export const formatSecretReferences = (text: string): string => text.replaceAll(referencePattern, '$1 $2');
 
-const secretNameSuffix = /\/\$secret$/;
+/** The end of a pointer into a reference or a template, which means nothing to users. */
+export const referenceSuffix = /\/\$(secret|template)$/;
 
 /** Formats the references in a change for display, including a switch from one secret to another. */
 export function formatSecretChange<Item extends Change>({ pointer, before, after, ...others }: Item) {
-  const isSecretSwitch = secretNameSuffix.test(pointer) && before !== undefined && after !== undefined;
+  const kind = before !== undefined && after !== undefined ? referenceSuffix.exec(pointer)?.[1] : undefined;
   const format = (text: string | undefined): string | undefined =>
-    text === undefined ? undefined : isSecretSwitch ? `secret ${text}` : formatSecretReferences(text);
+    text === undefined ? undefined : kind ? `${kind} ${text}` : formatSecretReferences(text);
   return {
     ...others,
-    pointer: isSecretSwitch ? pointer.replace(secretNameSuffix, '') : pointer,
+    pointer: kind ? pointer.replace(referenceSuffix, '') : pointer,
     before: format(before),
     after: format(after),
   };

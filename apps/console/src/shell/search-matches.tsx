@@ -1,4 +1,5 @@
 import type { ApiSchemas } from '../api/client';
+import { referenceSuffix } from '../json/secret-references';
 import { formatPointer } from '../ui/change-list';
 import { UserText } from '../ui/user-text';
 
@@ -23,8 +24,7 @@ interface SearchMatchesProps {
   readonly words: readonly string[];
 }
 
-/** Omits the `$secret` field of a reference, which means nothing to users. */
-const displayPath = (pointer: string): string => formatPointer(pointer.replace(/\/\$secret$/, ''));
+const displayPath = (pointer: string): string => formatPointer(pointer.replace(referenceSuffix, ''));
 
 /** The values of a config that match the search. */
 export const SearchMatches = ({ values, words }: SearchMatchesProps) => (

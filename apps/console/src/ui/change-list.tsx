@@ -1,7 +1,10 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { shortenPair, truncate, unescapeToken } from '@config-guardian/values';
+import type { LineHunk } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
-import { formatSecretChange } from '../json/secret-references';
+import { formatSecretChange, referenceSuffix } from '../json/secret-references';
+import { textChangeOf } from '../json/text-values';
+import { LineDiff, TextDiff } from './line-diff';
 import { UserText } from './user-text';
 
 interface ChangeLocation {
@@ -14,6 +17,8 @@ export interface DisplayChange extends ChangeLocation {
   /** The old and new values as JSON. `before` is undefined for an added value, and `after` for a removed one. */
   readonly before?: string | undefined;
   readonly after?: string | undefined;
+  /** The server's diff of a text, in previews that omit long values. */
+  readonly preview?: { readonly hunks: readonly LineHunk[]; readonly isCut: boolean } | undefined;
 }
 
 /** Converts the changes in an API response. */
@@ -30,9 +35,10 @@ const [longValuePlaceholder, otherLongValuePlaceholder] = ['(a long value)', '(a
 export const toPreviewChanges = (changes: readonly ApiSchemas['ShownChangeDto'][]): readonly DisplayChange[] =>
   changes
     .filter(({ pointer, kind }) => pointer !== '' || kind === 'changed')
-    .map(({ pointer, positions, kind, before, after }) => ({
+    .map(({ pointer, positions, kind, before, after, hunks, isCut = false }) => ({
       pointer,
       positions,
+      ...(hunks && { preview: { hunks, isCut } }),
       ...(kind !== 'added' && { before: before?.text ?? longValuePlaceholder }),
       ...(kind !== 'removed' && {
         after: after?.text ?? (kind === 'changed' && !before ? otherLongValuePlaceholder : longValuePlaceholder),
@@ -114,7 +120,7 @@ export const SchemaChange = ({ before, after }: { before: SchemaRef; after: Sche
   </>
 );
 
-function ChangeLine({ pointer, positions, before, after }: DisplayChange) {
+function ValueChange({ pointer, positions, before, after }: DisplayChange) {
   const [isFull, setIsFull] = useState(false);
   const [beforeText, afterText] = shortenSides(before, after, isFull ? Infinity : maxValueLength);
   return (
@@ -146,6 +152,26 @@ function ChangeLine({ pointer, positions, before, after }: DisplayChange) {
   );
 }
 
+/** Shows a change of a multi-line text as a diff, and any other change on one line. */
+function ChangeLine(change: DisplayChange) {
+  const { pointer, positions, before, after, preview } = change;
+  const texts = useMemo(() => textChangeOf(before, after), [before, after]);
+  const diff = texts ? <TextDiff {...texts} /> : preview && <LineDiff {...preview} />;
+  if (!diff) return <ValueChange {...formatSecretChange(change)} />;
+  const textPointer = pointer.replace(referenceSuffix, '');
+  return (
+    <li>
+      {textPointer !== '' && (
+        <b>
+          <UserText>{formatChangePath({ pointer: textPointer, positions })}</UserText>{' '}
+        </b>
+      )}
+      {before === undefined ? 'new:' : after === undefined && 'removed:'}
+      {diff}
+    </li>
+  );
+}
+
 /** Lists the added, removed and changed values. */
 export function ChangeList({ changes, schemas: [before, after] = [null, null] }: ChangeListProps) {
   const [isExpanded, setIsExpanded] = useState(changes.length <= maxCollapsedChanges + 2);
@@ -156,7 +182,7 @@ export function ChangeList({ changes, schemas: [before, after] = [null, null] }:
           <SchemaChange before={before} after={after} />
         </li>
       )}
-      {(isExpanded ? changes : changes.slice(0, maxCollapsedChanges)).map(formatSecretChange).map((change) => (
+      {(isExpanded ? changes : changes.slice(0, maxCollapsedChanges)).map((change) => (
         <ChangeLine
           key={`${change.pointer} ${change.before === undefined} ${change.after === undefined}`}
           {...change}

@@ -91,7 +91,7 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
             ? `Invalid JSON: ${errors[0]?.message}.`
             : (schema === null || !isPending) && (
                 <SecretsProvider projectId={item.projectId}>
-                  <ConfigForm
+                  <ConfigForm configKey={key}
                     document={editSession.document}
                     root={state.root}
                     schema={bundle}

@@ -5,6 +5,7 @@ import { revisionQuery } from '../../api/queries';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { DiffView } from '../../document/diff-view';
 import { pretty } from '../../json/json-tree';
+import { textChangeOf } from '../../json/text-values';
 import { QueryView } from '../../ui/query-view';
 import { TextLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
@@ -26,6 +27,7 @@ export function RequestedItem({ item, isDiffInitiallyOpen }: RequestedItemProps)
   const [isDiffOpen, diff] = useDisclosure(isDiffInitiallyOpen);
   const hasDiff =
     expectedVersion > 0 &&
+    !textChangeOf(undefined, item.content.text) &&
     (!item.patch || item.changes.length > 0) &&
     (operation === 'update' || operation === 'rollback');
   // Hide validation errors if the config has a newer version, because the notice above already reports that conflict.
@@ -61,7 +63,7 @@ function FullDiff({ item: { projectId, key, expectedVersion, content } }: Pick<R
   return (
     <QueryView query={useQuery(revisionQuery(projectId, key, expectedVersion))}>
       {(before) => (
-        <DiffView
+        <DiffView areChangesListed
           before={pretty(before.content.text)}
           after={pretty(content.text)}
           labels={[`Version ${expectedVersion}`, 'Proposed']}

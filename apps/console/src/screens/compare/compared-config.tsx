@@ -1,10 +1,12 @@
 import { Checkbox } from '@mantine/core';
-import { memo, useState } from 'react';
+import { memo, useMemo, useState } from 'react';
 import type { Compared } from '../../api/comparison';
-import { formatSecretReferences } from '../../json/secret-references';
+import { formatSecretChange } from '../../json/secret-references';
+import { textChangeOf } from '../../json/text-values';
 import type { Project } from '../../shell/project-family';
 import { formatChangePath, shortenSides } from '../../ui/change-list';
 import { environmentNameOf } from '../../ui/environment';
+import { TextDiff } from '../../ui/line-diff';
 import { TextLink } from '../../ui/links';
 import { describeUnlistedOverrides } from '../../ui/unlisted-overrides';
 import { UserText } from '../../ui/user-text';
@@ -77,20 +79,8 @@ export const ComparedConfig = memo(
             </td>
           </tr>
         ))}
-        {(isExpanded ? values : values.slice(0, maxCollapsedValues)).map(truncateSides).map((value) => (
-          <tr key={value.pointer}>
-            <th scope="row">
-              <UserText>{formatChangePath(value)}</UserText>
-            </th>
-            <td>
-              {config.left && <Value text={value.left} />}
-              {showOverrides && isOverride(config.left, value.pointer) && <OverrideTag project={left} />}
-            </td>
-            <td>
-              {config.right && <Value text={value.right} />}
-              {showOverrides && isOverride(config.right, value.pointer) && <OverrideTag project={right} />}
-            </td>
-          </tr>
+        {(isExpanded ? values : values.slice(0, maxCollapsedValues)).map((value) => (
+          <ValueRow key={value.pointer} {...{ value, config, left, right, showOverrides }} />
         ))}
         {!isExpanded && (
           <tr>
@@ -105,6 +95,44 @@ export const ComparedConfig = memo(
     );
   },
 );
+
+interface ValueRowProps extends Pick<ComparedConfigProps, 'config' | 'left' | 'right' | 'showOverrides'> {
+  readonly value: ComparedValue;
+}
+
+/** Shows both sides of a value, or one diff from left to right for a multi-line text. */
+function ValueRow({ value, config, left, right, showOverrides }: ValueRowProps) {
+  const texts = useMemo(() => textChangeOf(value.left, value.right), [value.left, value.right]);
+  const leftTag = showOverrides && isOverride(config.left, value.pointer) && <OverrideTag project={left} />;
+  const rightTag = showOverrides && isOverride(config.right, value.pointer) && <OverrideTag project={right} />;
+  const { before, after, ...location } = formatSecretChange({ ...value, before: value.left, after: value.right });
+  const [leftText, rightText] = texts ? [] : shortenSides(before, after, maxValueLength);
+  return (
+    <tr>
+      <th scope="row">
+        <UserText>{formatChangePath(location)}</UserText>
+      </th>
+      {texts ? (
+        <td colSpan={2} className="compared-text">
+          <TextDiff {...texts} />
+          {leftTag}
+          {rightTag}
+        </td>
+      ) : (
+        <>
+          <td>
+            {config.left && <Value text={leftText} />}
+            {leftTag}
+          </td>
+          <td>
+            {config.right && <Value text={rightText} />}
+            {rightTag}
+          </td>
+        </>
+      )}
+    </tr>
+  );
+}
 
 /** Shows the version and status tags of a config on one side. A config can be behind base and also have overrides. */
 function SideStatus({ side, showOverrides }: { side: Compared['left']; showOverrides: boolean }) {
@@ -124,15 +152,6 @@ function SideStatus({ side, showOverrides }: { side: Compared['left']; showOverr
       )}
     </>
   );
-}
-
-function truncateSides(value: ComparedValue): ComparedValue {
-  const [left, right] = shortenSides(
-    value.left && formatSecretReferences(value.left),
-    value.right && formatSecretReferences(value.right),
-    maxValueLength,
-  );
-  return { ...value, left, right };
 }
 
 const Value = ({ text }: { text: ComparedValue['left'] }) =>

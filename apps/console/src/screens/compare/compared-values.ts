@@ -1,6 +1,7 @@
 import type { Compared } from '../../api/comparison';
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
+import { resolvesToString } from '../../json/secret-references';
 
 /** One value of a config on both sides, as JSON. `left` or `right` is undefined if the value is not set on that side. */
 export interface ComparedValue {
@@ -19,7 +20,7 @@ export function listDifferingValues({ changes }: Pick<Compared, 'changes'>): rea
   const [left, right] = [firstChange?.before?.text, firstChange?.after?.text];
   if (changes.length === 1 && firstChange?.pointer === '' && (left === undefined) !== (right === undefined)) {
     const content = parseJson(left ?? right ?? '').root;
-    if (emptyObject && content && kindOf(content) === 'object')
+    if (emptyObject && content && kindOf(content) === 'object' && !resolvesToString(content))
       return changesBetween(emptyObject, content).map(({ after, ...location }) =>
         left === undefined ? { ...location, right: after } : { ...location, left: after },
       );

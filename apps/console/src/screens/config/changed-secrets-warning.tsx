@@ -2,6 +2,7 @@ import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
+import { mayUseSecrets } from '../../json/secret-references';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 
@@ -31,7 +32,7 @@ export function RevisionSecretsWarning({
 }) {
   const { data } = useQuery({
     queryKey: ['changed secrets', projectId, key, version, at],
-    enabled: text.includes('"$secret"'),
+    enabled: mayUseSecrets(text),
     queryFn: ({ signal }) => {
       const request = { params: { path: { projectId } }, body: { at, keys: [key] }, signal };
       return dataOf(api.POST('/v1/projects/{projectId}/restorations', request));

@@ -153,7 +153,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
                     onGenerateSchema={canGenerateSchema ? onGenerateSchema : undefined}
                   />
                 )}
-                <ConfigForm
+                <ConfigForm configKey={key}
                   document={editSession.document}
                   root={state.root}
                   schema={bundle}

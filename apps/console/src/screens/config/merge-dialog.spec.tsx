@@ -1,7 +1,7 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, within } from '@testing-library/react';
 import { renderPage } from '../../../test/render-page';
-import type { Merge } from '../../json/json-merge';
+import type { Merge, Resolutions } from '../../json/json-merge';
 import { applyMerge, merge } from '../../json/json-merge';
 import type { JsonNode } from '../../json/json-tree';
 import { parseJson } from '../../json/json-tree';
@@ -18,7 +18,7 @@ describe('MergeDialog', () => {
   });
 
   it('shows each conflict, and merges once all are resolved', async () => {
-    const onResolved = jest.fn<void, [ReadonlySet<string>]>();
+    const onResolved = jest.fn<void, [Resolutions]>();
     const { user } = renderPage(
       <MergeDialog outcome={outcome} version={7} onClose={() => undefined} onResolved={onResolved} />,
     );
@@ -31,8 +31,8 @@ describe('MergeDialog', () => {
     expect(button).toHaveProperty('disabled', true);
     await user.click(within(groups[1] as HTMLElement).getByRole('radio', { name: /Version 7/ }));
     await user.click(button);
-    const [[keepMine] = [new Set<string>()]] = onResolved.mock.calls;
-    expect(JSON.parse(applyMerge(theirs, outcome, keepMine))).toEqual({ port: 81, host: 'theirs', debug: true });
+    const resolutions = onResolved.mock.calls[0]?.[0];
+    expect(JSON.parse(applyMerge(theirs, outcome, resolutions))).toEqual({ port: 81, host: 'theirs', debug: true });
   });
 
   it('shows where two long strings differ', () => {

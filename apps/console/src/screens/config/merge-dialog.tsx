@@ -1,10 +1,14 @@
 import { Button, Group, Modal, Radio, Stack, Text } from '@mantine/core';
+import { splitLines } from '@config-guardian/values';
+import type { LineConflict } from '@config-guardian/values';
 import { useState } from 'react';
 import { changesBetween } from '../../json/json-changes';
-import type { Conflict, Merge } from '../../json/json-merge';
+import type { Conflict, Merge, Resolution, Resolutions } from '../../json/json-merge';
 import { parseJson } from '../../json/json-tree';
-import { formatSecretReferences } from '../../json/secret-references';
+import { formatSecretReferences, referenceSuffix } from '../../json/secret-references';
+import { textChangeOf } from '../../json/text-values';
 import { ChangeList, formatChangePath, shortenSides } from '../../ui/change-list';
+import { LineDiff, TextDiff } from '../../ui/line-diff';
 import { UserText } from '../../ui/user-text';
 
 interface MergeDialogProps {
@@ -12,7 +16,7 @@ interface MergeDialogProps {
   /** The version that the other user published. */
   readonly version: number;
   readonly onClose: () => void;
-  readonly onResolved: (keepMine: ReadonlySet<string>) => void;
+  readonly onResolved: (resolutions: Resolutions) => void;
 }
 
 /** Longer values are too hard to compare by eye. */
@@ -28,6 +32,8 @@ interface ConflictValueProps extends Pick<Conflict, 'base'> {
 /** Shows a short value in full, or the changes within a long one. */
 function ConflictValue({ base, value, other }: ConflictValueProps) {
   if (value === undefined) return 'removed';
+  const texts = textChangeOf(base, value);
+  if (texts) return <TextDiff {...texts} />;
   const text = formatSecretReferences(value);
   const [before, after] = [base, value].map((json) => (json === undefined ? undefined : parseJson(json).root));
   const isObjectOrArray = /^[[{]/.test(value);
@@ -36,7 +42,27 @@ function ConflictValue({ base, value, other }: ConflictValueProps) {
   return <UserText isCode>{shortenSides(text, other && formatSecretReferences(other), maxValueLength)[0]}</UserText>;
 }
 
-const isShort = (json: string): boolean => formatSecretReferences(json).length <= maxValueLength;
+const isShort = (json: string): boolean => formatSecretReferences(json).length <= maxValueLength && !textChangeOf(undefined, json);
+
+/** Diffs the conflicting lines as two blocks: the published ones as removed, and the local ones as added. */
+function ConflictingLines({ lines: { line, ours, theirs }, version }: { lines: LineConflict; version: number }) {
+  const signed = (sign: string, text: string): string[] => splitLines(text).map((each) => sign + each);
+  const removed = (text: string): string => (text === '' ? ' (deletes these lines)' : '');
+  return (
+    <>
+      <LineDiff hunks={[{ beforeLine: line, afterLine: line, lines: [...signed('-', theirs), ...signed('+', ours)] }]} />
+      <Radio value="theirs" label={`− Version ${version}${removed(theirs)}`} />
+      <Radio value="mine" label={`+ Yours${removed(ours)}`} />
+      {ours !== '' && theirs !== '' && <Radio value="both" label="Both, in this order" />}
+    </>
+  );
+}
+
+function labelOf({ pointer, positions, lines }: Conflict): string {
+  if (!lines) return formatChangePath({ pointer, positions });
+  const textPointer = pointer.replace(referenceSuffix, '');
+  return `${textPointer === '' ? 'Line' : `${formatChangePath({ pointer: textPointer, positions })}, line`} ${lines.line}`;
+}
 
 /** Asks the user to resolve each value that both their draft and the newer version changed. */
 export function MergeDialog({
@@ -45,38 +71,38 @@ export function MergeDialog({
   onClose,
   onResolved,
 }: MergeDialogProps) {
-  const [choices, setChoices] = useState<Readonly<Record<string, string>>>({});
+  const [resolutions, setResolutions] = useState<Resolutions>(new Map());
   const resolve = (): void => {
-    onResolved(new Set(conflicts.map(({ pointer }) => pointer).filter((pointer) => choices[pointer] === 'mine')));
+    onResolved(resolutions);
     onClose();
   };
-  const isResolved = conflicts.every(({ pointer }) => choices[pointer] !== undefined);
-  const choose = ({ pointer }: Conflict, choice: string): void => setChoices({ ...choices, [pointer]: choice });
+  const isResolved = conflicts.every((conflict) => resolutions.has(conflict));
   return (
     <Modal opened onClose={onClose} size="lg" title="Resolve conflicts">
       <Stack>
         <Text size="sm">
-          Choose which value to keep. {localChanges.length > 0 && 'Your other changes are kept. '}You can review the
+          Choose what to keep. {localChanges.length > 0 && 'Your other changes are kept. '}You can review the
           diff before you publish.
         </Text>
-        {conflicts.map((conflict) => (
+        {conflicts.map((conflict, position) => (
           <Radio.Group
-            key={conflict.pointer}
-            label={<UserText>{formatChangePath(conflict)}</UserText>}
+            // oxlint-disable-next-line react/no-array-index-key -- A text can have several conflicts, which are never reordered.
+ key={position}
+            label={<UserText>{labelOf(conflict)}</UserText>}
             description={
               conflict.base === undefined
-                ? 'Was not set'
+                ? !conflict.lines && 'Was not set'
                 : isShort(conflict.base) && (
                     <>
                       Was <ConflictValue base={undefined} value={conflict.base} />
                     </>
                   )
             }
-            value={choices[conflict.pointer] ?? null}
-            onChange={(choice) => choose(conflict, choice)}
+            value={resolutions.get(conflict) ?? null}
+            onChange={(choice) => setResolutions(new Map(resolutions).set(conflict, choice as Resolution))}
           >
             <Stack gap="xs" mt="xs">
-              <Radio
+{conflict.lines ? <ConflictingLines lines={conflict.lines} version={version} /> : <>              <Radio
                 value="mine"
                 label={
                   <>
@@ -93,6 +119,7 @@ export function MergeDialog({
                   </>
                 }
               />
+</>}
             </Stack>
           </Radio.Group>
         ))}

@@ -29,7 +29,7 @@ export function NewerVersion({ current, editSession, state, children }: NewerVer
     const outcome = editSession.compareWith(theirs);
     if (!outcome) return;
     if (outcome.conflicts.length > 0) return setPendingMerge({ theirs, outcome });
-    editSession.mergeInto(theirs, outcome, new Set());
+    editSession.mergeInto(theirs, outcome);
     notifySuccess(`Merged your changes with version ${theirs.version}. There were no conflicts.`);
   };
   return (
@@ -53,7 +53,7 @@ export function NewerVersion({ current, editSession, state, children }: NewerVer
           outcome={pendingMerge.outcome}
           version={pendingMerge.theirs.version}
           onClose={() => setPendingMerge(undefined)}
-          onResolved={(keepMine) => editSession.mergeInto(pendingMerge.theirs, pendingMerge.outcome, keepMine)}
+          onResolved={(resolutions) => editSession.mergeInto(pendingMerge.theirs, pendingMerge.outcome, resolutions)}
         />
       )}
     </Alert>

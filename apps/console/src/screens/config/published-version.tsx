@@ -76,7 +76,7 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
         const theirs = toBaseVersion(next);
         const outcome = editSession.compareWith(theirs);
         // Merge any edits made in the meantime, unless they conflict.
-        if (outcome?.conflicts.length === 0) editSession.mergeInto(theirs, outcome, new Set());
+        if (outcome?.conflicts.length === 0) editSession.mergeInto(theirs, outcome);
         // A later version belongs to another user.
         if (next.version === version + 1) notifyPublished(next, publishedConfig, version);
       };

@@ -9,6 +9,7 @@ import { type EditSession, toBaseVersion } from '../../document/edit-session';
 import type { Change } from '../../json/json-changes';
 import { patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
+import { formatSecretChange } from '../../json/secret-references';
 import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
@@ -48,7 +49,7 @@ const maxPaths = 3;
 
 /** Builds a change request title from the changed paths, for example `checkout: pool › max, port`. */
 function buildRequestTitle(key: string, changes: readonly Change[]): string {
-  const paths = changes.slice(0, maxPaths).map(formatChangePath);
+  const paths = changes.slice(0, maxPaths).map(formatSecretChange).map(formatChangePath);
   const more = changes.length - paths.length;
   return `${key}: ${paths.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
@@ -87,7 +88,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
           changes={changes}
           schemas={latestSchema && [currentSchema, { ...currentSchema, version: latestSchema.version }]}
         />
-        <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
+        <DiffView areChangesListed before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
         <PlaintextWarning changes={changes} />
         <DryRunWarnings items={[item]} />
         <NoteInput value={note} onChange={setNote} autoFocus />

@@ -74,7 +74,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
       ) : (
         <>
           <ChangeList changes={changes} schemas={includesSchema ? [currentSchema, pastSchema] : undefined} />
-          <DiffView
+          <DiffView areChangesListed
             before={before.text}
             after={after.text}
             labels={[`Version ${before.version}`, `Version ${after.version}`]}

@@ -4,6 +4,7 @@ import { formatContentError, formatErrorWithPath } from '../../form/format-error
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
 import { isSafeguardError } from '../../rollouts/safeguard-notices';
+import { resolvesToString } from '../../json/secret-references';
 import { ChangeList, toChanges } from '../../ui/change-list';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
@@ -56,7 +57,7 @@ const emptyObject = parseJson('{}').root;
 /** The server returns a new config as a single change. Split it into fields, which are easier to read. */
 function toDisplayChanges({ operation, changes }: Pick<Item, 'operation' | 'changes'>) {
   const added = operation === 'create' ? parseJson(changes[0]?.after?.text ?? '').root : undefined;
-  return emptyObject && added && kindOf(added) === 'object' ? changesBetween(emptyObject, added) : toChanges(changes);
+  return emptyObject && added && kindOf(added) === 'object' && !resolvesToString(added) ? changesBetween(emptyObject, added) : toChanges(changes);
 }
 
 interface ItemChangesProps {

@@ -1,0 +1,126 @@
+import { diffLines, sliceWellFormed } from '@config-guardian/values';
+import type { LineHunk } from '@config-guardian/values';
+import { Fragment, useMemo, useState } from 'react';
+import type { TextChange } from '../json/text-values';
+import { revealBidiControls } from './user-text';
+
+interface Row {
+  readonly sign: string;
+  readonly beforeLine: number | undefined;
+  readonly afterLine: number | undefined;
+  readonly text: string;
+  readonly ending: string;
+  readonly startsHunk: boolean;
+}
+
+/** Rendering is limited, so that a diff of a large text does not freeze the page. */
+const [firstPageSize, pageSize, maxLineLength] = [100, 1_000, 2_000];
+
+function rowsOf(hunks: readonly LineHunk[]): readonly Row[] {
+  return hunks.flatMap(({ beforeLine, afterLine, lines }) =>
+    lines.map((line, position) => {
+      const sign = line.charAt(0);
+      const ending = line.endsWith('\r\n') ? 'CRLF' : line.endsWith('\n') ? 'LF' : '';
+      return {
+        sign,
+        beforeLine: sign === '+' ? undefined : beforeLine++,
+        afterLine: sign === '-' ? undefined : afterLine++,
+        text: line.slice(1, line.length - ending.length / 2),
+        ending,
+        startsHunk: position === 0,
+      };
+    }),
+  );
+}
+
+const characterNames: Readonly<Record<string, string>> = { '\r': 'CR', '\ufeff': 'BOM' };
+const invisibleCharacter = /(?!\t)[\p{Cc}\u00a0\u00ad\u200b\u2028\u2029\ufeff]/gu;
+
+const revealInvisible = (text: string): string =>
+  revealBidiControls(text).replace(
+    invisibleCharacter,
+    (character) =>
+      `⟨${characterNames[character] ?? `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`}⟩`,
+  );
+
+function LineText({ text }: { readonly text: string }) {
+  const [isFull, setIsFull] = useState(false);
+  if (isFull || text.length <= maxLineLength) return revealInvisible(text);
+  return (
+    <>
+      {revealInvisible(sliceWellFormed(text, maxLineLength))}…{' '}
+      <button type="button" className="link" onClick={() => setIsFull(true)}>
+        Show the whole line
+      </button>
+    </>
+  );
+}
+
+interface LineDiffProps {
+  readonly hunks: readonly LineHunk[];
+  /** Whether the server shortened the hunks. */
+  readonly isCut?: boolean | undefined;
+}
+
+/** A unified diff with line numbers. */
+export function LineDiff({ hunks, isCut = false }: LineDiffProps) {
+  const [visibleCount, setVisibleCount] = useState(firstPageSize);
+  const rows = useMemo(() => rowsOf(hunks), [hunks]);
+  const hasMixedEndings = ['LF', 'CRLF'].every((name) => rows.some(({ ending }) => ending === name));
+  const hiddenCount = rows.length - visibleCount;
+  const noteOf = ({ sign, text, ending }: Row): string => {
+    if (sign === ' ') return '';
+    const notes = [
+      /[ \t]/.test(text.slice(-1)) && 'trailing whitespace',
+      ending === '' ? 'no newline at end of file' : hasMixedEndings && ending,
+    ];
+    return notes.filter(Boolean).join(', ');
+  };
+  if (rows.length === 0 && !isCut) return null;
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- Keyboard users must be able to scroll it.
+    <div className="line-diff" role="group" aria-label="Changed lines" tabIndex={0}>
+      {rows.slice(0, visibleCount).map((row, position) => (
+        <Fragment key={`${row.beforeLine} ${row.afterLine}`}>
+          {row.startsHunk && position > 0 && <div className="line-diff-gap">…</div>}
+          <div className="line-diff-row" data-sign={row.sign}>
+            <span>{row.beforeLine}</span>
+            <span>{row.afterLine}</span>
+            <span>{row.sign}</span>
+            <code>
+              <LineText text={row.text} />
+              {noteOf(row) && <small>{noteOf(row)}</small>}
+            </code>
+          </div>
+        </Fragment>
+      ))}
+      {hiddenCount > 0 ? (
+        <div className="line-diff-gap">
+          <button type="button" className="link" onClick={() => setVisibleCount(visibleCount + pageSize)}>
+            and {hiddenCount} more {hiddenCount === 1 ? 'line' : 'lines'}
+          </button>
+        </div>
+      ) : (
+        isCut && <div className="line-diff-gap">This preview is shortened.</div>
+      )}
+    </div>
+  );
+}
+
+/** Diffs two texts, and says if the change turns the substitution of secrets on or off. */
+export function TextDiff({ before, after }: TextChange) {
+  const [beforeText, afterText] = [before?.text ?? '', after?.text ?? ''];
+  const hunks = useMemo(() => diffLines(beforeText, afterText), [beforeText, afterText]);
+  return (
+    <>
+      {after && after.isTemplate !== (before?.isTemplate ?? false) && (
+        <div className="hint">
+          {after.isTemplate
+            ? 'Becomes a template: services receive secrets in place of its placeholders.'
+            : 'Is no longer a template: services receive its placeholders as they are written.'}
+        </div>
+      )}
+      <LineDiff hunks={hunks} />
+    </>
+  );
+}
