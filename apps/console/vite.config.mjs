@@ -11,7 +11,7 @@ export default defineConfig(({ command }) => ({
   // The node may be served under a path prefix, so the built files use relative URLs.
   base: command === 'build' ? './' : '/console/',
   resolve: {
-    alias: { '@config-guardian/values': fileURLToPath(new URL('../../libs/values/src/index.ts', import.meta.url)) },
+    alias: { '@config-guardian/values': fileURLToPath(new URL('../../libs/values/src', import.meta.url)) },
   },
   build: {
     target: 'es2022',

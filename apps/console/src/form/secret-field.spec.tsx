@@ -108,3 +108,25 @@ describe('secret references in a form', () => {
     expect(jest.mocked(fetch).mock.calls.filter(([, init]) => init?.method === 'PUT')).toEqual([]);
   });
 });
+
+describe('templates in a form', () => {
+  it('makes a string a template only on request, and a string again', async () => {
+    const { user, document } = open('{"user": "a{{secret db}}"}');
+    screen.getByText(/This is plain text/);
+    await user.click(screen.getByRole('switch', { name: 'Template: user' }));
+    expect(JSON.parse(document.text)).toEqual({ user: { $template: 'a{{secret db}}' } });
+    await user.selectOptions(screen.getByLabelText('Secret to insert'), 'mail');
+    await user.selectOptions(screen.getByLabelText('Filter'), 'url');
+    await user.click(screen.getByRole('button', { name: 'Insert secret' }));
+    await user.click(screen.getByRole('switch', { name: 'Template: user' }));
+    expect(JSON.parse(document.text)).toEqual({ user: 'a{{secret db}}{{secret mail | url}}' });
+  });
+
+  it('names the lines of malformed placeholders and missing secrets', () => {
+    open(JSON.stringify({ $template: '{{secret db}} {{ .Go }}\r\n{{secret db | hex}}\r\n{{secret none}}' }));
+    expect([...document.querySelectorAll('p.error')].map(({ textContent }) => textContent)).toEqual([
+      expect.stringMatching(/^Line 2: Malformed placeholder/),
+      expect.stringMatching(/^Line 3: The secret none does not exist/),
+    ]);
+  });
+});

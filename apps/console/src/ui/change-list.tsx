@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
 import { shortenPair, truncate, unescapeToken } from '@config-guardian/values';
-import type { LineHunk } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
 import { formatSecretChange, referenceSuffix } from '../json/secret-references';
 import { textChangeOf } from '../json/text-values';
+import type { ShownHunk } from './line-diff';
 import { LineDiff, TextDiff } from './line-diff';
 import { UserText } from './user-text';
 
@@ -18,7 +18,7 @@ export interface DisplayChange extends ChangeLocation {
   readonly before?: string | undefined;
   readonly after?: string | undefined;
   /** The server's diff of a text, in previews that omit long values. */
-  readonly preview?: { readonly hunks: readonly LineHunk[]; readonly isCut: boolean } | undefined;
+  readonly hunks?: readonly ShownHunk[] | undefined;
 }
 
 /** Converts the changes in an API response. */
@@ -35,10 +35,10 @@ const [longValuePlaceholder, otherLongValuePlaceholder] = ['(a long value)', '(a
 export const toPreviewChanges = (changes: readonly ApiSchemas['ShownChangeDto'][]): readonly DisplayChange[] =>
   changes
     .filter(({ pointer, kind }) => pointer !== '' || kind === 'changed')
-    .map(({ pointer, positions, kind, before, after, hunks, isCut = false }) => ({
+    .map(({ pointer, positions, kind, before, after, hunks }) => ({
       pointer,
       positions,
-      ...(hunks && { preview: { hunks, isCut } }),
+      ...(hunks && { hunks }),
       ...(kind !== 'added' && { before: before?.text ?? longValuePlaceholder }),
       ...(kind !== 'removed' && {
         after: after?.text ?? (kind === 'changed' && !before ? otherLongValuePlaceholder : longValuePlaceholder),
@@ -154,9 +154,9 @@ function ValueChange({ pointer, positions, before, after }: DisplayChange) {
 
 /** Shows a change of a multi-line text as a diff, and any other change on one line. */
 function ChangeLine(change: DisplayChange) {
-  const { pointer, positions, before, after, preview } = change;
+  const { pointer, positions, before, after, hunks } = change;
   const texts = useMemo(() => textChangeOf(before, after), [before, after]);
-  const diff = texts ? <TextDiff {...texts} /> : preview && <LineDiff {...preview} />;
+  const diff = texts ? <TextDiff {...texts} /> : hunks?.length === 0 ? 'switched between plain text and template' : hunks && <LineDiff hunks={hunks} />;
   if (!diff) return <ValueChange {...formatSecretChange(change)} />;
   const textPointer = pointer.replace(referenceSuffix, '');
   return (

@@ -48,7 +48,7 @@ function LineText({ text }: { readonly text: string }) {
   if (isFull || text.length <= maxLineLength) return revealInvisible(text);
   return (
     <>
-      {revealInvisible(sliceWellFormed(text, maxLineLength))}…{' '}
+      {revealInvisible(sliceWellFormed(text, 0, maxLineLength))}…{' '}
       <button type="button" className="link" onClick={() => setIsFull(true)}>
         Show the whole line
       </button>
@@ -56,14 +56,12 @@ function LineText({ text }: { readonly text: string }) {
   );
 }
 
-interface LineDiffProps {
-  readonly hunks: readonly LineHunk[];
-  /** Whether the server shortened the hunks. */
-  readonly isCut?: boolean | undefined;
-}
+/** `isCut` is set if the server shortened a line of the hunk, or omitted what follows it. */
+export type ShownHunk = LineHunk & { readonly isCut?: boolean };
 
 /** A unified diff with line numbers. */
-export function LineDiff({ hunks, isCut = false }: LineDiffProps) {
+export function LineDiff({ hunks }: { readonly hunks: readonly ShownHunk[] }) {
+  const isCut = hunks.some((hunk) => hunk.isCut);
   const [visibleCount, setVisibleCount] = useState(firstPageSize);
   const rows = useMemo(() => rowsOf(hunks), [hunks]);
   const hasMixedEndings = ['LF', 'CRLF'].every((name) => rows.some(({ ending }) => ending === name));

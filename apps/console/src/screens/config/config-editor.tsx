@@ -13,6 +13,8 @@ import { createUndoKeyHandler } from '../../document/undo-keys';
 import { ConfigForm } from '../../form/config-form';
 import { goToFirstError } from '../../form/first-error';
 import '../../form/form.css';
+import { ImportButton, importInto } from '../../import/import-button';
+import { templateIn } from '../../json/secret-references';
 import { useProtection } from '../../publishing/use-protection';
 import { SecretsProvider } from '../../secrets/secrets-provider';
 import { useAreInstancesLoaded } from '../../shell/connected-instances';
@@ -113,6 +115,12 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
       subtitle={<ConfigSummary current={current} />}
       actions={
         <>
+          {!isReadOnly && isEditorTab && (
+            <ImportButton
+              wasTemplate={state.root && templateIn(state.root) !== undefined}
+              onImport={(file) => importInto(editSession.document, file, current.schemaId)}
+            />
+          )}
           <PromoteConfig projectId={projectId} configKey={key} />
           {access?.permissions.includes('config.change-schema') && (
             <ChangeSchema current={current} editSession={editSession} />

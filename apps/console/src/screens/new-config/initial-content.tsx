@@ -1,3 +1,4 @@
+import { formatOfFileName } from '@config-guardian/values';
 import { Button, Group, Tabs, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
@@ -23,6 +24,7 @@ import { QueryView } from '../../ui/query-view';
 
 interface InitialContentProps {
   readonly schemaId: string;
+  readonly configKey: string;
   /** The key under which the draft is saved. */
   readonly draftKey: DraftKey;
   readonly onEditSessionCreated: (editSession: EditSession) => void;
@@ -49,6 +51,7 @@ export function InitialContent(props: InitialContentProps) {
 
 function ContentEditor({
   schemaId,
+  configKey,
   bundle,
   draftKey,
   onEditSessionCreated,
@@ -57,7 +60,7 @@ function ContentEditor({
 }: InitialContentProps & { readonly bundle: SchemaBundle }) {
   const [editSession] = useState(() => {
     const initial = initialValue(compileBundle(bundle), {
-      kind: bundle.root === true ? 'object' : undefined,
+      kind: bundle.root !== true ? undefined : formatOfFileName(configKey) === 'text' ? 'string' : 'object',
       isForm: true,
     });
     return new EditSession(draftKey, { version: 0, content: new JsonText(initial) });
@@ -96,7 +99,7 @@ function ContentEditor({
       </Tabs.List>
       <Tabs.Panel value="form">
         {parsed.root ? (
-          <ConfigForm
+          <ConfigForm configKey={configKey}
             document={document}
             root={parsed.root}
             schema={bundle}

@@ -1,13 +1,16 @@
+import { formatOfFileName } from '@config-guardian/values';
 import { Stack, Text, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { queryClient } from '../../api/queries';
 import type { EditSession } from '../../document/edit-session';
 import { toBaseVersion } from '../../document/edit-session';
 import { deleteDraft, saveDraft, useDraftText } from '../../document/drafts';
+import { ImportButton, importInto } from '../../import/import-button';
+import type { ImportedFile } from '../../import/read-file';
 import { JsonText } from '../../json/json-text';
 import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
@@ -15,15 +18,23 @@ import type { WriteIntent } from '../../publishing/publish-actions';
 import { SecretsProvider } from '../../secrets/secrets-provider';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import { TextLink } from '../../ui/links';
-import { notifySuccess } from '../../ui/notices';
+import { notifyError, notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { useSteadyHeight } from '../../ui/steady-height';
+import { UserText } from '../../ui/user-text';
 import { useBaseProjectId, useSchemaPermissions } from '../schemas/owners';
+import { InferSchema } from './infer-schema';
 import type { Validity } from './initial-content';
 import { InitialContent } from './initial-content';
 import { SchemaGenerator } from './schema-generator';
 import { SchemaChoice } from './schema-choice';
 import { SaveSchema } from './save-schema';
+
+/** A text keeps its ending, which selects the highlighting. Other files are named without it, as in a folder. */
+const suggestKey = (fileName: string): string =>
+  ((formatOfFileName(fileName) ?? 'text') === 'text' ? fileName : fileName.replace(/\.[^.]*$/, ''))
+    .replace(/[^\w.-]+/g, '-')
+    .replace(/^[._-]+/, '');
 
 export function NewConfigScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/new-config' });
@@ -32,7 +43,23 @@ export function NewConfigScreen() {
   const [schemaId, setSchemaId] = useDraftText(draftKeyOf('schema'));
   const [editSession, setEditSession] = useState<EditSession>();
   const [validity, setValidity] = useState<Validity>({ disabledReason: undefined, isValidated: false });
-  const canGenerateSchema = useSchemaPermissions().canEdit(useBaseProjectId(projectId));
+  const baseProjectId = useBaseProjectId(projectId);
+  const canGenerateSchema = useSchemaPermissions().canEdit(baseProjectId);
+  /** The file fills the editor of each schema that the user selects, once. */
+  const [imported, setImported] = useState<{ readonly file: ImportedFile; readonly appliedTo?: string }>();
+  const pendingFile = imported?.appliedTo === schemaId ? undefined : imported?.file;
+  useEffect(() => {
+    if (!pendingFile || !editSession) return undefined;
+    let isActive = true;
+    importInto(editSession.document, pendingFile, schemaId).then(
+      () => isActive && setImported({ file: pendingFile, appliedTo: schemaId }),
+      (error: unknown) => {
+        notifyError(error);
+        if (isActive) setImported(undefined);
+      },
+    );
+    return () => void (isActive = false);
+  }, [pendingFile, editSession, schemaId]);
   const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
   const navigate = useNavigate();
   const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession?.document.text ?? '') });
@@ -61,6 +88,8 @@ export function NewConfigScreen() {
     });
   const discard = (): void => {
     editSession?.discard();
+    setEditSession(undefined);
+    setImported(undefined);
     setKey('');
     setSchemaId('');
   };
@@ -69,10 +98,11 @@ export function NewConfigScreen() {
     saveDraft({ ...draftKeyOf(`content by ${newSchemaId}`), baseVersion: 0, text: editSession?.document.text ?? '' });
     deleteDraft(draftKeyOf(`content by ${schemaId}`));
     setEditSession(undefined);
+    setImported(undefined);
     setSchemaId(newSchemaId);
     setIsGeneratingSchema(false);
   };
-  const disabledReason = !key ? 'Enter a key' : !schemaId ? 'Select a schema' : validity.disabledReason;
+  const disabledReason = !key ? 'Enter a key' : !schemaId ? 'Select a schema' : pendingFile ? 'Importing the file' : validity.disabledReason;
   const isValidated = !key || !schemaId || validity.isValidated;
   const { contentRef, buttonRowProps } = useSteadyHeight();
   const { root } = editSession?.document.view.get().parsed ?? {};
@@ -93,6 +123,14 @@ export function NewConfigScreen() {
   return (
     <Screen
       title="Create config"
+      actions={
+        <ImportButton
+          onImport={(file) => {
+            setImported({ file });
+            if (!key) setKey(suggestKey(file.name));
+          }}
+        />
+      }
       back={
         <TextLink to="/projects/$projectId/configs" params={{ projectId }} inherit>
           Configs
@@ -120,7 +158,17 @@ export function NewConfigScreen() {
             setSchemaId(selectedSchemaId ?? '');
           }}
         />
-        {!schemaId && canGenerateSchema && (
+        {!schemaId && imported && (
+          <>
+            <Text size="sm" role="status">
+              <UserText isCode>{imported.file.name}</UserText> was read. Select a schema to see its content.
+            </Text>
+            {canGenerateSchema && (
+              <InferSchema file={imported.file} configKey={key} baseProjectId={baseProjectId} onCreated={setSchemaId} />
+            )}
+          </>
+        )}
+        {!schemaId && !imported && canGenerateSchema && (
           <Text size="sm" c="dimmed">
             Without a schema, you can enter the values first and generate a schema from them.
           </Text>
@@ -131,6 +179,7 @@ export function NewConfigScreen() {
               <InitialContent
                 key={schemaId}
                 schemaId={schemaId}
+                configKey={key}
                 draftKey={draftKeyOf(`content by ${schemaId}`)}
                 onEditSessionCreated={setEditSession}
                 onValidated={setValidity}

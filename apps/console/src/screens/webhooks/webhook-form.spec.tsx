@@ -43,6 +43,21 @@ describe('WebhookForm', () => {
     expect(onSubmit).toHaveBeenCalledWith({ ...initialInput, events, format: 'slack', includeEnvironments: true });
   });
 
+  it('names the environments whose changes are not sent, until they are included', async () => {
+    mockApi({
+      'GET /v1/projects/shop': { id: 'shop', name: 'shop', parentId: null },
+      'GET /v1/projects/shop/permissions': { role: 'admin', isAdmin: false, permissions: [] },
+      'GET /v1/projects/shop/environments?limit=200': {
+        items: [{ id: 'live', name: 'production', environment: 'production', parentId: 'shop' }],
+        nextCursor: null,
+      },
+    });
+    const { user } = renderPage(form('shop'));
+    await screen.findByText('Changes in production are NOT sent.');
+    await user.click(screen.getByLabelText(/Include events from/));
+    expect(screen.queryByText(/are NOT sent/)).toBeNull();
+  });
+
   it('offers to include environments only in a base project', async () => {
     renderPage([form('live'), form('shop')].map((element) => <div key={element.props.projectId}>{element}</div>));
     // The environment's project is fetched first, so its form has finished rendering when the base project's checkbox

@@ -1,0 +1,47 @@
+import { jsonText, parseStored } from '@config-guardian/values';
+import { Button, Group, Text } from '@mantine/core';
+import { api, dataOf } from '../../api/client';
+import { useChange } from '../../api/use-change';
+import type { ImportedFile } from '../../import/read-file';
+import { guessTypes } from '../../import/type-values';
+import { JsonText } from '../../json/json-text';
+import { ErrorAlert } from '../../ui/error-alert';
+import { UserText } from '../../ui/user-text';
+import { toOwnerField, useOwnerName } from '../schemas/owners';
+
+interface InferSchemaProps {
+  readonly file: ImportedFile;
+  readonly configKey: string;
+  /** The project that will own the schema. */
+  readonly baseProjectId: string | undefined;
+  readonly onCreated: (schemaId: string) => void;
+}
+
+/** Creates the schema `PROJECT.KEY` from an imported file, as `cg set --infer-schema` does. */
+export function InferSchema({ file, configKey, baseProjectId, onCreated }: InferSchemaProps) {
+  const projectName = useOwnerName(baseProjectId);
+  const name = projectName && configKey && `${projectName}.${configKey}`;
+  const create = useChange(
+    async (schemaName: string, header) => {
+      const { inferSchema } = await import('@config-guardian/values/formats');
+      const schema = inferSchema(parseStored(file.isUntyped ? guessTypes(file.json) : file.json));
+      const content = new JsonText(jsonText(schema));
+      const body = { name: schemaName, ...toOwnerField(baseProjectId), content, note: `Inferred from ${configKey}` };
+      return await dataOf(api.POST('/v1/schemas', { params: { header }, body }));
+    },
+    { invalidates: [['schemas']], onDone: ({ id }) => onCreated(id), showsErrorsInline: true },
+  );
+  return (
+    <>
+      <Group gap="sm">
+        <Button variant="light" disabled={!name} loading={create.isPending} onClick={() => name && create.mutate(name)}>
+          Infer a schema
+        </Button>
+        <Text size="sm" c="dimmed" className="grow">
+          Creates the schema {name && <UserText isCode>{name}</UserText>} with the types in the file. No field is required.
+        </Text>
+      </Group>
+      {create.error && <ErrorAlert error={create.error} />}
+    </>
+  );
+}
