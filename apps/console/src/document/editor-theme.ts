@@ -3,7 +3,10 @@ import { EditorView, highlightSpecialChars } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
 const syntaxColors = HighlightStyle.define([
-  { tag: [tags.propertyName, tags.tagName, tags.definition(tags.variableName), tags.standard(tags.variableName)], color: 'var(--console-name)' },
+  {
+    tag: [tags.propertyName, tags.tagName, tags.definition(tags.variableName), tags.standard(tags.variableName)],
+    color: 'var(--console-name)',
+  },
   { tag: [tags.string, tags.quote], color: 'var(--console-string)' },
   { tag: [tags.number, tags.attributeName], color: 'var(--console-number)' },
   { tag: [tags.bool, tags.null, tags.keyword, tags.atom, tags.heading], color: 'var(--console-word)' },

@@ -12,7 +12,10 @@ const modes: readonly (readonly [name: RegExp, load: () => Promise<StreamParser<
   [/\.(?:sh|bash)$/, async () => (await import('@codemirror/legacy-modes/mode/shell')).shell],
   [/\.sql$/, async () => (await import('@codemirror/legacy-modes/mode/sql')).standardSQL],
   [/\.py$/, async () => (await import('@codemirror/legacy-modes/mode/python')).python],
-  [/\.(?:properties|ini|cfg|cnf|env|service|socket|timer)$|^\.env\./, async () => (await import('@codemirror/legacy-modes/mode/properties')).properties],
+  [
+    /\.(?:properties|ini|cfg|cnf|env|service|socket|timer)$|^\.env\./,
+    async () => (await import('@codemirror/legacy-modes/mode/properties')).properties,
+  ],
   [/\.conf$/, async () => (await import('@codemirror/legacy-modes/mode/nginx')).nginx],
 ];
 

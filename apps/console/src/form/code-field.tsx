@@ -87,16 +87,27 @@ export function CodeField({ value, takesFocus, ...props }: CodeFieldProps) {
               {text.includes('\n') && `Line ${line}: `}
               {message}{' '}
               {missingSecret !== undefined && !isReadOnly && (
-                <button type="button" aria-label={`Create secret: ${missingSecret}`} onClick={() => setSecretToCreate(missingSecret)}>
+                <button
+                  type="button"
+                  aria-label={`Create secret: ${missingSecret}`}
+                  onClick={() => setSecretToCreate(missingSecret)}
+                >
                   Create secret
                 </button>
               )}
             </p>
           ))}
-          {problems.length > maxListedProblems && <p className="error">and {problems.length - maxListedProblems} more</p>}
+          {problems.length > maxListedProblems && (
+            <p className="error">and {problems.length - maxListedProblems} more</p>
+          )}
           {projectSecrets && secretToCreate !== undefined && (
             <Suspense>
-              <PutSecret projectId={projectSecrets.projectId} name={secretToCreate} existing={undefined} onClose={() => setSecretToCreate(undefined)} />
+              <PutSecret
+                projectId={projectSecrets.projectId}
+                name={secretToCreate}
+                existing={undefined}
+                onClose={() => setSecretToCreate(undefined)}
+              />
             </Suspense>
           )}
         </div>

@@ -36,12 +36,25 @@ export function TemplateSwitch({ path, label, subschema, value, isCompact = fals
   return (
     <>
       {isCompact && !needsHint ? (
-        <button type="button" className="quiet to-secret" title="Make this a template, to insert secrets" aria-label={name} onClick={toggle}>
+        <button
+          type="button"
+          className="quiet to-secret"
+          title="Make this a template, to insert secrets"
+          aria-label={name}
+          onClick={toggle}
+        >
           <Icon name="template" size={15} />
         </button>
       ) : (
         <label className="template-switch">
-          <input type="checkbox" role="switch" aria-label={name} checked={isTemplate} disabled={isReadOnly} onChange={toggle} />
+          <input
+            type="checkbox"
+            role="switch"
+            aria-label={name}
+            checked={isTemplate}
+            disabled={isReadOnly}
+            onChange={toggle}
+          />
           Template
         </label>
       )}

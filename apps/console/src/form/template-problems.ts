@@ -15,7 +15,8 @@ export function findTemplateProblems(text: string, secretNames: readonly string[
   let [from, line] = [0, 1];
   for (const part of parseTemplate(text)) {
     const location = { from, to: from + part.source.length, line, severity: 'error' } as const;
-    if (part.kind === 'malformed') problems.push({ ...location, message: `Malformed placeholder. ${malformedMessage}` });
+    if (part.kind === 'malformed')
+      problems.push({ ...location, message: `Malformed placeholder. ${malformedMessage}` });
     if (part.kind === 'secret' && secretNames?.includes(part.name) === false)
       problems.push({ ...location, message: `The secret ${part.name} does not exist here.`, missingSecret: part.name });
     from = location.to;

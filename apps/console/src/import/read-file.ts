@@ -1,6 +1,12 @@
 import { jsonText, MalformedJson, parseJson, UnrepresentableJson } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
-import { decodeProperties, decodeText, FileFormatError, readProperties, readToml } from '@config-guardian/values/formats';
+import {
+  decodeProperties,
+  decodeText,
+  FileFormatError,
+  readProperties,
+  readToml,
+} from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
 import { stripComments } from 'jsonc-parser';

@@ -26,16 +26,23 @@ export async function typeBySchema(json: string, check: ContentCheck, currentJso
   // A validation reports a limited number of errors, so repeat it until nothing more converts.
   for (;;) {
     const errors = await check(jsonText(values), new AbortController().signal);
-    const converted = errors.filter(({ pointer, keyword }) => typeKeywords.has(keyword) && convert(tokensOf(pointer)?.[0] ?? ''));
+    const converted = errors.filter(
+      ({ pointer, keyword }) => typeKeywords.has(keyword) && convert(tokensOf(pointer)?.[0] ?? ''),
+    );
     if (converted.length === 0) return jsonText(values);
   }
 }
+
+const printsBackTheSame = (text: string): boolean =>
+  /^(?:true|false)$/.test(text) ||
+  (/^-?\d+(?:\.\d+)?$/.test(text) &&
+    String(Number(text)) === text &&
+    Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER);
 
 /** Types the strings without a schema. `007`, `1.10` and `True` remain strings, because they would not print back. */
 export function guessTypes(json: string): string {
   const values = parseValues(json);
   for (const [name, text] of Object.entries(values))
-    if (typeof text === 'string' && /^(?:true|false|-?[\d.]+)$/.test(text) && literal.test(text) && String(JSON.parse(text)) === text)
-      setOwnField(values, name, parseStored(text));
+    if (typeof text === 'string' && printsBackTheSame(text)) setOwnField(values, name, parseStored(text));
   return jsonText(values);
 }

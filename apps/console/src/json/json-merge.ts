@@ -1,4 +1,13 @@
-import { jsonText, mergeDocuments, mergeLines, mergeLists, overridesIn, splitLines, tokensOf, valueAt } from '@config-guardian/values';
+import {
+  jsonText,
+  mergeDocuments,
+  mergeLines,
+  mergeLists,
+  overridesIn,
+  splitLines,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
 import type { JsonValue, LineConflict, MaybeJson } from '@config-guardian/values';
 import { exactValueOf } from './json-changes';
 import { applyEdits, removeValue, setValue } from './json-edits';
@@ -114,7 +123,10 @@ const toText = (value: MaybeJson): string | undefined => (value === undefined ? 
 export function applyMerge(theirs: string, { local, conflicts }: Merge, resolutions: Resolutions = new Map()): string {
   const merged = local.map(({ pointer, value }): LocalChange => {
     const lineConflicts = conflicts.filter((conflict) => conflict.lines && conflict.pointer === pointer);
-    return { pointer, value: value && lineConflicts.length > 0 ? resolveLines(value, lineConflicts, resolutions) : value };
+    return {
+      pointer,
+      value: value && lineConflicts.length > 0 ? resolveLines(value, lineConflicts, resolutions) : value,
+    };
   });
   const resolved = conflicts
     .filter((conflict) => !conflict.lines && resolutions.get(conflict) === 'mine')

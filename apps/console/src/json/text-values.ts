@@ -26,7 +26,9 @@ export interface TextChange {
 
 /** Returns the texts if the change is shown by lines: each side is a text or absent, and one has a line feed. */
 export function textChangeOf(beforeJson: string | undefined, afterJson: string | undefined): TextChange | undefined {
-  const sides = [beforeJson, afterJson].map((json) => (json === undefined ? undefined : (parseTextValue(json) ?? null)));
+  const sides = [beforeJson, afterJson].map((json) =>
+    json === undefined ? undefined : (parseTextValue(json) ?? null),
+  );
   const [before, after] = sides;
   if (before === null || after === null) return undefined;
   return sides.some((side) => side?.text.includes('\n')) ? { before, after } : undefined;

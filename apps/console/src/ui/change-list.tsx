@@ -156,7 +156,13 @@ function ValueChange({ pointer, positions, before, after }: DisplayChange) {
 function ChangeLine(change: DisplayChange) {
   const { pointer, positions, before, after, hunks } = change;
   const texts = useMemo(() => textChangeOf(before, after), [before, after]);
-  const diff = texts ? <TextDiff {...texts} /> : hunks?.length === 0 ? 'switched between plain text and template' : hunks && <LineDiff hunks={hunks} />;
+  const diff = texts ? (
+    <TextDiff {...texts} />
+  ) : hunks?.length === 0 ? (
+    'switched between plain text and template'
+  ) : (
+    hunks && <LineDiff hunks={hunks} />
+  );
   if (!diff) return <ValueChange {...formatSecretChange(change)} />;
   const textPointer = pointer.replace(referenceSuffix, '');
   return (

@@ -153,10 +153,18 @@ export class ChangeDto {
 }
 
 class LineHunkDto {
-  @ApiProperty({ type: 'integer', example: 11, description: "The one-based number of the hunk's first line in the old text." })
+  @ApiProperty({
+    type: 'integer',
+    example: 11,
+    description: "The one-based number of the hunk's first line in the old text.",
+  })
   readonly beforeLine: number;
 
-  @ApiProperty({ type: 'integer', example: 11, description: "The one-based number of the hunk's first line in the new text." })
+  @ApiProperty({
+    type: 'integer',
+    example: 11,
+    description: "The one-based number of the hunk's first line in the new text.",
+  })
   readonly afterLine: number;
 
   @ApiProperty({

@@ -69,7 +69,12 @@ export function ReadRoute({ operationId, summary, description, returns, credenti
       schema: { type: 'string' },
     }),
     ...(returns === 'config' ? [] : [ApiHeader(partialHeader)]),
-    ApiResponse({ status: 200, description: 'OK', headers, content: { 'application/json': { schema }, ...(returns !== 'project' && text) } }),
+    ApiResponse({
+      status: 200,
+      description: 'OK',
+      headers,
+      content: { 'application/json': { schema }, ...(returns !== 'project' && text) },
+    }),
     ApiResponse({ status: 304, description: 'Not modified. The response has no body.', headers }),
     Problems(
       'secrets-key-missing',

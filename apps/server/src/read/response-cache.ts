@@ -94,7 +94,9 @@ export class ResponseCache {
     if (cached) return cached;
     if (representation === 'text') {
       const text = row.content.startsWith('"') ? (JSON.parse(row.content) as string) : undefined;
-      return text?.isWellFormed() ? cache.add(row, `"${row.modIndex}-text"`, unpooledFromString(text), true) : undefined;
+      return text?.isWellFormed()
+        ? cache.add(row, `"${row.modIndex}-text"`, unpooledFromString(text), true)
+        : undefined;
     }
     return representation === 'raw'
       ? cache.add(row, `"${row.modIndex}-raw"`, unpooledFromString(row.content))

@@ -34,7 +34,8 @@ function writeHeaders(
   { etag, coding }: { readonly etag: string; readonly coding: Coding | null },
   isUnchanged: boolean,
 ): boolean {
-  const matchedEtag = matchEtag(request.headers['if-none-match'], result.etag, etag) ?? (isUnchanged ? etag : undefined);
+  const matchedEtag =
+    matchEtag(request.headers['if-none-match'], result.etag, etag) ?? (isUnchanged ? etag : undefined);
   response.setHeader('ETag', matchedEtag ?? etag);
   // A 304 needs it too, because it updates the headers of the cached response.
   if (result.isText) response.append(...textSecurityPolicy);

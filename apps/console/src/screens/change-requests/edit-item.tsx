@@ -91,7 +91,8 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
             ? `Invalid JSON: ${errors[0]?.message}.`
             : (schema === null || !isPending) && (
                 <SecretsProvider projectId={item.projectId}>
-                  <ConfigForm configKey={key}
+                  <ConfigForm
+                    configKey={key}
                     document={editSession.document}
                     root={state.root}
                     schema={bundle}

@@ -63,7 +63,8 @@ function FullDiff({ item: { projectId, key, expectedVersion, content } }: Pick<R
   return (
     <QueryView query={useQuery(revisionQuery(projectId, key, expectedVersion))}>
       {(before) => (
-        <DiffView areChangesListed
+        <DiffView
+          areChangesListed
           before={pretty(before.content.text)}
           after={pretty(content.text)}
           labels={[`Version ${expectedVersion}`, 'Proposed']}

@@ -161,7 +161,8 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
                     onGenerateSchema={canGenerateSchema ? onGenerateSchema : undefined}
                   />
                 )}
-                <ConfigForm configKey={key}
+                <ConfigForm
+                  configKey={key}
                   document={editSession.document}
                   root={state.root}
                   schema={bundle}

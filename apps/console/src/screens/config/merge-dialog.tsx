@@ -42,7 +42,8 @@ function ConflictValue({ base, value, other }: ConflictValueProps) {
   return <UserText isCode>{shortenSides(text, other && formatSecretReferences(other), maxValueLength)[0]}</UserText>;
 }
 
-const isShort = (json: string): boolean => formatSecretReferences(json).length <= maxValueLength && !textChangeOf(undefined, json);
+const isShort = (json: string): boolean =>
+  formatSecretReferences(json).length <= maxValueLength && !textChangeOf(undefined, json);
 
 /** Diffs the conflicting lines as two blocks: the published ones as removed, and the local ones as added. */
 function ConflictingLines({ lines: { line, ours, theirs }, version }: { lines: LineConflict; version: number }) {
@@ -50,7 +51,9 @@ function ConflictingLines({ lines: { line, ours, theirs }, version }: { lines: L
   const removed = (text: string): string => (text === '' ? ' (deletes these lines)' : '');
   return (
     <>
-      <LineDiff hunks={[{ beforeLine: line, afterLine: line, lines: [...signed('-', theirs), ...signed('+', ours)] }]} />
+      <LineDiff
+        hunks={[{ beforeLine: line, afterLine: line, lines: [...signed('-', theirs), ...signed('+', ours)] }]}
+      />
       <Radio value="theirs" label={`− Version ${version}${removed(theirs)}`} />
       <Radio value="mine" label={`+ Yours${removed(ours)}`} />
       {ours !== '' && theirs !== '' && <Radio value="both" label="Both, in this order" />}
@@ -81,13 +84,13 @@ export function MergeDialog({
     <Modal opened onClose={onClose} size="lg" title="Resolve conflicts">
       <Stack>
         <Text size="sm">
-          Choose what to keep. {localChanges.length > 0 && 'Your other changes are kept. '}You can review the
-          diff before you publish.
+          Choose what to keep. {localChanges.length > 0 && 'Your other changes are kept. '}You can review the diff
+          before you publish.
         </Text>
         {conflicts.map((conflict, position) => (
           <Radio.Group
             // oxlint-disable-next-line react/no-array-index-key -- A text can have several conflicts, which are never reordered.
- key={position}
+            key={position}
             label={<UserText>{labelOf(conflict)}</UserText>}
             description={
               conflict.base === undefined
@@ -102,24 +105,30 @@ export function MergeDialog({
             onChange={(choice) => setResolutions(new Map(resolutions).set(conflict, choice as Resolution))}
           >
             <Stack gap="xs" mt="xs">
-{conflict.lines ? <ConflictingLines lines={conflict.lines} version={version} /> : <>              <Radio
-                value="mine"
-                label={
-                  <>
-                    Yours: <ConflictValue base={conflict.base} value={conflict.mine} other={conflict.theirs} />
-                  </>
-                }
-              />
-              <Radio
-                value="theirs"
-                label={
-                  <>
-                    Version {version}:{' '}
-                    <ConflictValue base={conflict.base} value={conflict.theirs} other={conflict.mine} />
-                  </>
-                }
-              />
-</>}
+              {conflict.lines ? (
+                <ConflictingLines lines={conflict.lines} version={version} />
+              ) : (
+                <>
+                  {' '}
+                  <Radio
+                    value="mine"
+                    label={
+                      <>
+                        Yours: <ConflictValue base={conflict.base} value={conflict.mine} other={conflict.theirs} />
+                      </>
+                    }
+                  />
+                  <Radio
+                    value="theirs"
+                    label={
+                      <>
+                        Version {version}:{' '}
+                        <ConflictValue base={conflict.base} value={conflict.theirs} other={conflict.mine} />
+                      </>
+                    }
+                  />
+                </>
+              )}
             </Stack>
           </Radio.Group>
         ))}

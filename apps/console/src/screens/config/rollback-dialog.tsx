@@ -74,7 +74,8 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
       ) : (
         <>
           <ChangeList changes={changes} schemas={includesSchema ? [currentSchema, pastSchema] : undefined} />
-          <DiffView areChangesListed
+          <DiffView
+            areChangesListed
             before={before.text}
             after={after.text}
             labels={[`Version ${before.version}`, `Version ${after.version}`]}

@@ -38,7 +38,8 @@ export function InferSchema({ file, configKey, baseProjectId, onCreated }: Infer
           Infer a schema
         </Button>
         <Text size="sm" c="dimmed" className="grow">
-          Creates the schema {name && <UserText isCode>{name}</UserText>} with the types in the file. No field is required.
+          Creates the schema {name && <UserText isCode>{name}</UserText>} with the types in the file. No field is
+          required.
         </Text>
       </Group>
       {create.error && <ErrorAlert error={create.error} />}

@@ -99,7 +99,8 @@ function ContentEditor({
       </Tabs.List>
       <Tabs.Panel value="form">
         {parsed.root ? (
-          <ConfigForm configKey={configKey}
+          <ConfigForm
+            configKey={configKey}
             document={document}
             root={parsed.root}
             schema={bundle}

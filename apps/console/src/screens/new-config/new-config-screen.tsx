@@ -102,7 +102,13 @@ export function NewConfigScreen() {
     setSchemaId(newSchemaId);
     setIsGeneratingSchema(false);
   };
-  const disabledReason = !key ? 'Enter a key' : !schemaId ? 'Select a schema' : pendingFile ? 'Importing the file' : validity.disabledReason;
+  const disabledReason = !key
+    ? 'Enter a key'
+    : !schemaId
+      ? 'Select a schema'
+      : pendingFile
+        ? 'Importing the file'
+        : validity.disabledReason;
   const isValidated = !key || !schemaId || validity.isValidated;
   const { contentRef, buttonRowProps } = useSteadyHeight();
   const { root } = editSession?.document.view.get().parsed ?? {};

@@ -1,5 +1,11 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
-import { createMemoryHistory, createRootRoute, createRoute, createRouter, RouterProvider } from '@tanstack/react-router';
+import {
+  createMemoryHistory,
+  createRootRoute,
+  createRoute,
+  createRouter,
+  RouterProvider,
+} from '@tanstack/react-router';
 import { screen } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
 import { ProjectsScreen } from './projects-screen';
@@ -8,10 +14,12 @@ function showProjects(...projects: readonly object[]): void {
   const items = projects.map((project, id) => ({ id: `p${id}`, myRole: 'editor', isProtected: false, ...project }));
   mockApi({
     'GET /v1/auth/me': { isAdmin: false, roles: [] },
-    'GET /v1/projects?sort=name&order=asc&include=environments-without-base&limit=100': { items, nextCursor: null },
+    'GET /v1/projects?sort=name&include=environments-without-base&limit=100': { items, nextCursor: null },
   });
   const root = createRootRoute();
-  const routeTree = root.addChildren([createRoute({ getParentRoute: () => root, path: '/', component: ProjectsScreen })]);
+  const routeTree = root.addChildren([
+    createRoute({ getParentRoute: () => root, path: '/', component: ProjectsScreen }),
+  ]);
   renderPage(<RouterProvider router={createRouter({ routeTree, history: createMemoryHistory() })} />);
 }
 

@@ -57,7 +57,9 @@ const emptyObject = parseJson('{}').root;
 /** The server returns a new config as a single change. Split it into fields, which are easier to read. */
 function toDisplayChanges({ operation, changes }: Pick<Item, 'operation' | 'changes'>) {
   const added = operation === 'create' ? parseJson(changes[0]?.after?.text ?? '').root : undefined;
-  return emptyObject && added && kindOf(added) === 'object' && !resolvesToString(added) ? changesBetween(emptyObject, added) : toChanges(changes);
+  return emptyObject && added && kindOf(added) === 'object' && !resolvesToString(added)
+    ? changesBetween(emptyObject, added)
+    : toChanges(changes);
 }
 
 interface ItemChangesProps {
