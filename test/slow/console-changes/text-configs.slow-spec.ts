@@ -45,13 +45,10 @@ describeConsole('text configs in the console', () => {
     await button('Import file').click();
     await chooseFile('logo.conf', Buffer.from([0x89, 0x50, 0, 1]));
     await page.getByText(/logo\.conf: .*Base64/).waitFor();
-    //SHOT import
     await chooseFile('nginx.conf', nginxConf);
     await button('Import').click();
-    //SHOT infer
     await button('Infer a schema').click();
     await page.locator('.cm-line span', { hasText: 'listen' }).waitFor();
-    //SHOT new
     await button('Create config').click();
     await page.getByRole('link', { name: `${project.name}.nginx.conf` }).waitFor();
     expect(await readAsService('nginx.conf')).toBe(nginxConf);
@@ -65,11 +62,9 @@ describeConsole('text configs in the console', () => {
     await page.keyboard.press('Tab');
     expect(await field(page, 'Value').and(page.locator(':focus')).count()).toBe(0);
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-    //SHOT editor
     await button('Review').click();
     expect(await changedLines(page.getByRole('dialog'))).toEqual(['\t\tlisten 80;CRLF', '\t\tlisten 8081;CRLF']);
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
-    //SHOT review
     await page.keyboard.press('Escape');
 
     const theirs = nginxConf.replace('processes 2', 'processes 4').replace('listen 80', 'listen 443');
@@ -78,7 +73,6 @@ describeConsole('text configs in the console', () => {
     const conflicts = page.getByRole('dialog', { name: 'Resolve conflicts' });
     expect(await changedLines(conflicts)).toEqual(['\t\tlisten 443;', '\t\tlisten 8081;']);
     await conflicts.getByLabel('Both, in this order').check();
-    //SHOT merge
     await conflicts.getByRole('button', { name: 'Merge' }).click();
     await publish(page);
     const merged = theirs.replace('443;\r\n', '443;\r\n\t\tlisten 8081;\r\n');
@@ -91,7 +85,6 @@ describeConsole('text configs in the console', () => {
     await page.getByRole('checkbox', { name: 'Version 1' }).click();
     await page.getByRole('checkbox', { name: 'Version 3' }).click();
     await page.getByText('Version 1 → Version 3').waitFor();
-    //SHOT history
 
     await page.getByRole('tab', { name: 'Form' }).click();
     await goToEndOf('root');
@@ -99,7 +92,6 @@ describeConsole('text configs in the console', () => {
     await page.getByText('This is plain text').waitFor();
     await page.getByRole('switch', { name: 'Template: Value' }).check();
     await page.getByText('Line 7: The secret none does not exist here.').waitFor();
-    //SHOT template
     await goToEndOf('root');
     for (const _ of '{{secret none}}') await page.keyboard.press('Backspace');
     await page.getByLabel('Filter', { exact: true }).selectOption('url');
@@ -107,7 +99,6 @@ describeConsole('text configs in the console', () => {
     await publish(page);
     expect(await readAsService('nginx.conf')).toBe(merged.replace('/srv/shop', '/srv/shop/a%20b'));
     expect(user.browserErrors).toEqual([]);
-    //MORE
   });
 
   it('types an imported .properties file by the schema', async () => {

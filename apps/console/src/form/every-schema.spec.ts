@@ -60,7 +60,7 @@ function renderForm(root: JsonNode, subschema: Subschema, errors: readonly Conte
     },
     errors: new Subject(locateErrors(root, errors).byPointer),
     isReadOnly: false,
- history: { undo: jest.fn(), redo: jest.fn() },
+    history: { undo: jest.fn(), redo: jest.fn() },
     incompleteFields: new Subject<ReadonlySet<string>>(new Set()),
     justAdded: { pointer: undefined },
   };

@@ -30,7 +30,7 @@ describe('the table for the schema', () => {
         },
         errors: new Subject(new Map<string, never>()),
         isReadOnly: false,
- history: { undo: jest.fn(), redo: jest.fn() },
+        history: { undo: jest.fn(), redo: jest.fn() },
         incompleteFields: new Subject<ReadonlySet<string>>(new Set()),
         justAdded: { pointer: undefined },
       };
