@@ -25,9 +25,7 @@ const changedSlots = ({ before, after }: Edit): number[] => [...before.keys()].f
 
 /** Every third slot may be empty, and has fixed lines around it. The two slots after it are adjacent. */
 const render = (slots: Slots): string =>
-  slots
-    .map((value, n) => (value === undefined ? '' : `key${n} = ${value}\n`) + (n % 3 === 1 ? '' : `# ${n}\n`))
-    .join('');
+  slots.map((value, n) => (value === undefined ? '' : `key${n} = ${value}\n`) + (n % 3 === 1 ? '' : `# ${n}\n`)).join('');
 
 export class TextSequence {
   readonly steps: string[] = [];
@@ -168,11 +166,7 @@ export class TextSequence {
       if (response.status < 300)
         response = await this.#send('POST', `/v1/requests/${id}/${action}`, { hash: response.body.hash });
     const fits = slots.every((n) => [before[n], after[n]].includes(this.#slots[n]));
-    assert.equal(
-      response.status < 300 ? 'published' : response.status,
-      fits ? 'published' : 409,
-      JSON.stringify(response.body),
-    );
+    assert.equal(response.status < 300 ? 'published' : response.status, fits ? 'published' : 409, JSON.stringify(response.body));
     if (fits) for (const n of slots) this.#write(n, after[n]);
   }
 

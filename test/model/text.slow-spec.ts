@@ -36,10 +36,7 @@ describe('a text config', () => {
       items: [{ projectId, key: 'conf', operation: 'patch', patch: [{ op: 'replace', path: '', value }] }],
     });
     const publishAt = node.now + 60_000;
-    const { id } = await call('/v1/requests', {
-      ...edit(text('A', 'z')),
-      publishAt: new Date(publishAt).toISOString(),
-    });
+    const { id } = await call('/v1/requests', { ...edit(text('A', 'z')), publishAt: new Date(publishAt).toISOString() });
     await call('/v1/changesets', edit(text('a', 'Z')));
     const shown = await call<{ items: { patch: { value: string }[] }[] }>(`/v1/requests/${id}`);
     expect(shown.items[0]?.patch[0]?.value === text('A', 'Z')).toBe(true);
@@ -47,9 +44,7 @@ describe('a text config', () => {
 
     // The second query is too unusual for the fast path.
     for (const query of ['', '&waitIndex=0']) {
-      const response = await fetch(`${node.url}/v1/read/conf?format=text${query}`, {
-        headers: { 'x-api-key': apiKey },
-      });
+      const response = await fetch(`${node.url}/v1/read/conf?format=text${query}`, { headers: { 'x-api-key': apiKey } });
       expect(Object.fromEntries(response.headers)).toMatchObject({
         'content-type': 'text/plain; charset=utf-8',
         'x-content-type-options': 'nosniff',
@@ -60,8 +55,6 @@ describe('a text config', () => {
     const changes = [{ hunks: [{ beforeLine: 1, lines: expect.arrayContaining(['-a\n', '+A\n']) }] }];
     const history = await call(`/v1/projects/${projectId}/configs/conf/revisions?changes=true&content=false&limit=1`);
     expect(history).toMatchObject({ items: [{ version: 3, changes }] });
-    expect(await call(`/v1/activity?projectId=${projectId}&limit=1`)).toMatchObject({
-      items: [{ items: [{ changes }] }],
-    });
+    expect(await call(`/v1/activity?projectId=${projectId}&limit=1`)).toMatchObject({ items: [{ items: [{ changes }] }] });
   }, 120_000);
 });

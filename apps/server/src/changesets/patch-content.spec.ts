@@ -52,14 +52,9 @@ it.each([
   ['/servers', '/servers/-', false],
 ])('a write that names %s without changing it overlaps a patch of %s: %s', (named, path, overlaps) => {
   const [content, patches] = [JSON.stringify(original), [JSON.stringify([{ op: 'add', path, value: 1 }])]];
-  expect(
-    findOverlaps({
-      before: content,
-      after: content,
-      namedPaths: [named],
-      patches: patches.map((patch) => ({ patch })),
-    }),
-  ).toEqual([overlaps ? path : null]);
+  expect(findOverlaps({ before: content, after: content, namedPaths: [named], patches: patches.map((patch) => ({ patch })) })).toEqual([
+    overlaps ? path : null,
+  ]);
 });
 
 describe('the edit of a text', () => {
@@ -73,19 +68,14 @@ describe('the edit of a text', () => {
   });
 
   it('overwrites a later edit of its line only if it is scheduled', () => {
-    expect(apply('x\nb\nC\n', { isScheduled: true, expected })).toMatchObject({
-      content: '"A\\nb\\nC\\n"',
-      guards: expected,
-    });
+    expect(apply('x\nb\nC\n', { isScheduled: true, expected })).toMatchObject({ content: '"A\\nb\\nC\\n"', guards: expected });
     expect(apply('x\nb\nC\n', { isScheduled: false, expected })).toMatchObject({
       error: { message: 'Line 1 has changed since the change request was opened' },
     });
   });
 
   it('is not merged into a template', () => {
-    expect(apply({ $template: 'a\nb\nc\n' }, { isScheduled: true, expected })).toMatchObject({
-      code: 'version-conflict',
-    });
+    expect(apply({ $template: 'a\nb\nc\n' }, { isScheduled: true, expected })).toMatchObject({ code: 'version-conflict' });
   });
 
   it.each([

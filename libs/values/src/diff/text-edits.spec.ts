@@ -17,11 +17,7 @@ it.each([
       expect(applyEdits(before, edits) === after).toBe(true);
       expect(applyEdits(after, invertEdits(before, edits)) === before).toBe(true);
       for (const edit of edits) {
-        expect([before[edit.start - 1] ?? '\n', before[edit.end - 1] ?? '\n', edit.text.at(-1) ?? '\n']).toEqual([
-          '\n',
-          '\n',
-          '\n',
-        ]);
+        expect([before[edit.start - 1] ?? '\n', before[edit.end - 1] ?? '\n', edit.text.at(-1) ?? '\n']).toEqual(['\n', '\n', '\n']);
         expect(edit.text.length).toBeLessThan(100);
       }
     }),

@@ -42,10 +42,7 @@ it.each([
   ['before', block('later') + block('temporary')],
   ['after', block('temporary') + block('later')],
 ])('removes a whole block although a similar one was added %s it', (_, current) => {
-  expect(undo('# top\n', `# top\n${block('temporary')}`, `# top\n${current}`)).toEqual([
-    `# top\n${block('later')}`,
-    false,
-  ]);
+  expect(undo('# top\n', `# top\n${block('temporary')}`, `# top\n${current}`)).toEqual([`# top\n${block('later')}`, false]);
 });
 
 it('keeps apart the equal lines of two temporary changes', () => {
@@ -70,13 +67,8 @@ it('treats a string inside an object as one value', () => {
 
 it('merges templates by lines, but never with plain text or an object', () => {
   const [original, changed, current] = ['{{secret a}}\nb\n', 'x\nb\n', 'x\nB\n'];
-  expect(undo({ $template: original }, { $template: changed }, { $template: current })).toEqual([
-    { $template: '{{secret a}}\nB\n' },
-    false,
-  ]);
-  expect(jsonText(inverseOf({ $template: original }, { $template: changed }))).toContain(
-    '{"$template":"{{secret a}}\\n"}',
-  );
+  expect(undo({ $template: original }, { $template: changed }, { $template: current })).toEqual([{ $template: '{{secret a}}\nB\n' }, false]);
+  expect(jsonText(inverseOf({ $template: original }, { $template: changed }))).toContain('{"$template":"{{secret a}}\\n"}');
   expect(undo(original, changed, { $template: current })).toEqual([{ $template: current }, true]);
   expect(mergeTextContents(changed, original, { $template: current })).toBeUndefined();
   expect(mergeDocuments({ a: 1 }, { a: 1, b: 2 }, { $template: current }).content).toEqual({ $template: current });
@@ -88,20 +80,15 @@ it('returns to the promoted text, not to the one it replaced', () => {
 });
 
 it('splits an inverse without losing a line, and keeps its edits in order', () => {
-  const text = fc
-    .array(fc.constantFrom('a\n', 'b\n', 'c\n', '\n', 'd', 'e\r\n'), { maxLength: 8, size: 'max' })
-    .map((parts) => parts.join(''));
+  const text = fc.array(fc.constantFrom('a\n', 'b\n', 'c\n', '\n', 'd', 'e\r\n'), { maxLength: 8, size: 'max' }).map((parts) => parts.join(''));
   fc.assert(
     fc.property(text, text, text, (original, changed, current) => {
       const inverse = inverseOf(original, changed);
       expect(applyInverse(inverse, changed)).toBe(original);
-      expect(
-        applyInverse(textWriteOf(changed, current, [inverse])?.inverse ?? inverseOf(changed, current), current),
-      ).toBe(changed);
+      expect(applyInverse(textWriteOf(changed, current, [inverse])?.inverse ?? inverseOf(changed, current), current)).toBe(changed);
       const { remaining, overwritten } = rebaseInverse(inverse, changed, current);
       if (!remaining) expect(applyInverses([overwritten], changed)).toBe(original);
-      const offsets =
-        remaining && 'lines' in remaining ? remaining.lines.flatMap(({ start, end }) => [start, end]) : [];
+      const offsets = remaining && 'lines' in remaining ? remaining.lines.flatMap(({ start, end }) => [start, end]) : [];
       expect(offsets).toEqual(offsets.toSorted((a, b) => a - b));
       for (const offset of offsets) expect(`\n${current}\n`[offset]).toBe('\n');
     }),

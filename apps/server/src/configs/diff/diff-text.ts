@@ -27,4 +27,5 @@ export function replacementText({ before, after, withoutPatch = false }: DiffReq
 export type DiffJob = DiffRequest | PreviewRequest;
 
 /** A preview is returned as JSON text too, because a message between threads would not keep its exact numbers. */
-export const runDiffJob = (job: DiffJob): string => ('limit' in job ? jsonText(previewDiff(job)) : diffTexts(job));
+export const runDiffJob = (job: DiffJob): string =>
+  'limit' in job ? jsonText(previewDiff(job)) : diffTexts(job);
