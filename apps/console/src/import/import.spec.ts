@@ -19,7 +19,7 @@ describe('reading an imported file', () => {
     ['json', '{\n/* c\n*/ "a": }', /^app, line 3: /],
     ['json', '[,]', /^app, line 1: /],
     ['yaml', 'a: 1\na: 2\n', /^app, line 2: /],
-    ['toml', 'a = 1\nb =\n', /^app, line 2: /],
+    ['toml', 'a = 1\na = 2\n', /^app, line 2: /],
     ['yaml', '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n', /folded.*Text/],
     ['text', Uint8Array.of(0x89, 0x50, 0, 1), /^app: .*Base64/],
   ])('rejects invalid %s, naming the file and the cause', (format, text, message) =>

@@ -9,7 +9,6 @@ import {
 } from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
-import { stripComments } from 'jsonc-parser';
 
 export interface ImportedFile {
   readonly name: string;
@@ -63,12 +62,14 @@ function decodeStructured(bytes: Uint8Array): string {
   return text.replace(/\r\n?/g, '\n');
 }
 
+const stringOrComment = /("[^"\\]*(?:\\.[^"\\]*)*")|\/\/.*|\/\*[^]*?\*\//g;
 const stringOrTrailingComma = /("[^"\\]*(?:\\.[^"\\]*)*")|,(?=\s*[}\]])(?<![[{,]\s*,)/g;
 
-function readJsonWithComments(text: string): JsonValue {
-  const plain = stripComments(text, ' ').replace(stringOrTrailingComma, (_match, string?: string) => string ?? ' ');
-  return parseJson(plain, { maxDepth: 1_000 });
-}
+/** Replaces a match that is not a string with spaces, which keeps the line numbers. */
+const blankOut = (match: string, string: string | undefined): string => string ?? match.replace(/[^\n]/g, ' ');
+
+const readJsonWithComments = (text: string): JsonValue =>
+  parseJson(text.replace(stringOrComment, blankOut).replace(stringOrTrailingComma, blankOut), { maxDepth: 1_000 });
 
 /** YAML reads almost any other text as one string, and joins its lines with spaces. */
 function readUnfoldedYaml(text: string): JsonValue {

@@ -1,8 +1,8 @@
 import {
   jsonText,
   mergeDocuments,
-  mergeLines,
   mergeLists,
+  mergeTextContents,
   overridesIn,
   splitLines,
   tokensOf,
@@ -72,9 +72,9 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
   for (const { pointer, value, parentValue } of conflictingPaths) {
     const tokens = tokensOf(pointer) ?? [];
     const before = valueAt(base, tokens);
-    const text = mergeTexts(before, parentValue, value);
+    const text = mergeTextContents(before, value, parentValue);
     if (text) {
-      local.push({ pointer, value: text.json });
+      local.push({ pointer, value: jsonText(text.content) });
       for (const lines of text.conflicts) conflicts.push({ pointer, lines });
       continue;
     }
@@ -103,18 +103,6 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
     }
   }
   return { local, conflicts };
-}
-
-/**
- * Texts are not merged if one side made a template of them or the reverse, because the other side's lines would change
- * their meaning.
- */
-function mergeTexts(...sides: readonly [base: MaybeJson, theirs: MaybeJson, mine: MaybeJson]) {
-  const [base, theirs, mine] = sides.map((side) => parseTextValue(toText(side) ?? ''));
-  if (!base || theirs?.isTemplate !== base.isTemplate || mine?.isTemplate !== base.isTemplate) return undefined;
-  if (![base, theirs, mine].some(({ text }) => text.includes('\n'))) return undefined;
-  const { text, conflicts } = mergeLines(base.text, mine.text, theirs.text);
-  return { json: textValueJson({ ...base, text }), conflicts };
 }
 
 const toText = (value: MaybeJson): string | undefined => (value === undefined ? undefined : jsonText(value));

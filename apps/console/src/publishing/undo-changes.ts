@@ -42,7 +42,8 @@ const reasons: Readonly<Record<ApiSchemas['LeftAloneDto']['reason'], string>> = 
 
 export function describeLeftAlone(part: LeftAlone): string {
   if (part.reason === 'project-deleted') return 'a deleted project keeps the change if it is restored';
-  const { key, pointer, reason } = part;
+  const { key, pointer, reason, lines = [] } = part;
+  if (lines.length > 0) return `${key} (${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}) ${reasons[reason]}`;
   return `${key}${pointer === '' || reason === 'deleted' ? '' : ` › ${formatPointer(pointer)}`} ${reasons[reason]}`;
 }
 
