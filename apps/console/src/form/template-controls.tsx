@@ -38,7 +38,7 @@ export function TemplateSwitch({ path, label, subschema, value, isCompact = fals
       {isCompact && !needsHint ? (
         <button
           type="button"
-          className="quiet to-secret"
+          className="quiet to-secret to-template"
           title="Make this a template, to insert secrets"
           aria-label={name}
           onClick={toggle}

@@ -1,4 +1,4 @@
-import { textOf } from '@config-guardian/values';
+import { splitLines, textOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 
 /** A string or a template. */
@@ -32,4 +32,12 @@ export function textChangeOf(beforeJson: string | undefined, afterJson: string |
   const [before, after] = sides;
   if (before === null || after === null) return undefined;
   return sides.some((side) => side?.text.includes('\n')) ? { before, after } : undefined;
+}
+
+/** Summarizes a multi-line text where there is nothing to compare it with. Undefined for any other value. */
+export function summarizeText(json: string): string | undefined {
+  const value = textChangeOf(undefined, json)?.after;
+  if (!value) return undefined;
+  const { length } = splitLines(value.text);
+  return `a ${value.isTemplate ? 'template' : 'text'} of ${length} ${length === 1 ? 'line' : 'lines'}`;
 }

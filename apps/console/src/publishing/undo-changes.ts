@@ -43,7 +43,8 @@ const reasons: Readonly<Record<ApiSchemas['LeftAloneDto']['reason'], string>> = 
 export function describeLeftAlone(part: LeftAlone): string {
   if (part.reason === 'project-deleted') return 'a deleted project keeps the change if it is restored';
   const { key, pointer, reason, lines = [] } = part;
-  if (lines.length > 0) return `${key} (${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}) ${reasons[reason]}`;
+  if (lines.length > 0)
+    return `${key} (${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}) ${reasons[reason]}`;
   return `${key}${pointer === '' || reason === 'deleted' ? '' : ` › ${formatPointer(pointer)}`} ${reasons[reason]}`;
 }
 

@@ -1,7 +1,7 @@
-import { splitLines, truncate } from '@config-guardian/values';
+import { truncate } from '@config-guardian/values';
 import type { PatchOperation } from '../../json/json-patches';
 import { formatSecretReferences } from '../../json/secret-references';
-import { textChangeOf } from '../../json/text-values';
+import { summarizeText } from '../../json/text-values';
 import { formatPointer } from '../../ui/change-list';
 import { UserText } from '../../ui/user-text';
 
@@ -16,17 +16,6 @@ const maxValueLength = 200;
 const PatchPath = ({ path }: { readonly path: string }) =>
   path === '' ? formatPointer(path) : <UserText isCode>{path}</UserText>;
 
-function PatchValue({ json }: { readonly json: string }) {
-  const text = textChangeOf(undefined, json)?.after;
-  if (text) return `a ${text.isTemplate ? 'template' : 'text'} of ${countLines(text.text)}`;
-  return <UserText isCode>{truncate(formatSecretReferences(json), maxValueLength)}</UserText>;
-}
-
-function countLines(text: string): string {
-  const { length } = splitLines(text);
-  return `${length} ${length === 1 ? 'line' : 'lines'}`;
-}
-
 /** Lists the operations of a JSON Patch. Unlike a diff, it includes values that are set to what they are already. */
 export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
   return (
@@ -38,7 +27,9 @@ export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
           {value && (
             <>
               {` ${wordings[op][1]} `}
-              <PatchValue json={value.text} />
+              {summarizeText(value.text) ?? (
+                <UserText isCode>{truncate(formatSecretReferences(value.text), maxValueLength)}</UserText>
+              )}
             </>
           )}
         </li>

@@ -2,7 +2,7 @@ import { Checkbox } from '@mantine/core';
 import { memo, useMemo, useState } from 'react';
 import type { Compared } from '../../api/comparison';
 import { formatSecretChange } from '../../json/secret-references';
-import { textChangeOf } from '../../json/text-values';
+import { summarizeText, textChangeOf } from '../../json/text-values';
 import type { Project } from '../../shell/project-family';
 import { formatChangePath, shortenSides } from '../../ui/change-list';
 import { environmentNameOf } from '../../ui/environment';
@@ -102,7 +102,10 @@ interface ValueRowProps extends Pick<ComparedConfigProps, 'config' | 'left' | 'r
 
 /** Shows both sides of a value, or one diff from left to right for a multi-line text. */
 function ValueRow({ value, config, left, right, showOverrides }: ValueRowProps) {
-  const texts = useMemo(() => textChangeOf(value.left, value.right), [value.left, value.right]);
+  const texts = useMemo(
+    () => (value.left && value.right ? textChangeOf(value.left, value.right) : undefined),
+    [value.left, value.right],
+  );
   const leftTag = showOverrides && isOverride(config.left, value.pointer) && <OverrideTag project={left} />;
   const rightTag = showOverrides && isOverride(config.right, value.pointer) && <OverrideTag project={right} />;
   const { before, after, ...location } = formatSecretChange({ ...value, before: value.left, after: value.right });
@@ -114,6 +117,7 @@ function ValueRow({ value, config, left, right, showOverrides }: ValueRowProps) 
       </th>
       {texts ? (
         <td colSpan={2} className="compared-text">
+          <span className="hint">− left, + right</span>
           <TextDiff {...texts} />
           {leftTag}
           {rightTag}
@@ -121,11 +125,11 @@ function ValueRow({ value, config, left, right, showOverrides }: ValueRowProps) 
       ) : (
         <>
           <td>
-            {config.left && <Value text={leftText} />}
+            {config.left && <Value json={value.left} text={leftText} />}
             {leftTag}
           </td>
           <td>
-            {config.right && <Value text={rightText} />}
+            {config.right && <Value json={value.right} text={rightText} />}
             {rightTag}
           </td>
         </>
@@ -154,8 +158,12 @@ function SideStatus({ side, showOverrides }: { side: Compared['left']; showOverr
   );
 }
 
-const Value = ({ text }: { text: ComparedValue['left'] }) =>
-  text === undefined ? <span className="missing">not set</span> : <UserText isCode>{text}</UserText>;
+const Value = ({ json, text }: Record<'json' | 'text', string | undefined>) =>
+  json === undefined ? (
+    <span className="missing">not set</span>
+  ) : (
+    (summarizeText(json) ?? <UserText isCode>{text}</UserText>)
+  );
 
 const OverrideTag = ({ project }: { project: Project }) => (
   <span className="stays">

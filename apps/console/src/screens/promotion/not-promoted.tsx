@@ -2,6 +2,7 @@ import { shorten } from '@config-guardian/values';
 import { Checkbox, Stack, Text } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
 import { formatSecretReferences } from '../../json/secret-references';
+import { summarizeText } from '../../json/text-values';
 import { formatPointer } from '../../ui/change-list';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { describeUnlistedOverrides } from '../../ui/unlisted-overrides';
@@ -17,7 +18,9 @@ const OverrideText = ({ override: { key, pointer, value, combines, isCut } }: { 
   <>
     <UserText isCode>{formatPointer(`/${key}${pointer}`)}</UserText>{' '}
     {combines ? describeUnlistedOverrides(combines) : isCut ? '(values omitted)' : !value && '(removed)'}
-    {value && !combines && <UserText isCode>{shorten(formatSecretReferences(value.text), 200)}</UserText>}
+    {value &&
+      !combines &&
+      (summarizeText(value.text) ?? <UserText isCode>{shorten(formatSecretReferences(value.text), 200)}</UserText>)}
   </>
 );
 
