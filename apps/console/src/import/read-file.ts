@@ -1,14 +1,16 @@
-import { jsonText, MalformedJson, parseJson, UnrepresentableJson } from '@config-guardian/values';
+import { jsonText, MalformedJson, parseJson, parseStored, UnrepresentableJson } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
 import {
   decodeProperties,
   decodeText,
   FileFormatError,
+  inferSchema,
   readProperties,
   readToml,
 } from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
+import { guessTypes } from './type-values';
 
 export interface ImportedFile {
   readonly name: string;
@@ -44,6 +46,13 @@ export function readFile(name: string, bytes: Uint8Array, format: ImportFormat):
     throw error;
   }
 }
+
+/**
+ * Infers the schema of a file's content, as JSON. It is in this module because a second dynamic import of the readers
+ * makes the bundler split the first screen into many more chunks.
+ */
+export const inferSchemaOf = ({ json, isUntyped }: ImportedFile): string =>
+  jsonText(inferSchema(parseStored(isUntyped ? guessTypes(json) : json)));
 
 type Reader = (bytes: Uint8Array) => { readonly value: JsonValue; readonly warnings?: readonly FileWarning[] };
 

@@ -1,9 +1,7 @@
-import { jsonText, parseStored } from '@config-guardian/values';
 import { Button, Group, Text } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import type { ImportedFile } from '../../import/read-file';
-import { guessTypes } from '../../import/type-values';
 import { JsonText } from '../../json/json-text';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
@@ -23,9 +21,8 @@ export function InferSchema({ file, configKey, baseProjectId, onCreated }: Infer
   const name = projectName && configKey && `${projectName}.${configKey}`;
   const create = useChange(
     async (schemaName: string, header) => {
-      const { inferSchema } = await import('@config-guardian/values/formats');
-      const schema = inferSchema(parseStored(file.isUntyped ? guessTypes(file.json) : file.json));
-      const content = new JsonText(jsonText(schema));
+      const { inferSchemaOf } = await import('../../import/read-file');
+      const content = new JsonText(inferSchemaOf(file));
       const body = { name: schemaName, ...toOwnerField(baseProjectId), content, note: `Inferred from ${configKey}` };
       return await dataOf(api.POST('/v1/schemas', { params: { header }, body }));
     },
