@@ -92,6 +92,7 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
             : (schema === null || !isPending) && (
                 <SecretsProvider projectId={item.projectId}>
                   <ConfigForm
+                    configKey={key}
                     document={editSession.document}
                     root={state.root}
                     schema={bundle}

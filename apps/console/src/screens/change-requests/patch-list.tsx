@@ -1,6 +1,7 @@
 import { truncate } from '@config-guardian/values';
 import type { PatchOperation } from '../../json/json-patches';
 import { formatSecretReferences } from '../../json/secret-references';
+import { summarizeText } from '../../json/text-values';
 import { formatPointer } from '../../ui/change-list';
 import { UserText } from '../../ui/user-text';
 
@@ -12,6 +13,9 @@ const wordings: Readonly<Record<PatchOperation['op'], readonly [verb: string, be
 };
 const maxValueLength = 200;
 
+const PatchPath = ({ path }: { readonly path: string }) =>
+  path === '' ? formatPointer(path) : <UserText isCode>{path}</UserText>;
+
 /** Lists the operations of a JSON Patch. Unlike a diff, it includes values that are set to what they are already. */
 export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
   return (
@@ -19,11 +23,13 @@ export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
       {patch.map(({ op, path, value }, position) => (
         // oxlint-disable-next-line react/no-array-index-key -- A patch may name a path twice, and is never reordered.
         <li key={position}>
-          {wordings[op][0]} {path === '' ? formatPointer(path) : <UserText isCode>{path}</UserText>}
+          {wordings[op][0]} <PatchPath path={path.replace(/\/\$template$/, '')} />
           {value && (
             <>
               {` ${wordings[op][1]} `}
-              <UserText isCode>{truncate(formatSecretReferences(value.text), maxValueLength)}</UserText>
+              {summarizeText(value.text) ?? (
+                <UserText isCode>{truncate(formatSecretReferences(value.text), maxValueLength)}</UserText>
+              )}
             </>
           )}
         </li>
