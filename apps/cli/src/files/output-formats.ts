@@ -18,12 +18,8 @@ const yaml: Serializer = async (json) => {
 };
 
 const toml: Serializer = async (json) => {
-  const { writeToml, FileFormatError } = await import('@config-guardian/values/formats');
-  try {
-    return requireWellFormed(writeToml(parseStored(json)));
-  } catch (error) {
-    throw error instanceof FileFormatError ? new FormatError(error.message) : error;
-  }
+  const { tomlText } = await import('./toml-text.later.js');
+  return requireWellFormed(tomlText(parseStored(json)));
 };
 
 const env =
