@@ -8,12 +8,15 @@ describe('mergeLines', () => {
     ['edits of adjacent lines', 'aBcd', 'abCd', 'aBCd'],
     ['an insertion and a removal', 'xabcd', 'abd', 'xabd'],
     ['the same edit on both sides', 'aBcd', 'aBcD', 'aBcD'],
+    ['the same edit next to an edit of one side', 'aBcd', 'aBCd', 'aBCd'],
+    ['the same edit between edits of both sides', 'ABcd', 'aBCd', 'ABCd'],
   ])('combines %s', (_, ours, theirs, merged) => {
     expect(mergeLines(lines('abcd'), lines(ours), lines(theirs))).toEqual({ text: lines(merged), conflicts: [] });
   });
 
   it.each([
     ['the same line', 'xaBcd', 'aZcD', 'xaBcD', { line: 3, ours: 'B\n', theirs: 'Z\n' }],
+    ['runs that differ in a shared line', 'ABcd', 'aZCd', 'ABcd', { line: 1, ours: 'A\nB\nc\n', theirs: 'a\nZ\nC\n' }],
     ['insertions at one position', 'abxcd', 'abycd', 'abxcd', { line: 3, ours: 'x\n', theirs: 'y\n' }],
     ['an edit of a removed line', 'ad', 'abCd', 'ad', { line: 2, ours: '', theirs: 'b\nC\n' }],
   ])('reports a conflict for %s, and keeps our lines', (_, ours, theirs, merged, conflict) => {

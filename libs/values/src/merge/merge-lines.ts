@@ -74,15 +74,30 @@ export function mergeLines(base: string, ours: string, theirs: string, { overwri
     });
     text += baseLines.slice(position, group.start).join('');
     lineCount += group.start - position;
-    const chosen = ourLines ?? theirLines ?? [];
+    const keepsPositions = group.edits.every(({ start, end, newStart, newEnd }) => end - start === newEnd - newStart);
+    const combined =
+      ourLines && theirLines && keepsPositions && !isInPem(group)
+        ? combineLines(baseLines.slice(group.start, group.end), ourLines, theirLines)
+        : undefined;
+    const chosen = combined ?? ourLines ?? theirLines ?? [];
     const [chosenText, theirText] = [chosen.join(''), theirLines?.join('')];
-    if (theirText !== undefined && theirText !== chosenText)
+    if (!combined && theirText !== undefined && theirText !== chosenText)
       conflicts.push({ line: lineCount + 1, ours: chosenText, theirs: theirText });
     text += chosenText;
     lineCount += chosen.length;
     position = group.end;
   }
   return { text: text + baseLines.slice(position).join(''), conflicts };
+}
+
+/** Merges runs of the same length line by line. Returns undefined if both sides changed a line in different ways. */
+function combineLines(
+  base: readonly string[],
+  ours: readonly string[],
+  theirs: readonly string[],
+): readonly string[] | undefined {
+  const merged = ours.map((line, n) => (line === base[n] ? (theirs[n] ?? line) : line));
+  return theirs.every((line, n) => line === base[n] || line === merged[n]) ? merged : undefined;
 }
 
 /** The replacement of a whole text, whose last line is the empty one that `mergeTextContents` adds, stays one edit. */
