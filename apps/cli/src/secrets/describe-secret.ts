@@ -36,9 +36,11 @@ export async function reportSecretUsage(
   );
   const { items } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${project.id}/instances`);
   const runningCount = items.filter(({ lost }) => !lost).length;
+  // An instance may watch only some of the configs, so waiting for one of them is not enough.
+  const command = usedBy.length === 1 ? `run: cg wait ${first}` : 'run for each of these configs: cg wait KEY';
   if (runningCount > 0)
     out.message(
-      `In use by ${describeInstances(runningCount)}. To wait until all have the new value, run: cg wait ${first}${targetFlags}`,
+      `In use by ${describeInstances(runningCount)}. To wait until all have the new value, ${command}${targetFlags}`,
     );
 }
 
