@@ -4,6 +4,8 @@ import type { PatchStep } from '@config-guardian/values';
 import { changeRequestsOf } from '../change-requests/core/change-request.rules';
 import { changeRequests, temporaryValues } from '../change-requests/core/change-request.table';
 import { parseContent, parseInverse, serializeOrNull } from '../change-requests/core/temporary-values.rules';
+import { ContentWorker } from '../changesets/content-worker';
+import { isTextGuard } from '../changesets/patch-content';
 import type { RequestContext } from '../common/http/request-context';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
@@ -18,13 +20,14 @@ import type { ReturningMatchDto } from './replacements.dto';
 const maxMatches = 100;
 
 /** Selects one item at a time, because the contents can be large. `$3` is the search text as it appears in JSON. */
-const nextItemSql = `SELECT place, key, patch, CASE WHEN patch IS NULL THEN content END AS content FROM request_items
+const nextItemSql = `SELECT place, key, patch, guards, CASE WHEN patch IS NULL THEN content END AS content FROM request_items
   WHERE index = $1 AND project_id = $2 AND strpos(COALESCE(patch, content), $3) > 0 AND place > $4 ORDER BY place LIMIT 1`;
 
 interface ItemRow {
   readonly place: number;
   readonly key: string;
   readonly patch: string | null;
+  readonly guards: string | null;
   readonly content: string | null;
 }
 
@@ -34,7 +37,8 @@ export class ReturningMatches {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxContentBytes'>,
+    private readonly worker: ContentWorker,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxContentBytes' | 'maxDepth'>,
   ) {}
 
   async find(
@@ -83,9 +87,27 @@ export class ReturningMatches {
         // Replacing the text outdates an item that is pinned to a version, which `affectedRequests` reports.
         const current = this.consensus.state.of(configs).get(projectId, item.key)?.content ?? null;
         if (item.patch === null && (await this.#matches(current, replacement))) continue;
-        if (await this.#matches(item.patch === null ? item.content : valuesWrittenBy(item.patch), replacement))
+        if (await this.#matches(await this.#writtenBy(item, current, replacement, at !== null), replacement))
           yield { projectId, key: item.key, requestId, title, kind: 'request', at };
       }
+  }
+
+  /** Returns what an item would write after the replacement. An edit of a text is merged by lines into the result. */
+  async #writtenBy(
+    { patch, guards, content }: ItemRow,
+    current: string | null,
+    replacement: Replacement,
+    isScheduled: boolean,
+  ): Promise<string | null> {
+    if (patch === null) return content;
+    if (current === null || !isTextGuard(guards)) return valuesWrittenBy(patch);
+    const merged = await this.worker.run('patchContent', {
+      content: (await this.#replace(current, replacement)) ?? current,
+      patch,
+      maxDepth: this.settings.maxDepth,
+      guards: { isScheduled, expected: guards },
+    });
+    return 'content' in merged ? merged.content : null;
   }
 
   async #matches(content: string | null, replacement: Replacement): Promise<boolean> {
