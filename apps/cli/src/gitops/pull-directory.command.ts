@@ -141,7 +141,8 @@ export const pullCommand = (): Command =>
         const hint =
           `Run \`cg diff ${directory}${context.targetFlags}\` to see the differences, or add --force to take the server's ` +
           `version and ${backupHint}.`;
-        if (skipReasons.size > 0) abortCommand('differs', [...[...skipReasons].flatMap(describeSkipped), hint]);
+        const hints = !force && plan.conflicts.length > 0 ? [hint] : [];
+        if (skipReasons.size > 0) abortCommand('differs', [...[...skipReasons].flatMap(describeSkipped), ...hints]);
       }),
     );
 
