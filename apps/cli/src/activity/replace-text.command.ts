@@ -7,6 +7,7 @@ import { formatTime } from '../change-requests/time-arguments';
 import { defineCommand, withContext } from '../command-line/command';
 import { formatCount, formatShortValue } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
+import { placeholderNames } from '../secrets/templates';
 import { applyProposal } from './proposal';
 import type { ConfirmableOptions } from './proposal';
 
@@ -52,7 +53,7 @@ export const replaceCommand = (): Command =>
             previewsByDefault: true,
             emptyMessage,
             isReplacement: true,
-            warnings: describePartialMatches(proposal.partialMatches),
+            warnings: [...describePartialMatches(proposal.partialMatches), ...describePlaceholder(replace)],
           });
         } finally {
           for (const match of proposal.returningMatches ?? []) context.out.message(describeReturningMatch(match, find));
@@ -88,6 +89,14 @@ function describePartialMatches(matches: readonly PartialMatch[] = []): readonly
   const more = matches.length - lines.length;
   const heading = `In ${formatCount(matches.length, 'config')}, a match is part of a longer word or number. --whole skips these:`;
   return hangingIndent([heading, ...lines, ...(more > 0 ? [`and ${more} more`] : [])], 4);
+}
+
+function describePlaceholder(replacement: string): readonly string[] {
+  const [name] = placeholderNames(replacement);
+  if (name === undefined) return [];
+  return [
+    `Warning: cg replace does not insert secrets, so services get {{secret ${name}}} as it is written. To insert the secret, use cg set --template.`,
+  ];
 }
 
 function describeReturningMatch(

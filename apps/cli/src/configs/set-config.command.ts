@@ -117,7 +117,8 @@ async function setValue(context: Context, target: string, text: string | undefin
     const assignment = { project, current, target, configPath, value, schemaId, locate: locatorOf(input, configPath) };
     await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
   }
-  if (!options.plain) out.message(describePlainPlaceholder(input.value, 'add --template.'));
+  const editsTemplate = configPath.tokens.at(-1) === '$template';
+  if (!options.plain && !editsTemplate) out.message(describePlainPlaceholder(input.value, 'add --template.'));
 }
 
 interface Creation {

@@ -9,6 +9,8 @@ import type { StoredConfig } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
 import { inferTypes, wholeContent } from '../configs/infer-types';
 import type { Project } from '../projects/find-project';
+import { describePlainPlaceholder } from '../secrets/templates';
+import { mappingsFileName } from './file-mappings';
 import { AppliedCommits } from './applied-commits';
 import { CommitMergeBase } from './commit-merge-base';
 import { GitFolder } from './git-folder';
@@ -147,9 +149,15 @@ export async function convertUntypedValues(
 
 /** Prints what the readers noticed in the files that are about to be sent, such as a `${NAME}` that is not expanded. */
 export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
-  for (const step of steps)
-    if (step.kind !== 'delete')
-      for (const { line, message } of step.local.warnings) out.message(`${step.local.path}:${line}: ${message}`);
+  for (const step of steps) {
+    if (step.kind === 'delete') continue;
+    const { path, format, value, warnings } = step.local;
+    for (const { line, message } of warnings) out.message(`${path}:${line}: ${message}`);
+    const remedy =
+      format === 'text' ? `add template: true to its entry in ${mappingsFileName}.` : 'write {"$template": "..."}.';
+    const previous = step.kind === 'update' ? step.stored.content : undefined;
+    for (const hint of describePlainPlaceholder(value, remedy, previous)) out.message(`${path}: ${hint}`);
+  }
 }
 
 export interface Difference {
