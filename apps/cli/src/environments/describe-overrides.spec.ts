@@ -1,4 +1,4 @@
-import { describeRemovedOverride, describeKeptOverride } from './describe-overrides';
+import { describeKeptOverride, describeLeftBehind, describeRemovedOverride } from './describe-overrides';
 
 it.each([
   [
@@ -24,4 +24,14 @@ it.each([
 ])('describes the override %j', (fields, kept, ended) => {
   const override = { key: 'app', ...fields };
   expect([describeKeptOverride('production', override), describeRemovedOverride(override)]).toEqual([kept, ended]);
+});
+
+it('shows an overridden template as a diff by lines', () => {
+  const override = { key: 'app.conf', pointer: '/$template', parentValue: 'a\nb\n', value: 'a\nc\n' };
+  const diff = ['  @@ -1,2 +1,2 @@', '   a', '  -b', '  +c'];
+  expect(describeKeptOverride('production', override)).toEqual([
+    'production keeps its override of app.conf, which differs from the base:',
+    ...diff,
+  ]);
+  expect(describeLeftBehind(override)).toEqual(['app.conf', ...diff]);
 });

@@ -1,5 +1,8 @@
+import { textOf } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from '../command-line/output';
+import type { Lines } from '../command-line/terminal-text';
+import { describeChanges } from '../configs/describe-changes';
 
 /**
  * A value that an environment overrides. `parentValue` is the base project's value, `combines` is the number of
@@ -10,11 +13,23 @@ export type Override = ApiSchemas['OverrideOfConfigDto'];
 const describeCount = (count: number): string =>
   count === 1 ? '1 override, not listed' : `${count} overrides, too many to list`;
 
+const maxDiffLines = 40;
+
+/** Returns the diff from the base project's multiline text to the override. Undefined for any other value. */
+function describeTextOverride({ pointer, value, parentValue }: Override) {
+  const texts = [parentValue, value].map(textOf);
+  if (texts.includes(undefined) || !texts.some((text) => text?.includes('\n'))) return undefined;
+  const lines = describeChanges([{ pointer: '', kind: 'changed', before: parentValue, after: value }]);
+  const shown = lines.length > maxDiffLines ? [...lines.slice(0, maxDiffLines), '… (diff shortened)'] : lines;
+  return { pointer: pointer.replace(/\/\$template$/, ''), diff: shown.map((line) => `  ${line}`) };
+}
+
 /** Describes an override that survives a promotion. */
-export function describeKeptOverride(
-  environment: string,
-  { key, pointer, value, parentValue, combines, isCut }: Override,
-): string {
+export function describeKeptOverride(environment: string, override: Override): Lines {
+  const { key, pointer, value, parentValue, combines, isCut } = override;
+  const text = describeTextOverride(override);
+  if (text)
+    return [`${environment} keeps its override of ${key}${text.pointer}, which differs from the base:`, ...text.diff];
   if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${describeCount(combines)}.`;
   const values = isCut ? '(values omitted)' : formatShortValuePair(value, parentValue).join(', not ');
   return `${environment} keeps its override of ${key}${pointer}${isCut ? '' : ':'} ${values}.`;
@@ -27,7 +42,10 @@ export function describeRemovedOverride({ key, pointer, value, combines, isCut }
 }
 
 /** Describes an override of the source environment that a promotion does not copy. */
-export function describeLeftBehind({ key, pointer, value, parentValue, combines, isCut }: Override): string {
+export function describeLeftBehind(override: Override): Lines {
+  const { key, pointer, value, parentValue, combines, isCut } = override;
+  const text = describeTextOverride(override);
+  if (text) return [text.pointer === '' ? key : `${key}#${text.pointer}`, ...text.diff];
   if (combines !== undefined) return `${key}: ${describeCount(combines)}`;
   const path = pointer === '' ? key : `${key}#${pointer}`;
   if (isCut) return `${path} (values omitted)`;

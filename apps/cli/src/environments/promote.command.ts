@@ -163,8 +163,8 @@ function reportUnpromoted({ out }: Context, promotion: Promotion, names: Names):
       `Skipped ${key}: it holds a temporary value in ${source ?? base} until ${formatTime(until, localZone()?.name)}.`,
     );
   if (leftBehind.length > 0) {
-    const lines = leftBehind.slice(0, maxListedOverrides).map(describeLeftBehind);
-    const more = leftBehind.length - lines.length;
+    const lines = leftBehind.slice(0, maxListedOverrides).flatMap(describeLeftBehind);
+    const more = leftBehind.length - maxListedOverrides;
     out.message(
       hangingIndent([`These overrides stay in ${source}:`, ...lines, ...(more > 0 ? [`and ${more} more`] : [])], 4),
     );

@@ -58,7 +58,7 @@ function toProperties(value: JsonValue): Readonly<Record<string, string>> {
       const isSecret = referencedSecretName(field) !== undefined;
       const kind = isSecret ? 'a secret reference' : templateText(field) === undefined ? 'nested' : 'a template';
       throw new FormatError(
-        `${appendToken('', name)} is ${kind}, which .properties files do not support. Store this config as JSON, YAML or TOML.`,
+        `${appendToken('', name)} is ${kind}, which .properties files do not support. Store this config as JSON, YAML or TOML, or the whole file as text.`,
       );
     }),
   );
