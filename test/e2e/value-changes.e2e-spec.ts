@@ -152,6 +152,11 @@ describe('scheduled patches', () => {
     skipMinutes(20);
     await menu.waitForState(late, 'failed');
     expectProblem(await requests.decide(late, 'publish', world.admin), 409, 'request-not-ready');
+    expect(await menu.request(late)).toMatchObject({
+      isBehind: true,
+      problem: expect.stringContaining('more than 15 minutes ago'),
+      actions: expect.not.arrayContaining(['publish']),
+    });
     expect(await menu.content()).toEqual(initial);
   });
 });

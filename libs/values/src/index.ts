@@ -55,7 +55,14 @@ export { diffLines, lineEdits, splitLines } from './diff/line-diff';
 export type { LineEdit, LineHunk } from './diff/line-diff';
 export { mergeLines } from './merge/merge-lines';
 export type { LineConflict, MergedLines } from './merge/merge-lines';
-export { escapedPlaceholderStart, parseTemplate, templateFilters, templateText, textOf } from './json/templates';
+export {
+  escapedPlaceholderStart,
+  hasTemplateConstructs,
+  parseTemplate,
+  templateFilters,
+  templateText,
+  textOf,
+} from './json/templates';
 export type { TemplateFilter, TemplatePart } from './json/templates';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';

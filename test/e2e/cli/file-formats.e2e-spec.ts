@@ -136,13 +136,33 @@ describe('--template', () => {
 
   it('is also needed to add the first placeholder to a template', async () => {
     const args = ['set', 'url', 'app@db', '--template', '--schema', anything.id];
-    expect(await shell.cg(...args)).toMatchObject({ code: 1, err: like(/Omit --template/) });
+    expect((await cg(...args)).err).toMatch(/so it is plain text/);
+    expect(await servedText('url')).toBe('app@db');
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
     await cg(...args);
     expect(await shell.cg('set', 'url', 'app:{{secret db}}@db')).toMatchObject({
       code: 2,
       err: like(/add --template/),
     });
+  });
+
+  it('fails if the server stores the template as plain data', async () => {
+    await create('app', { greeting: { $template: 'hello' } });
+    await shell.with({}, 'hunter2', 'secret', 'set', 'db');
+    expect(await shell.cg('set', 'app#/url', 'app@db', '--template')).toMatchObject({
+      code: 1,
+      err: like(/stored the template in app as plain data/),
+    });
+  });
+
+  it('in .files.yaml gives services the text of a file without placeholders', async () => {
+    await world.aConfig(project, await world.aSchema({ type: 'string' }), 'db.ini', 'a=1\n');
+    await cg('pull', 'configs');
+    shell.write('configs/.files.yaml', 'db.ini: { template: true }\n');
+    shell.write('configs/db.ini', 'a=2\n');
+    await cg('apply', 'configs', '--yes');
+    expect(await servedText('db.ini')).toBe('a=2\n');
+    await cg('diff', 'configs');
   });
 
   it('takes an argument literally, and warns that the replaced password is in the history', async () => {
@@ -154,6 +174,15 @@ describe('--template', () => {
 });
 
 describe('--infer-schema', () => {
+  it('rejects a file with a typo, which release 0.3.0 read in another format', async () => {
+    shell.write('app.toml', 'a = 1\nb =\n');
+    expect(await shell.cg('set', 'app', '-f', 'app.toml', '--infer-schema')).toMatchObject({
+      code: 1,
+      err: like(/^app\.toml, line 2: Invalid TOML/),
+    });
+    expect((await cg('set', 'app', '-f', 'app.toml', '--schema', anything.id)).err).toMatch(/line 2: Read as env/);
+  });
+
   it('types values only if they print back the same, and keeps the schema on a second run', async () => {
     shell.write('.env', 'PORT=80\nRATE=0.5\nON=true\nZIP=007\nV=1.10\nBIG=9007199254740993\nHOME=${HOME}\n');
     expect((await cg('set', 'app', '-f', '.env', '--infer-schema')).err).toMatch(/^Warning: \.env, line 7: /);
@@ -263,4 +292,23 @@ it('shows changes of text by lines, from a promotion to an undo', async () => {
   shell.write('site.conf', long);
   const [id = ''] = /(?<=cg withdraw )\w+/.exec((await cg('set', 'site', '-f', 'site.conf', '--at', '+1h')).err) ?? [];
   expect((await cg('requests', 'show', id)).out).toEqual(backward);
+});
+
+it('names the lines that an undo leaves alone', async () => {
+  await create('site', site);
+  await cg('set', 'site', JSON.stringify(site.replace('80', '81').replace('index a', 'index b')));
+  const [change = ''] = (await cg('activity', '-n', '1')).out.split(' ');
+  await cg('set', 'site', JSON.stringify(site.replace('80', '82').replace('index a', 'index b')));
+  expect(await shell.cg('undo', change, '--yes')).toMatchObject({
+    code: 1,
+    err: like(/^Leaving site \(line 2\) alone/),
+  });
+});
+
+it('expires only the lines of a temporary change of a text', async () => {
+  await create('site', site);
+  const { err } = await cg('set', 'site', JSON.stringify(site.replace('80', '81')), '--until', '+1h');
+  await cg('set', 'site', JSON.stringify(site.replace('80', '81').replace('srv', 'www')));
+  await cg('requests', 'expire', /(?<=cg requests expire )\w+/.exec(err)?.[0] ?? '');
+  expect(await contentOf('site')).toBe(site.replace('srv', 'www'));
 });

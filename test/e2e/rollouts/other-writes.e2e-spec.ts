@@ -248,6 +248,18 @@ describe('safeguards', () => {
   });
 });
 
+it('does not offer to publish a change request that the safeguards block', async () => {
+  const { world, menu, rollouts } = suite;
+  await world.asAdmin('put', `/v1/projects/${suite.shop.id}/protection`).send({ approvals: 1 }).expect(200);
+  const id = await menu.open([{ op: 'replace', path: '/discount', value: 5 }]);
+  const { hash } = await menu.request(id);
+  const reviewer = await world.aMember(suite.shop, 'editor');
+  await world.as(reviewer, 'post', `/v1/requests/${id}/approve`).send({ hash }).expect(200);
+  expect((await menu.request(id)).actions).toContain('publish');
+  await rollouts.setSafeguards({ stages: [{ percent: 100, seconds: 60 }] }).expect(200);
+  expect((await menu.request(id)).actions).not.toContain('publish');
+});
+
 it('reports who may make an emergency change', async () => {
   const { world, shop, rollouts } = suite;
   const path = `/v1/projects/${shop.id}`;

@@ -34,9 +34,10 @@ async function undoChange(context: Context, change: number, options: Confirmable
   const plan = await propose();
   const { items, hasMore, leftAlone = [], hasDeletedProject } = plan;
   const projectLabelOf = await loadProjectLabels(context.api, [...items, ...leftAlone]);
-  for (const { projectId, key, pointer, reason } of leftAlone) {
+  for (const { projectId, key, pointer, reason, lines = [] } of leftAlone) {
     const project = projectLabelOf ? ` in ${projectLabelOf(projectId)}` : '';
-    context.out.message(`Leaving ${key}${pointer && `#${pointer}`}${project} alone: ${reasons[reason]}.`);
+    const lineList = lines.length === 0 ? '' : ` (${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')})`;
+    context.out.message(`Leaving ${key}${pointer && `#${pointer}`}${lineList}${project} alone: ${reasons[reason]}.`);
   }
   if (hasDeletedProject) context.out.message('Leaving a deleted project alone: it keeps the change if it is restored.');
   await applyProposal(context, options, {

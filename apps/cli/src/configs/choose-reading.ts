@@ -1,12 +1,12 @@
 import { isJsonObject, isSameJsonValue, pointerOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { typeKeywords, withTypesOf } from '@config-guardian/values/formats';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
-import { withTypesOf } from '../files/env-file';
 import type { FileValue } from '../files/file-formats';
 import { isSecretOrTemplate } from '../secrets/templates';
 import type { ValueDestination } from './infer-types';
-import { inferTypes, typeKeywords } from './infer-types';
+import { inferTypes } from './infer-types';
 import type { InputValue } from './read-value';
 
 /**

@@ -42,3 +42,13 @@ it('has no patch for an edit of more than 1,000 values', () => {
   const filledWith = (value: number) => Object.fromEntries(Array.from({ length: 1_001 }, (_, n) => [`f${n}`, value]));
   expect(patchForEdit(filledWith(0), { ...target, content: filledWith(1) })).toBeUndefined();
 });
+
+it.each<[JsonValue, JsonValue]>([
+  ['a\nb\n', 'a\nB\n'],
+  [{ $template: 'a\nb\n' }, { $template: 'a\nB\n' }],
+])('edits the text %j with one replacement for the version that was read', (text, value) => {
+  const update = { ...target, content: value };
+  const item = { ...target, operation: 'patch', patch: [{ op: 'replace', path: '', value }] };
+  expect(patchForEdit(text, update)).toEqual(item);
+  expect(patchForSet(text, update, { tokens: [], value, includesUnchanged: true })).toEqual(item);
+});

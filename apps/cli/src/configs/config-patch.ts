@@ -5,6 +5,7 @@ import {
   isJsonArray,
   isJsonObject,
   isSameJsonValue,
+  mergesByLines,
   pointerOf,
   valueAt,
 } from '@config-guardian/values';
@@ -23,7 +24,16 @@ type Update = Pick<ChangesetItem, 'projectId' | 'key'> & {
 
 /** Returns the patch item for the values that an update changes, or undefined if no patch can express it. */
 export const patchForEdit = (before: JsonValue, update: Update): ChangesetItem | undefined =>
-  toPatchItem(update, diffAt('', before, update.content));
+  toPatchItem(
+    update,
+    isTextEdit(before, update)
+      ? [{ op: 'replace', path: '', value: update.content }]
+      : diffAt('', before, update.content),
+  );
+
+/** The server merges such an edit by lines. It needs `expectedVersion` to tell which lines the user changed. */
+const isTextEdit = (before: JsonValue, { content }: Update): boolean =>
+  mergesByLines(before, content) && !isSameJsonValue(before, content);
 
 /**
  * Returns the patch item that sets the value at `tokens`. An object or list is patched value by value, so that edits of
@@ -34,6 +44,7 @@ export function patchForSet(
   update: Update,
   { tokens, value, includesUnchanged }: { tokens: readonly string[]; value: JsonValue; includesUnchanged: boolean },
 ): ChangesetItem | undefined {
+  if (isTextEdit(before, update)) return patchForEdit(before, update);
   const path = pointerOf(tokens);
   const current = valueAt(before, tokens);
   const hasParts = (hasFields(current) && hasFields(value)) || (isJsonArray(current) && isJsonArray(value));

@@ -38,6 +38,12 @@ describe('multiline text', () => {
     expect(diff('a\r\n', 'b\r\n')).toBe('@@ -1,1 +1,1 @@ CRLF\n-a\n+b\n');
   });
 
+  it('heads the diff of two templates with the path of the template', () => {
+    const [before, after] = [{ $template: 'a\n' }, { $template: 'b\n' }];
+    expect(diff(before, after)).toBe('(template)\n@@ -1,1 +1,1 @@\n-a\n+b\n');
+    expect(diff({ ca: before }, { ca: after })).toMatch(/^\/ca \(template\)\n {2}@@/);
+  });
+
   it('reports that the same text becomes a template', () => {
     expect(diff('{{secret a}}\n', { $template: '{{secret a}}\n' })).toBe('(plain text becomes a template)\n');
   });

@@ -46,8 +46,10 @@ function describeKind({
 type ShownHunk = LineHunk & { readonly isCut?: boolean };
 
 /** Formats the unified diff of the text at a pointer. */
-function describeHunks(pointer: string, hunks: readonly ShownHunk[], remark: string): readonly string[] {
-  const heading = [pointer, remark].filter((part) => part !== '').join(' ');
+function describeHunks(changedPointer: string, hunks: readonly ShownHunk[], remark: string): readonly string[] {
+  // A change between two templates is one of their only field. Added or removed, that field is part of other data.
+  const pointer = remark === '' ? changedPointer.replace(/\/\$template$/, '') : changedPointer;
+  const heading = [pointer, pointer === changedPointer ? remark : '(template)'].filter((part) => part !== '').join(' ');
   const lines = hunks.flatMap(describeHunk);
   return heading === '' ? lines : [heading, ...lines.map((line) => (pointer === '' ? line : `  ${line}`))];
 }

@@ -91,7 +91,7 @@ async function editText(session: EditSession, text: string): Promise<string> {
     const outcome = await collectEditErrors(file, async () => {
       const { value } = readConfigFile(file, readFileSync(file), 'text');
       const edited = typeof original.content === 'string' ? value : { $template: value };
-      await saveEdit(session, edited, mergeConcurrentText);
+      await saveEdit(session, edited);
       if (edited !== original.content)
         context.out.message(describePlainPlaceholder(edited, 'store the text with cg set --template.'));
     });
@@ -129,19 +129,13 @@ async function editValues(session: EditSession): Promise<string> {
     if (editedBody === body && errors.length > 0)
       abortCommand('differs', [...header.slice(1), `Nothing was changed. Your edits are saved in ${file}`]);
     body = editedBody;
-    const outcome = await collectEditErrors(file, () =>
-      saveEdit(session, fileFormats[extension].read(editedBody), mergeConcurrentChange),
-    );
+    const outcome = await collectEditErrors(file, () => saveEdit(session, fileFormats[extension].read(editedBody)));
     if (outcome === 'done') return file;
     errors = outcome;
   }
 }
 
-async function saveEdit(
-  { context, project, original, options }: EditSession,
-  edited: JsonValue,
-  merge: typeof mergeConcurrentChange,
-): Promise<void> {
+async function saveEdit({ context, project, original, options }: EditSession, edited: JsonValue): Promise<void> {
   const { api, out } = context;
   const { note, emergency, confirm } = options;
   for (let [current, content] = [original, edited]; ;) {
@@ -165,35 +159,28 @@ async function saveEdit(
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
       current = await requireConfig(api, project, original.key);
-      content = merge(current, original, edited);
+      content = mergeConcurrentChange(current, original, edited);
     }
   }
 }
 
-/** Merges the user's edits with a concurrent change. Fails if both changed the same field. */
+/** Merges the user's edits with a concurrent change. Fails if both changed the same field, or the same lines of a text. */
 function mergeConcurrentChange(current: StoredConfig, original: StoredConfig, edited: JsonValue): JsonValue {
-  const { content = null, kept: conflicts } = mergeDocuments(original.content, current.content, edited);
-  if (conflicts.length === 0) return content;
-  const paths = conflicts.map(({ pointer }) => `${current.key}${pointer && `#${pointer}`}`).join(', ');
-  return abortCommand(
-    'differs',
-    `Nothing was changed: your edit conflicts with version ${current.version}, which also changed ${paths}.`,
-  );
-}
-
-/** Merges the user's edits of a text with a concurrent change. Fails if both changed the same lines. */
-function mergeConcurrentText(current: StoredConfig, original: StoredConfig, edited: JsonValue): JsonValue {
-  const abortWithConflict = (reason: string): never =>
+  const { key, version } = current;
+  const abortWithConflict = (part: string): never =>
     abortCommand(
       'differs',
-      `Nothing was changed: your edit conflicts with version ${current.version}, which ${reason}.`,
+      `Nothing was changed: your edit conflicts with version ${version}, which also changed ${part}.`,
     );
-  if (isSameJsonValue(current.content, original.content) || isSameJsonValue(current.content, edited)) return edited;
-  const { content, conflicts } =
-    mergeTextContents(original.content, edited, current.content) ?? abortWithConflict(`replaced all of ${current.key}`);
+  const text = mergeTextContents(original.content, edited, current.content);
+  if (text) {
+    const lines = text.conflicts.map(({ line }) => line);
+    if (lines.length === 0) return text.content;
+    return abortWithConflict(`${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} of ${key}`);
+  }
+  const { content = null, kept: conflicts } = mergeDocuments(original.content, current.content, edited);
   if (conflicts.length === 0) return content;
-  const lines = conflicts.map(({ line }) => line).join(', ');
-  return abortWithConflict(`also changed ${conflicts.length === 1 ? 'line' : 'lines'} ${lines} of ${current.key}`);
+  return abortWithConflict(conflicts.map(({ pointer }) => `${key}${pointer && `#${pointer}`}`).join(', '));
 }
 
 function createTempFolder(): string {

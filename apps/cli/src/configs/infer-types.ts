@@ -1,8 +1,8 @@
-import { isJsonObject, getOwnField, parseStored, setOwnField, tokensOf } from '@config-guardian/values';
+import { pointerOf, tokensOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { typeBySchema } from '@config-guardian/values/formats';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api } from '../api/api';
-import { withTypesOf } from '../files/env-file';
 
 /** Where in a config the values will be written: the whole content or a part of it. */
 export interface ValueDestination {
@@ -13,41 +13,23 @@ export interface ValueDestination {
   readonly contentWith: (value: JsonValue) => JsonValue;
 }
 
-export const typeKeywords: ReadonlySet<string> = new Set(['type', 'enum', 'const', 'anyOf', 'oneOf']);
-const nonStringLiteral = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)$/;
-/** A validation returns at most this many errors. */
-const maxErrors = 100;
-
-/**
- * Infers the types of values from a .env or .properties file, where everything is a string. A field that already exists keeps its
- * type. For new fields, validation errors show where the schema expects a number, boolean or null.
- */
-export async function inferTypes(
+/** Types the values of a .env or .properties file by the schema that applies at their destination. */
+export const inferTypes = (
   api: Api,
   schemaId: string,
   input: JsonValue,
   { tokens, current, contentWith }: ValueDestination,
-): Promise<JsonValue> {
-  if (!isJsonObject(input)) return input;
-  const typedValues: Record<string, JsonValue> = { ...withTypesOf(input, current ?? null) };
-  for (;;) {
-    const content = contentWith(typedValues);
+): Promise<JsonValue> =>
+  typeBySchema(input, current, async (values) => {
+    const content = contentWith(values);
     const { errors } = await api.check<ApiSchemas['VerdictDto']>(`/v1/schemas/${schemaId}/validate`, { content });
-    let convertedCount = 0;
-    for (const { pointer, keyword } of errors) {
+    return errors.map(({ pointer, keyword }) => {
       const [, ...path] = tokensOf(pointer) ?? [];
       // In a pointer, "-" means the position after the last item.
       const isAtDestination = tokens.every((token, depth) => token === path[depth] || token === '-');
-      const [name = '', ...nestedTokens] = path.slice(tokens.length);
-      const text = getOwnField(typedValues, name);
-      if (!isAtDestination || nestedTokens.length > 0 || !typeKeywords.has(keyword)) continue;
-      if (typeof text !== 'string' || !nonStringLiteral.test(text)) continue;
-      setOwnField(typedValues, name, parseStored(text));
-      convertedCount += 1;
-    }
-    if (convertedCount === 0 || errors.length < maxErrors) return typedValues;
-  }
-}
+      return { keyword, pointer: isAtDestination ? pointerOf(path.slice(tokens.length)) : '' };
+    });
+  });
 
 /** Returns a destination that is the config's whole content. */
 export const wholeContent = (current: JsonValue | undefined): ValueDestination => ({

@@ -21,17 +21,19 @@ interface ReadOptions {
   readonly format?: FormatName | undefined;
   /** Reads the input as text unless it has a known format, and returns it as a template. */
   readonly template?: true | undefined;
+  /** Release 0.3.0 lacks this flag, so no pipeline that has it relies on how that release read an invalid file. */
+  readonly inferSchema?: true | undefined;
 }
 
 /** Reads a value from an argument or a file. */
 export async function readValue(
   text: string | undefined,
   file: string | undefined,
-  { format, template }: ReadOptions = {},
+  { format, template, inferSchema }: ReadOptions = {},
 ): Promise<InputValue> {
   if (file !== undefined && text !== undefined) abortCommand('failed', 'Specify either a value or a file, not both.');
   const chosenFormat = format ?? (template && (formatOfFileName(file ?? '') ?? 'text'));
-  const input = file === undefined ? readArgument(text, chosenFormat) : await readFile(file, chosenFormat);
+  const input = file === undefined ? readArgument(text, chosenFormat) : await readFile(file, chosenFormat, inferSchema);
   if (!template) return input;
   const $template =
     textOf(input.value) ??
@@ -50,18 +52,18 @@ function readArgument(text: string | undefined, format: FormatName | undefined):
   return parseFile('the value', Buffer.from(text), format);
 }
 
-async function readFile(file: string, format: FormatName | undefined): Promise<InputValue> {
+async function readFile(file: string, format: FormatName | undefined, isStrict = false): Promise<InputValue> {
   const name = file === '-' ? 'standard input' : file;
   const bytes = await (file === '-' ? buffer(process.stdin) : readFileBytes(file)).catch((error: unknown) =>
     abortCommand('failed', `Cannot read ${name}: ${systemErrorReason(error as Error)}.`),
   );
-  return parseFile(name, bytes, format);
+  return parseFile(name, bytes, format, isStrict);
 }
 
-function parseFile(name: string, bytes: Buffer, requestedFormat: FormatName | undefined): InputValue {
+function parseFile(name: string, bytes: Buffer, requestedFormat: FormatName | undefined, isStrict = false): InputValue {
   const atLine = (line: number | undefined): string => (line ? `${name}, line ${line}` : name);
   try {
-    const { value, isUntyped, legacy, format, warnings } = readConfigFile(name, bytes, requestedFormat);
+    const { value, isUntyped, legacy, format, warnings } = readConfigFile(name, bytes, requestedFormat, { isStrict });
     for (const { line, message } of warnings) printMessage(`Warning: ${atLine(line)}: ${message}`);
     if (format === 'text')
       return { value, isUntyped, legacy: legacy ?? (requestedFormat ? undefined : readLegacyScalar(value)) };

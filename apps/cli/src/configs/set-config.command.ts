@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import {
   formatNames,
+  hasTemplateConstructs,
   isJsonArray,
   isSameJsonValue,
   pointerOf,
@@ -11,6 +12,7 @@ import {
   valueAt,
 } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
+import { guessTypes } from '@config-guardian/values/formats';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
@@ -23,10 +25,11 @@ import { formatTime } from '../change-requests/time-arguments';
 import type { Project } from '../projects/find-project';
 import { patchForSet } from './config-patch';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
-import { requireSecret, requireTemplateSecrets } from '../secrets/missing-secrets';
+import { requireSecret } from '../secrets/missing-secrets';
 import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
-import { findInferredSchema, guessTypes, withInferredSchema } from '../schemas/inferred-schema';
-import { describePlainPlaceholder } from '../secrets/templates';
+import { findInferredSchema, withInferredSchema } from '../schemas/inferred-schema';
+import { listSecrets } from '../secrets/secrets';
+import { describePlainPlaceholder, placeholderNames } from '../secrets/templates';
 import { chooseReading } from './choose-reading';
 import type { ConfigPath } from './config-path';
 import { parseConfigPath, withValue } from './config-path';
@@ -43,7 +46,7 @@ import { wholeContent } from './infer-types';
 interface Options extends ChangeOptions {
   readonly file?: string;
   readonly format?: FormatName;
-  readonly template?: true;
+  readonly template?: true | undefined;
   readonly schema?: string;
   readonly inferSchema?: true;
   readonly secret?: string;
@@ -101,14 +104,24 @@ export const setCommand = (): Command =>
     )
     .action(withContext(setValue));
 
-async function setValue(context: Context, target: string, text: string | undefined, options: Options): Promise<void> {
+async function setValue(context: Context, target: string, text: string | undefined, flags: Options): Promise<void> {
   const { api, out, currentProject } = context;
   const configPath = parseConfigPath(target);
-  const input = await readInput(text, options);
+  const requested = await readInput(text, flags);
   const project = await currentProject();
-  if (options.secret !== undefined) await requireSecret(context, project, options.secret);
-  if (options.template) await requireTemplateSecrets(context, project, textOf(input.value) ?? '');
+  const templateSource = flags.template && textOf(requested.value);
+  const secret = flags.secret ?? placeholderNames(templateSource ?? '')[0];
+  if (secret !== undefined) await requireSecret(context, project, secret);
   const current = await findConfig(api, project, configPath.key);
+  // Until a project has a secret, the server would store a template without placeholders as an object.
+  const isOnlyText =
+    templateSource !== undefined &&
+    !hasTemplateConstructs(templateSource) &&
+    !current?.hasTemplates &&
+    (await listSecrets(api, project)).length === 0;
+  if (isOnlyText) out.message('The text has no {{secret NAME}} and the project has no secrets, so it is plain text.');
+  const input = isOnlyText ? { ...requested, value: templateSource } : requested;
+  const options = isOnlyText ? { ...flags, template: undefined } : flags;
   const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
   if (!current) await createConfig(context, { project, configPath, input, schemaId }, options);
   else {

@@ -1,8 +1,9 @@
 import { parseEnv } from 'node:util';
 import fc from 'fast-check';
+import { withTypesOf } from '@config-guardian/values/formats';
 import { cases } from '../../../../test/support/cases';
 import type { JsonValue } from '@config-guardian/values';
-import { toEnvVariables, envFile, withTypesOf } from './env-file';
+import { toEnvVariables, envFile } from './env-file';
 import { FormatError } from './file-format';
 
 const text = `# of the shop

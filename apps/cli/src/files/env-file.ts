@@ -1,57 +1,20 @@
-import {
-  isJsonObject,
-  jsonText,
-  RawNumber,
-  getOwnField,
-  referencedSecretName,
-  setOwnField,
-  specialSpaceInValue,
-  templateText,
-} from '@config-guardian/values';
+import { isJsonObject, getOwnField, referencedSecretName, setOwnField, templateText } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
+import { findEnvWarnings, parseEnv, readEnv, scalarToString } from '@config-guardian/values/formats';
 import type { FileFormat } from './file-format';
-import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
-
-/** One NAME=value line. `offset` and `end` delimit the whole line. */
-interface Entry {
-  readonly name: string;
-  readonly value: string;
-  readonly offset: number;
-  readonly end: number;
-  /** The range of the value, including quotes. */
-  readonly from: number;
-  readonly to: number;
-}
-
-const blankOrComment = /[ \t]*(?:#[^\n]*)?(?:\n|$)/y;
-const assignment = /[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*=[ \t]*/y;
-const quoted = /'([^']*)'|"((?:[^"\\]|\\[^])*)"|`([^`]*)`/y;
-/**
- * Matches up to a comment. The value is empty if the comment comes first, or if nothing matches. The second lookbehind
- * keeps the time linear in a long run of spaces.
- */
-const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?<![ \t])(?=[ \t]*(?:[ \t]#[^\n]*)?(?:\n|$)))/y;
+import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo, withFormatErrors } from './file-format';
 
 /** Reads and writes .env files compatibly with dotenv, Node and shells. Only flat objects can be represented. */
 export const envFile: FileFormat = {
-  read(text) {
-    const values: Record<string, JsonValue> = {};
-    const entries = parseEntries(text);
-    // A truncated file must not empty a config.
-    if (entries.length === 0) throw new FormatError('The file contains no NAME=value lines.');
-    for (const { name, value, offset } of entries) {
-      if (Object.hasOwn(values, name)) throw new FormatError(`${name} appears twice.`, lineAt(text, offset));
-      setOwnField(values, name, value);
-    }
-    return values;
-  },
+  read: (text) => withFormatErrors(() => readEnv(text)),
+  warnings: findEnvWarnings,
   write: (value) =>
     Object.entries(toVariables(value))
       .map(([name, text]) => `${name}=${quoteValue(name, text)}\n`)
       .join(''),
   edit(text, value) {
     const newVariables = toVariables(value);
-    const entries = parseEntries(text);
+    const entries = withFormatErrors(() => parseEnv(text));
     const updatedText = [...entries].reverse().reduce((edited, { name, value: currentText, offset, end, from, to }) => {
       const newText = Object.hasOwn(newVariables, name) ? newVariables[name] : undefined;
       if (newText === undefined) return edited.slice(0, offset) + edited.slice(end);
@@ -67,91 +30,9 @@ export const envFile: FileFormat = {
     if (!parsesTo(envFile, edited, newVariables)) throw new FormatError(cannotEditInPlaceMessage);
     return edited;
   },
-  lineOf: (text, [name]) => lineAt(text, parseEntries(text).find((entry) => entry.name === name)?.offset ?? 0),
-  warnings(text) {
-    let [line, countedUpTo] = [1, 0];
-    // Single quotes are the usual way to ask for the literal text.
-    return parseEntries(text)
-      .filter(({ value, from }) => text[from] !== "'" && /\$\{[A-Za-z_]\w*[}:?+=-]/.test(value))
-      .map(({ name, offset }) => {
-        line += lineAt(text.slice(countedUpTo, offset), Infinity) - 1;
-        countedUpTo = offset;
-        const message = `The value of ${name} contains \${...}, which is stored literally, although most .env parsers expand it. Write the final value, or put it in single quotes.`;
-        return { line, message };
-      });
-  },
+  lineOf: (text, [name]) =>
+    lineAt(text, withFormatErrors(() => parseEnv(text)).find((entry) => entry.name === name)?.offset ?? 0),
 };
-
-function parseEntries(text: string): readonly Entry[] {
-  const entries: Entry[] = [];
-  for (let position = 0; position < text.length;) {
-    const blank = match(blankOrComment, text, position);
-    if (blank) {
-      position += blank[0].length;
-      continue;
-    }
-    const assignmentMatch = match(assignment, text, position);
-    if (!assignmentMatch) {
-      rejectSpecialSpace(text, position, position + text.slice(position).search(/[=\n]|$/));
-      throw new FormatError('Expected NAME=value or a comment starting with #.', lineAt(text, position));
-    }
-    const from = position + assignmentMatch[0].length;
-    const quotedValue = match(quoted, text, from);
-    const valueMatch = quotedValue ?? match(unquoted, text, from);
-    const to = from + (valueMatch?.[0].length ?? 0);
-    const lineEndMatch = match(blankOrComment, text, to);
-    const value = quotedValue
-      ? (quotedValue[1] ?? quotedValue[3] ?? unescapeNewlines(text, from, quotedValue[2] ?? ''))
-      : (valueMatch?.[0] ?? '');
-    // Some parsers treat the backslash as escaping the quote, and continue to the next one.
-    if (quotedValue && /\\['`]$/.test(quotedValue[0]) && text.includes(text.charAt(from), to))
-      throw new FormatError(
-        `The value of ${assignmentMatch[1]} has a backslash before its closing quote, which .env parsers handle inconsistently.`,
-        lineAt(text, from),
-      );
-    if (!quotedValue) rejectSpecialSpace(text, from, to);
-    else if (!lineEndMatch) rejectSpecialSpace(text, to, to + 1);
-    if (!lineEndMatch || (!quotedValue && /^["'`]/.test(value)))
-      throw new FormatError(`The value of ${assignmentMatch[1]} has an unmatched quote.`, lineAt(text, from));
-    if (!quotedValue && value.includes('#'))
-      throw new FormatError(
-        `The value of ${assignmentMatch[1]} contains #, which some .env parsers treat as a comment. Put it in single quotes.`,
-        lineAt(text, from),
-      );
-    const end = to + lineEndMatch[0].length;
-    entries.push({ name: assignmentMatch[1] ?? '', value, offset: position, end, from, to });
-    position = end;
-  }
-  return entries;
-}
-
-function rejectSpecialSpace(text: string, from: number, to: number): void {
-  const space = specialSpaceInValue(text.slice(from, to));
-  if (space === undefined) return;
-  throw new FormatError(
-    `Found ${space}, a special space character. Use a regular space, or put the value in single quotes to keep it.`,
-    lineAt(text, from),
-  );
-}
-
-function match(pattern: RegExp, text: string, position: number): RegExpExecArray | null {
-  pattern.lastIndex = position;
-  return pattern.exec(text);
-}
-
-/**
- * Unescapes `\n`, the only escape that parsers agree on, and rejects the others: a shell removes their backslash, but
- * other parsers keep it.
- */
-function unescapeNewlines(text: string, from: number, quotedValue: string): string {
-  const [escape] = /\\["\\$`\r]|\\r|\\$/.exec(quotedValue) ?? [];
-  if (escape !== undefined)
-    throw new FormatError(
-      `.env parsers handle ${escape} in double quotes inconsistently. Put the value in single quotes.`,
-      lineAt(text, from),
-    );
-  return quotedValue.replaceAll('\\n', '\n');
-}
 
 /** Converts a config's fields to strings. Throws if one cannot be an environment variable. */
 function toVariables(value: JsonValue): Readonly<Record<string, string>> {
@@ -197,13 +78,6 @@ export function toEnvVariables(value: JsonObject): EnvVariables {
   return { texts, nested, invalidNames };
 }
 
-/** Converts a scalar to a string. Returns undefined for an object or array. */
-export function scalarToString(value: JsonValue): string | undefined {
-  if (typeof value === 'string') return value;
-  if (value === null) return '';
-  return typeof value === 'object' && !(value instanceof RawNumber) ? undefined : jsonText(value);
-}
-
 /** Quotes a value so that dotenv, Node and shells all read it the same way. Returns undefined if that is impossible. */
 export function quotePortably(text: string): string | undefined {
   if (/^[\w./:@%+,=-]*$/.test(text)) return text;
@@ -219,19 +93,4 @@ function quoteValue(name: string, text: string): string {
   throw new FormatError(
     `/${name} contains characters that .env parsers handle inconsistently, however they are quoted.`,
   );
-}
-
-/** Replaces each string from a .env file with the stored number, boolean or null that has the same text. */
-export function withTypesOf(texts: JsonObject, stored: JsonValue): JsonObject {
-  const typedValues: Record<string, JsonValue> = {};
-  for (const name of Object.keys(texts)) {
-    const text = getOwnField(texts, name) ?? null;
-    const storedValue = isJsonObject(stored) ? getOwnField(stored, name) : undefined;
-    setOwnField(
-      typedValues,
-      name,
-      storedValue !== undefined && scalarToString(storedValue) === text ? storedValue : text,
-    );
-  }
-  return typedValues;
 }

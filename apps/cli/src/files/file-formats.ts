@@ -49,8 +49,16 @@ export interface ConfigFile extends FileValue {
   readonly legacy?: FileValue;
 }
 
-/** Reads a file in the given format, else in the one that its name implies, else in a guessed one. Throws `FormatError`. */
-export function readConfigFile(name: string, bytes: Buffer, format?: FormatName): ConfigFile {
+/**
+ * Reads a file in the given format, else in the one that its name implies, else in a guessed one. Throws `FormatError`.
+ * With `isStrict`, a file that is invalid in the implied format is rejected even if release 0.3.0 accepted it.
+ */
+export function readConfigFile(
+  name: string,
+  bytes: Buffer,
+  format?: FormatName,
+  { isStrict = false } = {},
+): ConfigFile {
   if (format !== undefined) return readAs(format, bytes);
   const impliedFormat = formatOfFileName(name);
   if (impliedFormat === undefined) return readGuessed(name, bytes);
@@ -61,7 +69,8 @@ export function readConfigFile(name: string, bytes: Buffer, format?: FormatName)
     if (!legacy || isSameJsonValue(legacy.value, file.value)) return file;
     return { ...file, legacy: { value: legacy.value, isUntyped: legacy.isUntyped } };
   } catch (error) {
-    if (!legacy || !(error instanceof FormatError) || error.cause instanceof UnsupportedValueError) throw error;
+    if (isStrict || !legacy || !(error instanceof FormatError) || error.cause instanceof UnsupportedValueError)
+      throw error;
     // Files that release 0.3.0 accepted must keep working, such as unquoted NAME=value lines in a .toml file.
     const message = `Read as ${legacy.format}, because it cannot be read as ${impliedFormat}. ${error.message}`;
     return { ...legacy, warnings: [{ line: error.line ?? 1, message }, ...legacy.warnings] };

@@ -1,7 +1,6 @@
 import { appendToken, getOwnField, isJsonObject, referencedSecretName, templateText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { parseProperties, readProperties } from '@config-guardian/values/formats';
-import { scalarToString } from './env-file';
+import { parseProperties, readProperties, scalarToString } from '@config-guardian/values/formats';
 import type { FileFormat } from './file-format';
 import { cannotEditInPlaceMessage, FormatError, parsesTo, withFormatErrors } from './file-format';
 import { propertiesText } from './properties-text';

@@ -12,6 +12,11 @@ it.each([
   ['a = 1\nb = [-inf]', 2, '-inf cannot be stored'],
   ['a = 1\n\nb = nan', 3, 'nan cannot be stored'],
   ['a = 1\na = 2', 2, 'Invalid TOML'],
+  ['a = 1\nb =\n', 2, 'Invalid TOML'],
+  ['a = 1\nb = # c\n\n# d\n', 2, 'Invalid TOML'],
+  ['a = 1\nb =\n\nc = 2\n', 2, 'Invalid TOML'],
+  ['a = 1\nb\n\nc = 2\n', 2, 'Invalid TOML'],
+  ['a = [\n  1,\n  x,\n]\n', 3, 'Invalid TOML'],
   ['# nothing\n', undefined, 'no keys or tables'],
 ])('rejects %j', (text, line, message) => {
   expect(() => tomlFile.read(text)).toThrow(

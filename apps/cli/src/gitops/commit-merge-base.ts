@@ -1,12 +1,13 @@
 import type { JsonValue } from '@config-guardian/values';
 import { isJsonObject, isSameJsonValue } from '@config-guardian/values';
+import { withTypesOf } from '@config-guardian/values/formats';
 import { abortCommand } from '../command-line/command-error';
 import type { StoredConfig } from '../configs/stored-config';
-import { withTypesOf } from '../files/env-file';
 import type { AppliedCommits } from './applied-commits';
 import { mappedNameOf } from './file-mappings';
 import type { CommittedConfig, GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
+import { valueLike } from './local-configs';
 import type { MergeBase } from './plan';
 
 /** GitHub reports an all-zero hash as the previous commit of a new branch. */
@@ -77,7 +78,8 @@ export function committedValue(
   local: LocalConfig | undefined,
   stored: StoredConfig | undefined,
 ): JsonValue | undefined {
-  if (!committed?.isUntyped || !isJsonObject(committed.value)) return committed?.value;
+  if (!committed?.isUntyped || !isJsonObject(committed.value))
+    return committed && valueLike(committed, stored?.content);
   return withTypesOf(withTypesOf(committed.value, stored?.content ?? null), local?.value ?? null);
 }
 

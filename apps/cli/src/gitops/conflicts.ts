@@ -1,4 +1,4 @@
-import { jsonText } from '@config-guardian/values';
+import { jsonText, textOf } from '@config-guardian/values';
 import { formatShortValue, formatShortValuePair } from '../command-line/output';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
@@ -54,11 +54,13 @@ export function describeConflict(
     ];
   if (!conflictingPaths)
     return [`Cannot tell which version of ${key} is newer. To keep yours: ${setCommand}${targetFlags}`];
-  if (local.format === 'text')
-    return [
-      `${local.path} cannot be merged by lines, because one side changed whether ${key} is plain text, a template or another value.`,
-      overwriteHint,
-    ];
+  if (local.format === 'text') {
+    const isOneLine = typeof local.value === typeof stored.content && textOf(stored.content)?.includes('\n') === false;
+    const reason = isOneLine
+      ? 'both sides changed its only line'
+      : `one side changed whether ${key} is plain text, a template or another value`;
+    return [`${local.path} cannot be merged by lines, because ${reason}.`, overwriteHint];
+  }
   return conflictingPaths.map(({ pointer, value, parentValue }) => {
     const [localText, serverText] =
       value === undefined || parentValue === undefined

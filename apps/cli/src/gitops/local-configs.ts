@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { formatOfFileName, isJsonObject } from '@config-guardian/values';
+import { formatOfFileName, hasTemplateConstructs, isJsonObject, templateText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { withTypesOf } from '@config-guardian/values/formats';
 import { abortCommand } from '../command-line/command-error';
 import { quoteForShell } from '../command-line/shell-quoting';
-import { withTypesOf } from '../files/env-file';
 import { FormatError } from '../files/file-format';
 import { readConfigFile } from '../files/file-formats';
 import { resolveLinkTarget } from '../files/link-target';
@@ -52,9 +52,21 @@ export function parseConfigFile({ name, format, isTemplate }: FileMapping, bytes
   return { value: content, isUntyped, warnings };
 }
 
+/**
+ * A file with `template: true` but no placeholder is plain text, unless `known` is a template. Services read the same
+ * text either way, and in a project without secrets the server would store the template as an object.
+ */
+export function valueLike({ value, isTemplate }: FileMapping & FileContent, known: JsonValue | undefined): JsonValue {
+  const text = isTemplate && templateText(known) === undefined ? templateText(value) : undefined;
+  return text === undefined || hasTemplateConstructs(text) ? value : text;
+}
+
 /** Some formats only hold strings. Where `known` has a number, boolean or null with the same text, uses that. */
-export const withKnownTypes = (local: LocalConfig, known: JsonValue | undefined): LocalConfig =>
-  local.isUntyped && isJsonObject(local.value) ? { ...local, value: withTypesOf(local.value, known ?? null) } : local;
+export const withKnownTypes = (local: LocalConfig, known: JsonValue | undefined): LocalConfig => ({
+  ...local,
+  value:
+    local.isUntyped && isJsonObject(local.value) ? withTypesOf(local.value, known ?? null) : valueLike(local, known),
+});
 
 /** Returns the command that sends the file as the directory reads it. */
 export const formatSetCommand = ({ key, name, path, format, isTemplate }: LocalFile): string =>

@@ -18,3 +18,8 @@ it.each([
     { line: 4, ours: 'ours\n', theirs: 'theirs\n' },
   ]);
 });
+
+it('leaves single lines, and strings inside objects, to the merge of values', () => {
+  expect(mergeText('a', 'b', 'c')).toBeUndefined();
+  expect(mergeText({ ca: 'a\nb\n' }, { ca: 'A\nb\n' }, { ca: 'a\nB\n' })).toBeUndefined();
+});

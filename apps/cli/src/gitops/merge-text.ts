@@ -1,4 +1,4 @@
-import { lineEdits, mergeLines, splitLines, textOf } from '@config-guardian/values';
+import { lineEdits, mergeTextContents, splitLines, textOf } from '@config-guardian/values';
 import type { JsonValue, LineConflict } from '@config-guardian/values';
 
 export interface MergedText {
@@ -7,23 +7,20 @@ export interface MergedText {
   readonly conflicts: readonly LineConflict[];
 }
 
-/**
- * Merges a text file and the server's text by lines. Returns undefined unless all three values are strings, or all are
- * templates: a merge must not turn lines into a template that their author wrote as plain text.
- */
+/** Merges a file and the server's content by lines. Returns undefined unless the server would merge them that way. */
 export function mergeText(base: JsonValue, local: JsonValue, stored: JsonValue): MergedText | undefined {
-  const [baseText, localText, storedText] = [base, local, stored].map(textOf);
-  if (baseText === undefined || localText === undefined || storedText === undefined) return undefined;
-  if (typeof base !== typeof local || typeof base !== typeof stored) return undefined;
-  const { text, conflicts } = mergeLines(baseText, localText, storedText);
+  const merged = mergeTextContents(base, local, stored);
+  if (!merged) return undefined;
+  const { content, conflicts } = merged;
+  const linesOf = (value: JsonValue): readonly string[] => splitLines(textOf(value) ?? '');
   // The merged text includes the server's other changes, which shift its line numbers against the file's.
-  const edits = conflicts.length === 0 ? [] : lineEdits(splitLines(text), splitLines(localText));
+  const edits = conflicts.length === 0 ? [] : lineEdits(linesOf(content), linesOf(local));
   const toLocalLine = (line: number): number => {
     const edit = edits.findLast(({ end }) => end < line);
     return edit ? line + edit.newEnd - edit.end : line;
   };
   return {
-    content: typeof local === 'string' ? text : { $template: text },
+    content,
     conflicts: conflicts.map((conflict) => ({ ...conflict, line: toLocalLine(conflict.line) })),
   };
 }

@@ -122,11 +122,14 @@ async function classify(
   if (base === undefined) return conflict;
   // If the server is unchanged, skip the merge to keep the file's field order.
   if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, isMerged: false };
-  const mergedText = local.format === 'text' ? mergeText(base, local.value, stored.content) : undefined;
-  if (mergedText?.conflicts.length) return { ...conflict, conflictingLines: mergedText.conflicts };
-  const { content = null, kept: conflictingPaths = [] } = mergedText
-    ? { content: mergedText.content }
-    : mergeDocuments(base, stored.content, local.value);
+  const mergedText = mergeText(base, local.value, stored.content);
+  // In any other format, the lines of the text are not the lines of the file.
+  if (mergedText?.conflicts.length && local.format === 'text')
+    return { ...conflict, conflictingLines: mergedText.conflicts };
+  const { content = null, kept: conflictingPaths = [] } =
+    mergedText?.conflicts.length === 0
+      ? { content: mergedText.content }
+      : mergeDocuments(base, stored.content, local.value);
   if (conflictingPaths.length > 0) return { ...conflict, conflictingPaths };
   if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key };
   return {

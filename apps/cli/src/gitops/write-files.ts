@@ -1,7 +1,7 @@
 // Writes content from the server to a directory, and keeps `.files.yaml` in step with it.
 import { existsSync, lstatSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { templateText, textOf } from '@config-guardian/values';
+import { hasTemplateConstructs, templateText, textOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Output } from '../command-line/output';
 import type { StoredConfig } from '../configs/stored-config';
@@ -34,7 +34,9 @@ export function updateFile(directory: string, file: LocalFile & { readonly bytes
       `It is not text on the server. Remove ${path} and its entry in ${mappingsFileName}, and pull it with --force.`,
     );
   const bytes = renderConfigFile(format, format === 'text' ? (text ?? '') : content, file.bytes);
-  const isTemplate = format === 'text' && templateText(content) !== undefined;
+  // A template without placeholders is sent as plain text, so that text is no reason to change the mapping.
+  const staysTemplate = file.isTemplate && !hasTemplateConstructs(text ?? '');
+  const isTemplate = format === 'text' && (templateText(content) !== undefined || staysTemplate);
   // In this order, an interrupted run never leaves plain text marked as a template.
   if (file.isTemplate && !isTemplate) setTemplate(directory, name, false);
   makeFolder(dirname(path));

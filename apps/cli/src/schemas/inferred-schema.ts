@@ -1,4 +1,3 @@
-import { isJsonObject, parseStored, setOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { inferSchema } from '@config-guardian/values/formats';
 import { ApiError } from '../api/api-error';
@@ -87,22 +86,3 @@ export async function withInferredSchema<Result>(
     throw error;
   }
 }
-
-/**
- * Types the values of a .env or .properties file that has no schema yet. A value becomes a number or a boolean only if
- * it prints back the same, so `007`, `1.10` and `True` remain strings.
- */
-export function guessTypes(texts: JsonValue): JsonValue {
-  if (!isJsonObject(texts)) return texts;
-  const values: Record<string, JsonValue> = {};
-  for (const [name, text] of Object.entries(texts))
-    setOwnField(values, name, typeof text === 'string' && printsBackTheSame(text) ? parseStored(text) : text);
-  return values;
-}
-
-const printsBackTheSame = (text: string): boolean =>
-  text === 'true' ||
-  text === 'false' ||
-  (/^-?\d+(?:\.\d+)?$/.test(text) &&
-    String(Number(text)) === text &&
-    Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER);

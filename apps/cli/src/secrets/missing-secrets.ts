@@ -1,4 +1,3 @@
-import { escapedPlaceholderStart } from '@config-guardian/values';
 import type { InputError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
@@ -6,7 +5,6 @@ import { abortCommand } from '../command-line/command-error';
 import { qualifiedName } from '../projects/find-project';
 import type { Project } from '../projects/find-project';
 import { listSecrets } from './secrets';
-import { placeholderNames } from './templates';
 
 /**
  * Returns a hint for each secret that these errors report as missing. `targetFlags` is appended to the suggested
@@ -30,12 +28,4 @@ export async function requireSecret({ api, targetFlags }: Context, project: Proj
     `${projectLabel} has no secrets yet, so services would get the unresolved reference.`,
     missingSecretHint(name, targetFlags),
   ]);
-}
-
-/** Like `requireSecret`. Without any secret, the server would store a template that has no placeholder as an object. */
-export async function requireTemplateSecrets(context: Context, project: Project, text: string): Promise<void> {
-  const [name] = placeholderNames(text);
-  if (name !== undefined) return requireSecret(context, project, name);
-  if (text.includes(escapedPlaceholderStart) || (await listSecrets(context.api, project)).length > 0) return;
-  abortCommand('differs', 'The text has no {{secret NAME}}, and the project has no secrets. Omit --template.');
 }

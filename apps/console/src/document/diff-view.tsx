@@ -8,6 +8,7 @@ import { changesBetween } from '../json/json-changes';
 import { parseJson } from '../json/json-tree';
 import { formatSecretReferences } from '../json/secret-references';
 import { textChangeOf } from '../json/text-values';
+import { useIsPlainData } from '../secrets/plain-data-context';
 import { ChangeList } from '../ui/change-list';
 import { editorTheme } from './editor-theme';
 
@@ -27,7 +28,8 @@ const diffConfig = { scanLimit: 5_000, timeout: 500 };
 /** Compares two JSON documents. Multi-line texts are compared by lines, because JSON puts each on a single line. */
 export function DiffView({ areChangesListed = false, ...props }: DiffViewProps) {
   const { before, after, labels } = props;
-  const isText = useMemo(() => textChangeOf(before, after) !== undefined, [before, after]);
+  const isPlainData = useIsPlainData();
+  const isText = useMemo(() => textChangeOf(before, after, isPlainData) !== undefined, [before, after, isPlainData]);
   const textChanges = useMemo(() => {
     if (areChangesListed || ![before, after].some((text) => text.includes('\\n'))) return [];
     const [beforeRoot, afterRoot] = [parseJson(before).root, parseJson(after).root];
@@ -49,7 +51,9 @@ export function DiffView({ areChangesListed = false, ...props }: DiffViewProps) 
 
 /** A side-by-side diff, or a unified diff on narrow screens. */
 function JsonDiff({ labels: [beforeLabel, afterLabel], ...texts }: DiffViewProps) {
-  const [before, after] = [formatSecretReferences(texts.before), formatSecretReferences(texts.after)];
+  const isPlainData = useIsPlainData();
+  const before = formatSecretReferences(texts.before, isPlainData);
+  const after = formatSecretReferences(texts.after, isPlainData);
   const container = useRef<HTMLDivElement>(null);
   const isNarrow = useMediaQuery('(max-width: 48em)', false, { getInitialValueInEffect: false });
   useEffect(() => {

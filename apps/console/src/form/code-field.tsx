@@ -3,12 +3,10 @@ import { pointerOf } from '@config-guardian/values';
 import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { describeEncoding, toEditorText } from '../document/exact-text';
 import { TextEditor } from '../document/text-editor';
-import { setValue } from '../json/json-edits';
 import type { TextValue } from '../json/text-values';
-import { textValueJson } from '../json/text-values';
 import { useProjectSecrets } from '../secrets/secrets-context';
 import { FieldFrame, titleOf } from './field-frame';
-import type { FieldProps } from './field-props';
+import type { FieldProps, TextProps } from './field-props';
 import { useForm } from './form-context';
 import { InsertPlaceholder, TemplateSwitch } from './template-controls';
 import { findTemplateProblems } from './template-problems';
@@ -23,7 +21,7 @@ function download(fileName: string, text: string): void {
   URL.revokeObjectURL(href);
 }
 
-interface CodeFieldProps extends FieldProps {
+interface CodeFieldProps extends FieldProps, TextProps {
   readonly value: TextValue;
   /** Whether this replaces an input that had the focus. */
   readonly takesFocus: boolean;
@@ -31,9 +29,9 @@ interface CodeFieldProps extends FieldProps {
 
 /** A text config or a template, in a code editor. */
 export function CodeField({ value, takesFocus, ...props }: CodeFieldProps) {
-  const { path, label, subschema } = props;
+  const { path, label, subschema, onTextChange } = props;
   const { text, isTemplate } = value;
-  const { edit, history, isReadOnly, justAdded, configKey = '' } = useForm();
+  const { history, isReadOnly, justAdded, configKey = '' } = useForm();
   const projectSecrets = useProjectSecrets();
   const viewRef = useRef<EditorView>(undefined);
   const [secretToCreate, setSecretToCreate] = useState<string>();
@@ -61,7 +59,7 @@ export function CodeField({ value, takesFocus, ...props }: CodeFieldProps) {
         <div className={isWholeConfig ? 'code-field whole-config' : 'code-field'}>
           <TextEditor
             {...{ text, history, isReadOnly, viewRef }}
-            onChange={(next) => edit((source) => setValue(source, path, textValueJson({ text: next, isTemplate })))}
+            onChange={(next) => onTextChange({ text: next, isTemplate })}
             fileName={isWholeConfig ? configKey : String(path.at(-1))}
             attributes={{
               id,

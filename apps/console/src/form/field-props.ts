@@ -1,4 +1,5 @@
 import type { Kind, Path, JsonNode } from '../json/json-tree';
+import type { TextValue } from '../json/text-values';
 import type { Subschema } from './subschema';
 
 export interface FieldProps {
@@ -18,3 +19,8 @@ export interface FieldProps {
 
 /** `subschema` applies to the current value; `fullSubschema` covers every value allowed at this path. */
 export type TypedFieldProps = FieldProps & { readonly kinds: readonly Kind[]; readonly fullSubschema: Subschema };
+
+export interface TextProps {
+  /** Replaces the value with a string or a template. */
+  readonly onTextChange: (value: TextValue) => void;
+}

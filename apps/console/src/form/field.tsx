@@ -1,7 +1,11 @@
-import { formatOfFileName, pointerOf } from '@config-guardian/values';
+import { formatOfFileName, hasTemplateConstructs, pointerOf } from '@config-guardian/values';
 import { memo, useState } from 'react';
+import { setValue } from '../json/json-edits';
 import { type Kind, type JsonNode, kindOf, textOf, valueOf } from '../json/json-tree';
 import { referencedSecret, templateIn } from '../json/secret-references';
+import type { TextValue } from '../json/text-values';
+import { textValueJson } from '../json/text-values';
+import { useIsPlainData } from '../secrets/plain-data-context';
 import { useProjectSecrets } from '../secrets/secrets-context';
 import { ChoiceField } from './choice-field';
 import { CodeField } from './code-field';
@@ -55,7 +59,7 @@ export const Field = memo(function Field(props: FieldProps) {
   /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
   const [focusedControl, setFocusedControl] = useState<Control>();
   const bestControl = controlFor(json, subschema);
-  const { justAdded, isNew = false, configKey = '' } = useForm();
+  const { edit, justAdded, isNew = false, configKey = '' } = useForm();
   /**
    * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
    */
@@ -79,24 +83,36 @@ export const Field = memo(function Field(props: FieldProps) {
   const projectSecrets = useProjectSecrets();
   const secret = projectSecrets?.resolvesReferences ? referencedSecret(json) : undefined;
   const onFocusChange = (isFocused: boolean): void => setFocusedControl(isFocused ? control : undefined);
-  const template = templateIn(json);
+  const template = useIsPlainData() ? undefined : templateIn(json);
   const text = template ?? (control === 'string' && kindOf(json) === 'string' ? String(json.node.value) : undefined);
+  /**
+   * In a project without secrets, the server would store a template without placeholders as an object. The value
+   * therefore stays a string, with the switch on, until the user adds one.
+   */
+  const [awaitsPlaceholder, setAwaitsPlaceholder] = useState(false);
+  const isTemplate = template !== undefined || (awaitsPlaceholder && !hasTemplateConstructs(text ?? ''));
+  const onTextChange = (next: TextValue): void => {
+    const isStorable = projectSecrets?.resolvesReferences !== false || hasTemplateConstructs(next.text);
+    setAwaitsPlaceholder(next.isTemplate && !isStorable);
+    edit((source) => setValue(source, path, textValueJson({ ...next, isTemplate: next.isTemplate && isStorable })));
+  };
   const isTextConfig =
     path.length === 0 &&
     text !== undefined &&
-    (template !== undefined ||
+    (isTemplate ||
       /[\r\n]/.test(text) ||
       formatOfFileName(configKey) === 'text' ||
       (text.length > longTextLength && !focusedControl));
   // Never switch back to an input, because swapping the element would lose the cursor.
   const [wasTextConfig, setWasTextConfig] = useState(false);
   if (isTextConfig && !wasTextConfig) setWasTextConfig(true);
-  if (text !== undefined && (template !== undefined || wasTextConfig))
+  if (text !== undefined && (isTemplate || wasTextConfig))
     return (
       <CodeField
         {...props}
         subschema={subschemaForValue(subschema, '')}
-        value={{ text, isTemplate: template !== undefined }}
+        value={{ text, isTemplate }}
+        onTextChange={onTextChange}
         takesFocus={focusedControl !== undefined}
       />
     );
@@ -135,6 +151,7 @@ export const Field = memo(function Field(props: FieldProps) {
           isConfidential={isConfidential(subschema)}
           infersType={infersType}
           onTypeChosen={onTypeChosen}
+          onTextChange={onTextChange}
         />
       );
     case 'number':

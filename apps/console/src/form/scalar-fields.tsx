@@ -4,7 +4,7 @@ import { pointerOf } from '@config-guardian/values';
 import { applyEditorEdits, editBetween, toEditorText } from '../document/exact-text';
 import { setValue } from '../json/json-edits';
 import { kindOf, textOf } from '../json/json-tree';
-import type { TypedFieldProps } from './field-props';
+import type { TextProps, TypedFieldProps } from './field-props';
 import { FieldFrame, titleOf } from './field-frame';
 import { keywordsOf } from './subschema';
 import { useForm, useIncompleteInput } from './form-context';
@@ -33,7 +33,7 @@ export function useFocusWhenAdded<Control extends HTMLElement>({ path }: Pick<Ty
   return control;
 }
 
-interface TextFieldProps extends TypedFieldProps {
+interface TextFieldProps extends TypedFieldProps, TextProps {
   /** Whether input such as `false` or `3000` is stored as a boolean or a number. */
   readonly infersType: boolean;
   readonly onTypeChosen: () => void;

@@ -4,9 +4,12 @@ import { mockApi, renderPage } from '../../test/render-page';
 import type { Secret } from '../api/secrets';
 import { Subject, useSubject } from '../api/subject';
 import { EditedDocument } from '../document/edited-document';
+import { JsonText } from '../json/json-text';
 import type { JsonNode } from '../json/json-tree';
+import { holdsPlainData, PlainDataContext } from '../secrets/plain-data-context';
 import type { ProjectSecrets } from '../secrets/secrets-context';
 import { SecretsContext } from '../secrets/secrets-context';
+import { ChangeList } from '../ui/change-list';
 import { ConfigForm } from './config-form';
 import type { ErrorsByPointer } from './form-context';
 
@@ -40,7 +43,7 @@ const defaultSecrets: ProjectSecrets = {
   resolvesReferences: true,
 };
 
-const open = (text: string, projectSecrets: ProjectSecrets | undefined = defaultSecrets) => {
+const open = (text: string, projectSecrets: ProjectSecrets | undefined = defaultSecrets, isPlainData = false) => {
   const document = new EditedDocument(text);
   const errors = new Subject<ErrorsByPointer>(new Map());
   const Form = () => (
@@ -54,7 +57,9 @@ const open = (text: string, projectSecrets: ProjectSecrets | undefined = default
   );
   const page = (
     <SecretsContext value={projectSecrets}>
-      <Form />
+      <PlainDataContext value={isPlainData}>
+        <Form />
+      </PlainDataContext>
     </SecretsContext>
   );
   return { ...renderPage(page), document };
@@ -120,6 +125,34 @@ describe('templates in a form', () => {
     await user.click(screen.getByRole('button', { name: 'Insert secret' }));
     await user.click(screen.getByRole('switch', { name: 'Template: user' }));
     expect(JSON.parse(document.text)).toEqual({ user: 'a{{secret db}}{{secret mail | url}}' });
+  });
+
+  it('keeps a string until it has a placeholder, in a project without secrets', async () => {
+    const { user, document } = open('{"user": "app"}', { ...defaultSecrets, resolvesReferences: false });
+    await user.click(screen.getByRole('button', { name: 'Template: user' }));
+    screen.getByRole('switch', { name: 'Template: user', checked: true });
+    expect(JSON.parse(document.text)).toEqual({ user: 'app' });
+    await user.click(screen.getByRole('button', { name: 'Insert secret' }));
+    expect(JSON.parse(document.text)).toEqual({ user: { $template: 'app{{secret db}}' } });
+  });
+
+  it('shows a $template as an ordinary field if its version has no templates', () => {
+    const content = new JsonText('{"user": "app", "mail": {"$template": "{{secret none}}"}}');
+    expect(holdsPlainData({ content, hasTemplates: true })).toBe(false);
+    expect(holdsPlainData({ content: new JsonText('{"a": {"$secret": "db"}}') })).toBe(false);
+    open(content.text, defaultSecrets, holdsPlainData({ content }));
+    expect(screen.getByRole<HTMLInputElement>('textbox', { name: '$template' }).value).toBe('{{secret none}}');
+    expect(screen.queryAllByLabelText(/^Template: /)).toEqual([]);
+  });
+
+  it('does not announce a template in a change of such plain data', () => {
+    const changes = [{ pointer: '/mail', before: undefined, after: '{"$template":"a\\nb"}' }];
+    renderPage(
+      <PlainDataContext value>
+        <ChangeList changes={changes} />
+      </PlainDataContext>,
+    );
+    expect(document.body.textContent).toContain('{"$template":');
   });
 
   it('names the lines of malformed placeholders and missing secrets', () => {

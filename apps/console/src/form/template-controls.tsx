@@ -1,38 +1,40 @@
-import { parseTemplate, pointerOf, templateFilters } from '@config-guardian/values';
+import { hasTemplateConstructs, pointerOf, templateFilters } from '@config-guardian/values';
 import { useState } from 'react';
-import { setValue } from '../json/json-edits';
 import type { TextValue } from '../json/text-values';
-import { textValueJson } from '../json/text-values';
+import { useIsPlainData } from '../secrets/plain-data-context';
 import { useProjectSecrets } from '../secrets/secrets-context';
 import { Icon } from '../ui/icons';
 import { titleOf } from './field-frame';
-import type { FieldProps } from './field-props';
+import type { FieldProps, TextProps } from './field-props';
 import { useForm } from './form-context';
 
-interface TemplateSwitchProps extends Pick<FieldProps, 'path' | 'label' | 'subschema'> {
+interface TemplateSwitchProps extends Pick<FieldProps, 'path' | 'label' | 'subschema'>, TextProps {
   readonly value: TextValue;
   /** Shows only an icon, for the many plain strings of a form. */
   readonly isCompact?: boolean;
 }
 
-function hasPlaceholder(text: string): boolean {
-  for (const { kind } of parseTemplate(text)) if (kind !== 'literal') return true;
-  return false;
-}
-
 /** Turns a string into a template and back. The text itself never decides that. */
-export function TemplateSwitch({ path, label, subschema, value, isCompact = false }: TemplateSwitchProps) {
-  const { edit, isReadOnly, justAdded } = useForm();
+export function TemplateSwitch({
+  path,
+  label,
+  subschema,
+  value,
+  onTextChange,
+  isCompact = false,
+}: TemplateSwitchProps) {
+  const { isReadOnly, justAdded } = useForm();
   const { text, isTemplate } = value;
   const canUseSecrets = useProjectSecrets() !== undefined;
-  if (!isTemplate && (!canUseSecrets || isReadOnly)) return null;
+  const isPlainData = useIsPlainData();
+  if (!isTemplate && (isPlainData || !canUseSecrets || isReadOnly)) return null;
   const name = `Template: ${titleOf(subschema) ?? label}`;
   const toggle = (): void => {
     // The control that replaces this one takes the focus.
     if (isCompact || path.length > 0) justAdded.pointer = pointerOf(path);
-    edit((source) => setValue(source, path, textValueJson({ text, isTemplate: !isTemplate })));
+    onTextChange({ text, isTemplate: !isTemplate });
   };
-  const needsHint = !isTemplate && hasPlaceholder(text);
+  const needsHint = !isTemplate && hasTemplateConstructs(text);
   return (
     <>
       {isCompact && !needsHint ? (

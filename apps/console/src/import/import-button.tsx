@@ -6,13 +6,13 @@ import type { EditedDocument } from '../document/edited-document';
 import { pretty } from '../json/json-tree';
 import { ImportDialog } from './import-dialog';
 import type { ImportedFile } from './read-file';
-import { typeBySchema } from './type-values';
 
 /** Replaces a document with a file's content, as one undo step. */
 export async function importInto(document: EditedDocument, file: ImportedFile, schemaId: string): Promise<void> {
   const current = document.view.get().parsed.root?.source;
-  const json = file.isUntyped ? await typeBySchema(file.json, checkAgainstSchema(schemaId), current) : file.json;
-  document.replace(pretty(json));
+  if (!file.isUntyped) return document.replace(pretty(file.json));
+  const { typeValues } = await import('./read-file');
+  document.replace(pretty(await typeValues(file.json, checkAgainstSchema(schemaId), current)));
 }
 
 export function ImportButton(props: Omit<ComponentProps<typeof ImportDialog>, 'onClose'>) {

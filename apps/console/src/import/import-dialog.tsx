@@ -1,4 +1,4 @@
-import { formatOfFileName } from '@config-guardian/values';
+import { formatOfFileName, hasTemplateConstructs } from '@config-guardian/values';
 import { Alert, Checkbox, Input, NativeSelect, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
@@ -11,6 +11,7 @@ const formatLabels: Readonly<Record<ImportFormat, string>> = {
   json: 'JSON',
   yaml: 'YAML',
   toml: 'TOML',
+  env: '.env',
   properties: 'Java properties',
 };
 
@@ -20,7 +21,7 @@ const maxListedWarnings = 5;
 
 function impliedFormat(fileName: string): ImportFormat | undefined {
   const format = formatOfFileName(fileName);
-  return format === 'env' ? undefined : format === 'yml' ? 'yaml' : format === 'jsonc' ? 'json' : format;
+  return format === 'yml' ? 'yaml' : format === 'jsonc' ? 'json' : format;
 }
 
 async function read({ file, format }: { file: File; format: ImportFormat }): Promise<ImportedFile> {
@@ -45,8 +46,12 @@ export function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportD
   const { mutate: startReading, reset, data: imported, error } = useMutation({ mutationFn: read });
   useEffect(() => (file && format ? startReading({ file, format }) : reset()), [file, format, startReading, reset]);
   const submit = useMutation({
-    mutationFn: async (content: ImportedFile) =>
-      await onImport(format === 'text' && isTemplate ? { ...content, json: `{"$template":${content.json}}` } : content),
+    mutationFn: async (content: ImportedFile) => {
+      // In a project without secrets, the server would store a new template without placeholders as an object.
+      const needsTemplate =
+        format === 'text' && isTemplate && (wasTemplate || hasTemplateConstructs(JSON.parse(content.json) as string));
+      await onImport(needsTemplate ? { ...content, json: `{"$template":${content.json}}` } : content);
+    },
     onSuccess: onClose,
   });
   const warnings = imported?.warnings ?? [];
@@ -75,12 +80,7 @@ export function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportD
       {file && (
         <NativeSelect
           label="Format"
-          description={
-            format === undefined &&
-            (formatOfFileName(file.name) === 'env'
-              ? 'To store the variables of a .env file as values, use cg set -f. Here you can import it as text.'
-              : 'The name of this file does not imply a format.')
-          }
+          description={format === undefined && 'The name of this file does not imply a format.'}
           data={[
             { value: '', label: 'Select a format', disabled: true },
             ...Object.entries(formatLabels).map(([value, label]) => ({ value, label })),

@@ -4,24 +4,28 @@ import {
   decodeProperties,
   decodeText,
   FileFormatError,
+  findEnvWarnings,
+  guessTypes,
   inferSchema,
+  readEnv,
   readProperties,
   readToml,
+  typeBySchema,
 } from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
-import { guessTypes } from './type-values';
+import type { ContentCheck } from '../api/content-check';
 
 export interface ImportedFile {
   readonly name: string;
   /** The content as JSON. */
   readonly json: string;
-  /** True for a .properties file, in which every value is a string. */
+  /** True for a .env or .properties file, in which every value is a string. */
   readonly isUntyped: boolean;
   readonly warnings: readonly string[];
 }
 
-export type ImportFormat = Exclude<FormatName, 'env' | 'jsonc' | 'yml'>;
+export type ImportFormat = Exclude<FormatName, 'jsonc' | 'yml'>;
 
 const located = (name: string, message: string, line?: number): string =>
   `${name}${line === undefined ? '' : `, line ${line}`}: ${message}`;
@@ -33,7 +37,7 @@ export function readFile(name: string, bytes: Uint8Array, format: ImportFormat):
     return {
       name,
       json: jsonText(value),
-      isUntyped: format === 'properties',
+      isUntyped: format === 'env' || format === 'properties',
       warnings: warnings.map(({ line, message }) => located(name, message, line)),
     };
   } catch (error) {
@@ -52,13 +56,23 @@ export function readFile(name: string, bytes: Uint8Array, format: ImportFormat):
  * makes the bundler split the first screen into many more chunks.
  */
 export const inferSchemaOf = ({ json, isUntyped }: ImportedFile): string =>
-  jsonText(inferSchema(parseStored(isUntyped ? guessTypes(json) : json)));
+  jsonText(inferSchema(isUntyped ? guessTypes(parseStored(json)) : parseStored(json)));
+
+/** Types the strings of a .env or .properties file by the current content and the schema. All values are JSON. */
+export async function typeValues(json: string, check: ContentCheck, currentJson = '{}'): Promise<string> {
+  const validate = (values: JsonValue) => check(jsonText(values), new AbortController().signal);
+  return jsonText(await typeBySchema(parseStored(json), parseStored(currentJson), validate));
+}
 
 type Reader = (bytes: Uint8Array) => { readonly value: JsonValue; readonly warnings?: readonly FileWarning[] };
 
 const readers: Readonly<Record<ImportFormat, Reader>> = {
   text: (bytes) => ({ value: decodeText(bytes) }),
   properties: (bytes) => readProperties(decodeProperties(bytes)),
+  env: (bytes) => {
+    const text = decodeStructured(bytes);
+    return { value: readEnv(text), warnings: findEnvWarnings(text) };
+  },
   json: (bytes) => ({ value: readJsonWithComments(decodeStructured(bytes)) }),
   yaml: (bytes) => ({ value: readUnfoldedYaml(decodeStructured(bytes)) }),
   toml: (bytes) => ({ value: readToml(decodeStructured(bytes)) }),

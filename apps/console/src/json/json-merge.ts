@@ -1,4 +1,5 @@
 import {
+  isSameJsonValue,
   jsonText,
   mergeDocuments,
   mergeLists,
@@ -44,14 +45,24 @@ export interface Merge {
 
 /**
  * Three-way merge. Objects are merged field by field, as when promoting to an environment, arrays of objects entry by
- * entry, and multi-line texts line by line. Anything else is merged as a single value.
+ * entry, and a text config line by line. Anything else, including a string inside an object, is a single value.
  */
 export function merge(versions: {
   readonly base: JsonNode;
   readonly mine: JsonNode;
   readonly theirs: JsonNode;
 }): Merge {
-  return mergeValues(exactValueOf(versions.base), exactValueOf(versions.theirs), exactValueOf(versions.mine));
+  const [base, mine, theirs] = [
+    exactValueOf(versions.base),
+    exactValueOf(versions.mine),
+    exactValueOf(versions.theirs),
+  ];
+  const text = mergeTextContents(base, mine, theirs);
+  if (!text) return mergeValues(base, theirs, mine);
+  return {
+    local: isSameJsonValue(text.content, theirs) ? [] : [{ pointer: '', value: jsonText(text.content) }],
+    conflicts: text.conflicts.map((lines) => ({ pointer: '', lines })),
+  };
 }
 
 function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge {
@@ -72,12 +83,6 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
   for (const { pointer, value, parentValue } of conflictingPaths) {
     const tokens = tokensOf(pointer) ?? [];
     const before = valueAt(base, tokens);
-    const text = mergeTextContents(before, value, parentValue);
-    if (text) {
-      local.push({ pointer, value: jsonText(text.content) });
-      for (const lines of text.conflicts) conflicts.push({ pointer, lines });
-      continue;
-    }
     const list = mergeLists(before, parentValue, value);
     if (!list) {
       addConflict({ pointer }, before, parentValue, value);

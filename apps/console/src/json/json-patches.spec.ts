@@ -7,6 +7,15 @@ import { JsonText, writeJson } from './json-text';
 const replace = (path: string, text: string): PatchOperation => ({ op: 'replace', path, value: new JsonText(text) });
 
 describe('patchBetween', () => {
+  it.each([
+    ['"a\\n"', '"b\\n"'],
+    ['{"$template":"a\\n"}', '{"$template":"b\\n"}'],
+  ])('replaces the text config %s in one step, also when its change request is edited', (before, after) => {
+    expect(patchBetween(before, after)).toEqual([replace('', after)]);
+    expect(editPatch([replace('', before)], before, after)).toEqual([replace('', after)]);
+    expect(patchBetween(before, before)).toEqual([]);
+  });
+
   it('names only the changed values, and keeps every digit', () =>
     expect(writeJson(patchBetween('{"id":1,"rate":1,"a":2}', '{"id":9223372036854775807,"rate":1.0,"a":2}'))).toBe(
       '[{"op":"replace","path":"/id","value":9223372036854775807},{"op":"replace","path":"/rate","value":1.0}]',

@@ -3,6 +3,7 @@ import {
   isJsonArray,
   isJsonObject,
   jsonText,
+  mergesByLines,
   parseStored,
   pointerOf,
   referencedSecretName,
@@ -25,11 +26,16 @@ const isSame = (one: MaybeJson, other: MaybeJson): boolean =>
     ? one === other
     : diffJson(one, other, { maxBytes: Infinity }).patch.length === 0;
 
-/** The JSON Patch that turns one JSON text into another. Numbers keep every digit. */
-export const patchBetween = (before: string, after: string): readonly PatchOperation[] =>
-  diffJson(parseStored(before), parseStored(after), { maxBytes: Infinity }).patch.map((step) =>
-    step.op === 'remove' ? step : { ...step, value: exactText(step.value) },
-  );
+/**
+ * The JSON Patch that turns one JSON text into another. Numbers keep every digit. The edit of a text config is one
+ * replacement of the whole content, which the server merges by lines.
+ */
+export function patchBetween(before: string, after: string): readonly PatchOperation[] {
+  const [base, edited] = [parseStored(before), parseStored(after)];
+  const { patch } = diffJson(base, edited, { maxBytes: Infinity });
+  if (patch.length > 0 && mergesByLines(base, edited)) return [replace('', edited)];
+  return patch.map((step) => (step.op === 'remove' ? step : { ...step, value: exactText(step.value) }));
+}
 
 /**
  * The patch of a change request after its content was edited. It keeps naming the paths that the earlier patch set to

@@ -28,6 +28,9 @@ export function templateIn(json: JsonNode): string | undefined {
 /** Whether the value is a secret reference or a template, in whose place services receive a string. */
 export const resolvesToString = (json: JsonNode): boolean => (referencedSecret(json) ?? templateIn(json)) !== undefined;
 
+export const containsTemplate = (text: string): boolean =>
+  text.includes('"$template"') && [...text.matchAll(referencePattern)].some(([, kind]) => kind === 'template');
+
 /** Whether a JSON text may contain a secret reference or a template. */
 export const mayUseSecrets = (text: string): boolean => /"\$(?:secret|template)"/.test(text);
 
@@ -49,16 +52,23 @@ export function findSecretPointers(text: string): ReadonlySet<string> {
 export const withSecretPlaceholders = (text: string): string => text.replaceAll(referencePattern, '$2');
 
 /** Shows references as `secret "db"` and templates as `template "text"`. The result is not valid JSON. */
-export const formatSecretReferences = (text: string): string => text.replaceAll(referencePattern, '$1 $2');
+export const formatSecretReferences = (text: string, isPlainData = false): string =>
+  text.replaceAll(referencePattern, (source, kind: string, value: string) =>
+    isPlainData && kind === 'template' ? source : `${kind} ${value}`,
+  );
 
 /** The end of a pointer into a reference or a template, which means nothing to users. */
 export const referenceSuffix = /\/\$(secret|template)$/;
 
 /** Formats the references in a change for display, including a switch from one secret to another. */
-export function formatSecretChange<Item extends Change>({ pointer, before, after, ...others }: Item) {
-  const kind = before !== undefined && after !== undefined ? referenceSuffix.exec(pointer)?.[1] : undefined;
+export function formatSecretChange<Item extends Change>(
+  { pointer, before, after, ...others }: Item,
+  isPlainData = false,
+) {
+  const suffix = before !== undefined && after !== undefined ? referenceSuffix.exec(pointer)?.[1] : undefined;
+  const kind = isPlainData && suffix === 'template' ? undefined : suffix;
   const format = (text: string | undefined): string | undefined =>
-    text === undefined ? undefined : kind ? `${kind} ${text}` : formatSecretReferences(text);
+    text === undefined ? undefined : kind ? `${kind} ${text}` : formatSecretReferences(text, isPlainData);
   return {
     ...others,
     pointer: kind ? pointer.replace(referenceSuffix, '') : pointer,

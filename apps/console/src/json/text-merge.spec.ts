@@ -15,7 +15,6 @@ function merged(base: unknown, mine: unknown, theirs: unknown, ...choices: reado
 describe.each<[string, (text: string) => unknown]>([
   ['a text config', (text) => text],
   ['a template', (text) => ({ $template: text })],
-  ['a text in a list entry', (text) => ({ sites: [{ id: 1, text }] })],
 ])('merging %s', (_name, wrap) => {
   it('combines edits of different lines', () => {
     expect(merged(wrap('a\r\nb\nc'), wrap('A\r\nb\nc'), wrap('a\r\nb\nC'))).toEqual(wrap('A\r\nb\nC'));
@@ -31,4 +30,14 @@ describe.each<[string, (text: string) => unknown]>([
 it("does not merge plain lines into the other side's template", () => {
   const mine = 'a\nb\n{{secret db}}\n';
   expect(merged('a\nb\n', mine, { $template: 'A\nb\n' }, 'mine')).toBe(mine);
+});
+
+it.each<[string, (text: string) => unknown]>([
+  ['a field', (text) => ({ ca: text })],
+  ['a template in a field', (text) => ({ ca: { $template: text } })],
+  ['a list entry', (text) => ({ sites: [{ id: 1, text }] })],
+])('never blends two edits of a multi-line string in %s', (_name, wrap) => {
+  const [base, mine, theirs] = ['a\nb\nc\n', 'A\nb\nc\n', 'a\nb\nC\n'].map(wrap);
+  expect(merged(base, mine, theirs, 'mine')).toEqual(mine);
+  expect(merged(base, mine, theirs, 'theirs')).toEqual(theirs);
 });

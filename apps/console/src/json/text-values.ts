@@ -25,12 +25,16 @@ export interface TextChange {
 }
 
 /** Returns the texts if the change is shown by lines: each side is a text or absent, and one has a line feed. */
-export function textChangeOf(beforeJson: string | undefined, afterJson: string | undefined): TextChange | undefined {
+export function textChangeOf(
+  beforeJson: string | undefined,
+  afterJson: string | undefined,
+  isPlainData = false,
+): TextChange | undefined {
   const sides = [beforeJson, afterJson].map((json) =>
     json === undefined ? undefined : (parseTextValue(json) ?? null),
   );
   const [before, after] = sides;
-  if (before === null || after === null) return undefined;
+  if (before === null || after === null || (isPlainData && sides.some((side) => side?.isTemplate))) return undefined;
   return sides.some((side) => side?.text.includes('\n')) ? { before, after } : undefined;
 }
 

@@ -3,6 +3,7 @@ import { shortenPair, truncate, unescapeToken } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
 import { formatSecretChange, referenceSuffix } from '../json/secret-references';
 import { textChangeOf } from '../json/text-values';
+import { useIsPlainData } from '../secrets/plain-data-context';
 import type { ShownHunk } from './line-diff';
 import { LineDiff, TextDiff } from './line-diff';
 import { UserText } from './user-text';
@@ -155,7 +156,8 @@ function ValueChange({ pointer, positions, before, after }: DisplayChange) {
 /** Shows a change of a multi-line text as a diff, and any other change on one line. */
 function ChangeLine(change: DisplayChange) {
   const { pointer, positions, before, after, hunks } = change;
-  const texts = useMemo(() => textChangeOf(before, after), [before, after]);
+  const isPlainData = useIsPlainData();
+  const texts = useMemo(() => textChangeOf(before, after, isPlainData), [before, after, isPlainData]);
   const diff = texts ? (
     <TextDiff {...texts} />
   ) : hunks?.length === 0 ? (
@@ -163,8 +165,8 @@ function ChangeLine(change: DisplayChange) {
   ) : (
     hunks && <LineDiff hunks={hunks} />
   );
-  if (!diff) return <ValueChange {...formatSecretChange(change)} />;
-  const textPointer = pointer.replace(referenceSuffix, '');
+  if (!diff) return <ValueChange {...formatSecretChange(change, isPlainData)} />;
+  const textPointer = isPlainData ? pointer : pointer.replace(referenceSuffix, '');
   return (
     <li>
       {textPointer !== '' && (

@@ -123,7 +123,10 @@ export class ChangeRequestReader {
           visible: visibleProjects,
         });
     const note = stored.events.find(({ index }) => index === contentIndex)?.note ?? null;
-    return { ...view, note, items, events: this.#toEventViews(stored.events, projectIds, context) };
+    // Only the dry run of the items shows this. It runs as a direct write, so it does not know an undo's exemptions.
+    const isBlocked = view.reverts === null && items.some(({ errors }) => errors.some(isSafeguardError));
+    const actions = view.actions.filter((action) => action !== 'publish' || !isBlocked);
+    return { ...view, actions, note, items, events: this.#toEventViews(stored.events, projectIds, context) };
   }
 
   async #toItemViews(
@@ -214,6 +217,9 @@ export class ChangeRequestReader {
     });
   }
 }
+
+const isSafeguardError = ({ keyword }: InputError): boolean =>
+  keyword === 'stages-required' || keyword === 'suspicious-change';
 
 /** An item is simulated as a direct write. Returns whether the change request is itself the remedy for this error. */
 function isSatisfiedBy(

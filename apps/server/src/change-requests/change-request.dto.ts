@@ -210,7 +210,7 @@ export class OwnedValuesDto {
     description:
       'JSON Pointers into `currentVersion`. A patch that names them takes the values over. A removed field has its ' +
       'former path, a removed list entry that of its list, and the whole config an empty one. Null if there are too ' +
-      'many to list.',
+      'many to list, or if the change owns lines of a text that other temporary changes share.',
   })
   readonly paths: readonly string[] | null;
 

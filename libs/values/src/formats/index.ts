@@ -7,3 +7,5 @@ export { parseProperties, readProperties } from './read-properties';
 export type { PropertyEntry } from './read-properties';
 export { readToml } from './read-toml';
 export { writeToml } from './write-toml';
+export { findEnvWarnings, parseEnv, readEnv } from './read-env';
+export { guessTypes, scalarToString, typeBySchema, typeKeywords, withTypesOf } from './type-values';

@@ -18,8 +18,17 @@ export function parseToml(text: string): AST.TOMLTopLevelTable {
         'The file has a string of more than about 100,000 characters, or is nested too deeply. Store it as text, or convert it to JSON.',
       );
     if (!(error instanceof ParseError)) throw error;
-    throw new FileFormatError(`Invalid TOML: ${error.message.replace(/[.]$/, '')}.`, error.lineNumber);
+    throw new FileFormatError(`Invalid TOML: ${error.message.replace(/[.]$/, '')}.`, lineOfError(text, error));
   }
+}
+
+/** The parser notices an incomplete line only at the next token, or at the end of the file. */
+function lineOfError(text: string, { index, lineNumber, message }: ParseError): number {
+  const lines = text.slice(0, index).split('\n');
+  const previous = lines.findLastIndex((line) => !/^\s*(?:#|$)/.test(line));
+  const isIncomplete =
+    index >= text.length || message.endsWith('on the same line') || /^[^#=]*=\s*(?:#|$)/.test(lines[previous] ?? '');
+  return isIncomplete && previous >= 0 ? previous + 1 : lineNumber;
 }
 
 export const namesOf = ({ keys }: AST.TOMLKey): string[] =>

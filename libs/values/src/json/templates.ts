@@ -44,3 +44,9 @@ export function* parseTemplate(text: string): Generator<TemplatePart, void> {
   }
   if (end < text.length) yield { kind: 'literal', source: text.slice(end) };
 }
+
+/** Whether the text has a placeholder, a malformed one or the escape. Without any, a template is just its text. */
+export function hasTemplateConstructs(text: string): boolean {
+  for (const { kind } of parseTemplate(text)) if (kind !== 'literal') return true;
+  return false;
+}

@@ -12,6 +12,7 @@ import { useEditSession } from '../../document/use-edit-session';
 import { ConfigForm } from '../../form/config-form';
 import '../../form/form.css';
 import { pretty } from '../../json/json-tree';
+import { holdsPlainData, PlainDataContext } from '../../secrets/plain-data-context';
 import { SecretsProvider } from '../../secrets/secrets-provider';
 import { Person } from '../../ui/people';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -47,7 +48,11 @@ export function EditItem({ requestId, item, onEdited }: EditItemProps) {
   const current = isNew ? { projectId, key, version: expectedVersion, content } : currentQuery.data;
   if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;
   if (!editSession || !current) return <Skeleton h={160} />;
-  return <Editor item={item} current={current} editSession={editSession} onEdited={onEdited} />;
+  return (
+    <PlainDataContext value={!isNew && holdsPlainData(current)}>
+      <Editor item={item} current={current} editSession={editSession} onEdited={onEdited} />
+    </PlainDataContext>
+  );
 }
 
 interface EditorProps extends Pick<EditItemProps, 'item' | 'onEdited'> {

@@ -7,6 +7,7 @@ import { api, dataOf } from '../../api/client';
 import { configQuery, queryClient } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { repeatPatch } from '../../json/json-patches';
+import { parseTextValue } from '../../json/text-values';
 import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
@@ -73,12 +74,15 @@ async function buildTakeover({ projectId, key, operation, currentVersion, owned 
 }
 
 /** Names what a patch cannot take over in one config, and how to repeat it after the expiry. */
-function describeRest({ key, operation, owned }: RequestItem): readonly string[] {
+function describeRest({ key, operation, owned, content }: RequestItem): readonly string[] {
   if (!owned) return [];
   if (operation === 'delete') return [`The deletion of ${key}: delete the config again.`];
+  const values = parseTextValue(content.text)
+    ? `The lines of ${key}, because another temporary change shares this text`
+    : `The values of ${key}, which are too many`;
   return [
     ...(owned.schema ? [`The schema of ${key}: change the schema again.`] : []),
-    ...(owned.paths === null ? [`The values of ${key}, which are too many: edit the config again.`] : []),
+    ...(owned.paths === null ? [`${values}: edit the config again.`] : []),
   ];
 }
 

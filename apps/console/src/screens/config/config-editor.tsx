@@ -117,7 +117,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
         <>
           {!isReadOnly && isEditorTab && (
             <ImportButton
-              wasTemplate={state.root && templateIn(state.root) !== undefined}
+              wasTemplate={current.hasTemplates && state.root && templateIn(state.root) !== undefined}
               onImport={(file) => importInto(editSession.document, file, current.schemaId)}
             />
           )}

@@ -10,6 +10,7 @@ import type { EditSession } from '../../document/edit-session';
 import type { DraftKey } from '../../document/drafts';
 import { OrphanedDraft } from '../../document/orphaned-draft';
 import { useEditSession } from '../../document/use-edit-session';
+import { holdsPlainData, PlainDataContext } from '../../secrets/plain-data-context';
 import { Icon } from '../../ui/icons';
 import { ErrorAlert } from '../../ui/error-alert';
 import { ConfigEditor } from './config-editor';
@@ -41,7 +42,9 @@ function ConfigLoader({ draftKey }: { draftKey: DraftKey }) {
         <LazyGenerateSchema current={data} editSession={editSession} onClose={() => setIsGeneratingSchema(false)} />
       </Suspense>
     ) : (
-      <ConfigEditor current={data} editSession={editSession} onGenerateSchema={() => setIsGeneratingSchema(true)} />
+      <PlainDataContext value={holdsPlainData(data)}>
+        <ConfigEditor current={data} editSession={editSession} onGenerateSchema={() => setIsGeneratingSchema(true)} />
+      </PlainDataContext>
     );
     return (
       <DeletedGuard draftKey={draftKey} editSession={editSession} isDeleted={isDeleted}>

@@ -49,7 +49,7 @@ const maxPaths = 3;
 
 /** Builds a change request title from the changed paths, for example `checkout: pool › max, port`. */
 function buildRequestTitle(key: string, changes: readonly Change[]): string {
-  const paths = changes.slice(0, maxPaths).map(formatSecretChange).map(formatChangePath);
+  const paths = changes.slice(0, maxPaths).map((change) => formatChangePath(formatSecretChange(change)));
   const more = changes.length - paths.length;
   return `${key}: ${paths.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }

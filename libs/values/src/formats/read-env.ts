@@ -1,0 +1,125 @@
+import type { JsonObject, JsonValue } from '../json/json-value';
+import { setOwnField } from '../json/json-value';
+import { specialSpaceInValue } from '../text/special-spaces';
+import type { FileWarning } from './file-format-error';
+import { FileFormatError } from './file-format-error';
+
+/** One NAME=value line. `offset` and `end` delimit the whole line. */
+export interface EnvEntry {
+  readonly name: string;
+  readonly value: string;
+  readonly offset: number;
+  readonly end: number;
+  /** The range of the value, including quotes. */
+  readonly from: number;
+  readonly to: number;
+}
+
+const blankOrComment = /[ \t]*(?:#[^\n]*)?(?:\n|$)/y;
+const assignment = /[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*=[ \t]*/y;
+const quoted = /'([^']*)'|"((?:[^"\\]|\\[^])*)"|`([^`]*)`/y;
+/**
+ * Matches up to a comment. The value is empty if the comment comes first, or if nothing matches. The second lookbehind
+ * keeps the time linear in a long run of spaces.
+ */
+const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?<![ \t])(?=[ \t]*(?:[ \t]#[^\n]*)?(?:\n|$)))/y;
+
+const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
+
+/** Reads a .env file with LF line endings. It rejects the syntax on which dotenv, Node and shells disagree. */
+export function readEnv(text: string): JsonObject {
+  const values: Record<string, JsonValue> = {};
+  const entries = parseEnv(text);
+  // A truncated file must not empty a config.
+  if (entries.length === 0) throw new FileFormatError('The file contains no NAME=value lines.');
+  for (const { name, value, offset } of entries) {
+    if (Object.hasOwn(values, name)) throw new FileFormatError(`${name} appears twice.`, lineAt(text, offset));
+    setOwnField(values, name, value);
+  }
+  return values;
+}
+
+/** Finds likely mistakes in a text that `readEnv` accepts. */
+export function findEnvWarnings(text: string): readonly FileWarning[] {
+  let [line, countedUpTo] = [1, 0];
+  // Single quotes are the usual way to ask for the literal text.
+  return parseEnv(text)
+    .filter(({ value, from }) => text[from] !== "'" && /\$\{[A-Za-z_]\w*[}:?+=-]/.test(value))
+    .map(({ name, offset }) => {
+      line += lineAt(text.slice(countedUpTo, offset), Infinity) - 1;
+      countedUpTo = offset;
+      const message = `The value of ${name} contains \${...}, which is stored literally, although most .env parsers expand it. Write the final value, or put it in single quotes.`;
+      return { line, message };
+    });
+}
+
+export function parseEnv(text: string): readonly EnvEntry[] {
+  const entries: EnvEntry[] = [];
+  for (let position = 0; position < text.length;) {
+    const blank = match(blankOrComment, text, position);
+    if (blank) {
+      position += blank[0].length;
+      continue;
+    }
+    const assignmentMatch = match(assignment, text, position);
+    if (!assignmentMatch) {
+      rejectSpecialSpace(text, position, position + text.slice(position).search(/[=\n]|$/));
+      throw new FileFormatError('Expected NAME=value or a comment starting with #.', lineAt(text, position));
+    }
+    const from = position + assignmentMatch[0].length;
+    const quotedValue = match(quoted, text, from);
+    const valueMatch = quotedValue ?? match(unquoted, text, from);
+    const to = from + (valueMatch?.[0].length ?? 0);
+    const lineEndMatch = match(blankOrComment, text, to);
+    const value = quotedValue
+      ? (quotedValue[1] ?? quotedValue[3] ?? unescapeNewlines(text, from, quotedValue[2] ?? ''))
+      : (valueMatch?.[0] ?? '');
+    // Some parsers treat the backslash as escaping the quote, and continue to the next one.
+    if (quotedValue && /\\['`]$/.test(quotedValue[0]) && text.includes(text.charAt(from), to))
+      throw new FileFormatError(
+        `The value of ${assignmentMatch[1]} has a backslash before its closing quote, which .env parsers handle inconsistently.`,
+        lineAt(text, from),
+      );
+    if (!quotedValue) rejectSpecialSpace(text, from, to);
+    else if (!lineEndMatch) rejectSpecialSpace(text, to, to + 1);
+    if (!lineEndMatch || (!quotedValue && /^["'`]/.test(value)))
+      throw new FileFormatError(`The value of ${assignmentMatch[1]} has an unmatched quote.`, lineAt(text, from));
+    if (!quotedValue && value.includes('#'))
+      throw new FileFormatError(
+        `The value of ${assignmentMatch[1]} contains #, which some .env parsers treat as a comment. Put it in single quotes.`,
+        lineAt(text, from),
+      );
+    const end = to + lineEndMatch[0].length;
+    entries.push({ name: assignmentMatch[1] ?? '', value, offset: position, end, from, to });
+    position = end;
+  }
+  return entries;
+}
+
+function rejectSpecialSpace(text: string, from: number, to: number): void {
+  const space = specialSpaceInValue(text.slice(from, to));
+  if (space === undefined) return;
+  throw new FileFormatError(
+    `Found ${space}, a special space character. Use a regular space, or put the value in single quotes to keep it.`,
+    lineAt(text, from),
+  );
+}
+
+function match(pattern: RegExp, text: string, position: number): RegExpExecArray | null {
+  pattern.lastIndex = position;
+  return pattern.exec(text);
+}
+
+/**
+ * Unescapes `\n`, the only escape that parsers agree on, and rejects the others: a shell removes their backslash, but
+ * other parsers keep it.
+ */
+function unescapeNewlines(text: string, from: number, quotedValue: string): string {
+  const [escape] = /\\["\\$`\r]|\\r|\\$/.exec(quotedValue) ?? [];
+  if (escape !== undefined)
+    throw new FileFormatError(
+      `.env parsers handle ${escape} in double quotes inconsistently. Put the value in single quotes.`,
+      lineAt(text, from),
+    );
+  return quotedValue.replaceAll('\\n', '\n');
+}
