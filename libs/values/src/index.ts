@@ -20,6 +20,7 @@ export {
 export type { NumberRange } from './json/raw-numbers';
 export { parseJson, parseStored, UnrepresentableJson } from './json/parse-json';
 export type { ParseLimits } from './json/parse-json';
+export { scalarToString } from './json/scalar-text';
 export { referencedSecretName, findSecretReferences } from './json/secret-references';
 export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';

@@ -160,7 +160,7 @@ describe('--template', () => {
     await cg('pull', 'configs');
     shell.write('configs/.files.yaml', 'db.ini: { template: true }\n');
     shell.write('configs/db.ini', 'a=2\n');
-    await cg('apply', 'configs', '--yes');
+    await cg('apply', 'configs');
     expect(await servedText('db.ini')).toBe('a=2\n');
     await cg('diff', 'configs');
   });

@@ -1,7 +1,7 @@
 import { indentJson, isJsonObject, jsonText, getOwnField, shortenPair, truncate } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
-import { toEnvVariables, envFile } from '../files/env-file';
+import { toEnvVariables, writeEnv } from '../files/env-variables';
 import { isSecretOrTemplate } from '../secrets/templates';
 import type { outputFormatNames } from './formats';
 import { abortCommand } from './command-error';
@@ -64,8 +64,8 @@ export class Output {
     const { texts, nested: nonScalarNames, invalidNames } = toEnvVariables(object);
     const isSecret = (name: string): boolean => isSecretOrTemplate(getOwnField(object, name));
     const [secrets, nested] = [nonScalarNames.filter(isSecret), nonScalarNames.filter((name) => !isSecret(name))];
-    // If no field is usable, pass the whole value to `envFile.write`, which rejects it and reports why.
-    this.raw(envFile.write(Object.keys(texts).length === 0 ? value : texts));
+    // If no field is usable, pass the whole value to `writeEnv`, which rejects it and reports why.
+    this.raw(writeEnv(Object.keys(texts).length === 0 ? value : texts));
     if (secrets.length > 0) this.message(`Skipped fields that are secret references: ${secrets.join(', ')}.`);
     if (nested.length > 0) this.message(`Skipped nested fields: ${nested.join(', ')}.`);
     if (invalidNames.length > 0)

@@ -1,6 +1,6 @@
 import { isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { quotePortably, toEnvVariables } from './env-file';
+import { quotePortably, toEnvVariables } from './env-variables';
 import { FormatError } from './file-format';
 
 /** No quoting suits all readers of .env files, so a dialect names the reader. `env` suits as many as possible. */

@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import { withTypesOf } from '@config-guardian/values/formats';
 import { cases } from '../../../../test/support/cases';
 import type { JsonValue } from '@config-guardian/values';
-import { toEnvVariables, envFile } from './env-file';
+import { envFile } from './env-file';
+import { toEnvVariables } from './env-variables';
 import { FormatError } from './file-format';
 
 const text = `# of the shop

@@ -1,6 +1,5 @@
-import { isJsonObject, getOwnField, referencedSecretName, setOwnField, templateText } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
-import { findEnvWarnings, parseEnv, readEnv, scalarToString } from '@config-guardian/values/formats';
+import { findEnvWarnings, parseEnv, readEnv } from '@config-guardian/values/formats';
+import { quoteValue, toVariables, writeEnv } from './env-variables';
 import type { FileFormat } from './file-format';
 import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo, withFormatErrors } from './file-format';
 
@@ -8,10 +7,7 @@ import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo, withFormatErro
 export const envFile: FileFormat = {
   read: (text) => withFormatErrors(() => readEnv(text)),
   warnings: findEnvWarnings,
-  write: (value) =>
-    Object.entries(toVariables(value))
-      .map(([name, text]) => `${name}=${quoteValue(name, text)}\n`)
-      .join(''),
+  write: writeEnv,
   edit(text, value) {
     const newVariables = toVariables(value);
     const entries = withFormatErrors(() => parseEnv(text));
@@ -25,7 +21,7 @@ export const envFile: FileFormat = {
     }, text);
     const existingNames = new Set(entries.map(({ name }) => name));
     const added = Object.fromEntries(Object.entries(newVariables).filter(([name]) => !existingNames.has(name)));
-    const lines = Object.keys(added).length === 0 ? '' : envFile.write(added);
+    const lines = Object.keys(added).length === 0 ? '' : writeEnv(added);
     const edited = updatedText + (lines === '' || updatedText === '' || updatedText.endsWith('\n') ? '' : '\n') + lines;
     if (!parsesTo(envFile, edited, newVariables)) throw new FormatError(cannotEditInPlaceMessage);
     return edited;
@@ -33,64 +29,3 @@ export const envFile: FileFormat = {
   lineOf: (text, [name]) =>
     lineAt(text, withFormatErrors(() => parseEnv(text)).find((entry) => entry.name === name)?.offset ?? 0),
 };
-
-/** Converts a config's fields to strings. Throws if one cannot be an environment variable. */
-function toVariables(value: JsonValue): Readonly<Record<string, string>> {
-  if (!isJsonObject(value)) throw new FormatError('Only an object can be written as NAME=value.');
-  if (Object.keys(value).length === 0) throw new FormatError('An empty object cannot be written as NAME=value.');
-  const { texts, nested, invalidNames } = toEnvVariables(value);
-  const secret = nested.find((name) => referencedSecretName(getOwnField(value, name)) !== undefined);
-  if (secret !== undefined)
-    throw new FormatError(
-      `/${secret} is a secret reference, which NAME=value files do not support. Store this config as JSON or YAML.`,
-    );
-  const template = nested.find((name) => templateText(getOwnField(value, name)) !== undefined);
-  if (template !== undefined)
-    throw new FormatError(
-      `/${template} is a template, which NAME=value files do not support. Store this config as JSON or YAML.`,
-    );
-  if (nested[0] !== undefined)
-    throw new FormatError(`/${nested[0]} is nested, but NAME=value files only support scalar values.`);
-  if (invalidNames[0] !== undefined) throw new FormatError(`"${invalidNames[0]}" is not a valid variable name.`);
-  return texts;
-}
-
-/** The fields of a config that can be environment variables, and the names of those that cannot. */
-export interface EnvVariables {
-  /** The values by variable name. */
-  readonly texts: Readonly<Record<string, string>>;
-  /** Fields whose values are objects or arrays. */
-  readonly nested: readonly string[];
-  /** Fields that are not valid variable names. */
-  readonly invalidNames: readonly string[];
-}
-
-export function toEnvVariables(value: JsonObject): EnvVariables {
-  const texts: Record<string, string> = {};
-  const nested: string[] = [];
-  const invalidNames: string[] = [];
-  for (const name of Object.keys(value)) {
-    const text = scalarToString(getOwnField(value, name) ?? null);
-    if (text === undefined) nested.push(name);
-    else if (/^[A-Za-z_][\w.-]*$/.test(name)) setOwnField(texts, name, text);
-    else invalidNames.push(name);
-  }
-  return { texts, nested, invalidNames };
-}
-
-/** Quotes a value so that dotenv, Node and shells all read it the same way. Returns undefined if that is impossible. */
-export function quotePortably(text: string): string | undefined {
-  if (/^[\w./:@%+,=-]*$/.test(text)) return text;
-  // Some parsers treat a backslash before the quote as an escape, and any \r as a line break.
-  if (/[\r\0]|\\$/.test(text)) return undefined;
-  if (!text.includes("'")) return `'${text}'`;
-  return /["\\$`]/.test(text) ? undefined : `"${text}"`;
-}
-
-function quoteValue(name: string, text: string): string {
-  const quotedText = quotePortably(text);
-  if (quotedText !== undefined) return quotedText;
-  throw new FormatError(
-    `/${name} contains characters that .env parsers handle inconsistently, however they are quoted.`,
-  );
-}

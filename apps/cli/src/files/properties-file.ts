@@ -1,6 +1,13 @@
-import { appendToken, getOwnField, isJsonObject, referencedSecretName, templateText } from '@config-guardian/values';
+import {
+  appendToken,
+  getOwnField,
+  isJsonObject,
+  referencedSecretName,
+  templateText,
+  scalarToString,
+} from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { parseProperties, readProperties, scalarToString } from '@config-guardian/values/formats';
+import { parseProperties, readProperties } from '@config-guardian/values/formats';
 import type { FileFormat } from './file-format';
 import { cannotEditInPlaceMessage, FormatError, parsesTo, withFormatErrors } from './file-format';
 import { propertiesText } from './properties-text';

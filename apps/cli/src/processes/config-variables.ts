@@ -1,6 +1,6 @@
 import { isJsonObject, setOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { toEnvVariables } from '../files/env-file';
+import { toEnvVariables } from '../files/env-variables';
 import { isUnsafeVariable } from './unsafe-variables';
 
 /**

@@ -1,9 +1,9 @@
 // In .env and .properties files every value is a string. These functions give the values their types.
 import { tokensOf } from '../json/json-pointer';
-import { jsonText, RawNumber } from '../json/json-text';
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { getOwnField, isJsonObject, setOwnField } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
+import { scalarToString } from '../json/scalar-text';
 
 export const typeKeywords: ReadonlySet<string> = new Set(['type', 'enum', 'const', 'anyOf', 'oneOf']);
 const nonStringLiteral = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)$/;
@@ -52,13 +52,6 @@ export function withTypesOf(texts: JsonObject, stored: JsonValue): JsonObject {
     );
   }
   return typedValues;
-}
-
-/** Converts a scalar to a string. Returns undefined for an object or array. */
-export function scalarToString(value: JsonValue): string | undefined {
-  if (typeof value === 'string') return value;
-  if (value === null) return '';
-  return typeof value === 'object' && !(value instanceof RawNumber) ? undefined : jsonText(value);
 }
 
 /**
