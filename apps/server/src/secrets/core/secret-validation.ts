@@ -98,6 +98,9 @@ const placeholderHint =
   `Write {{secret NAME}} or {{secret NAME | FILTER}} with one of the filters ${templateFilters.join(', ')}. ` +
   'For the literal text, write {{"{{secret"}}';
 
+/** Replacing the inner value would form a new template or reference: a secret's value would be parsed as a template. */
+const nestedConstruct = /\{"\$(?:template":\{"\$secret|secret":\{"\$template)":"/;
+
 function* findUnresolvable(
   content: string,
   hasTemplates: boolean,
@@ -108,6 +111,10 @@ function* findUnresolvable(
     for (const { pointer, name } of locateReferences(content))
       if (!exists(name)) yield missingSecretError(pointer, name);
   if (!hasTemplates) return;
+  if (nestedConstruct.test(content)) {
+    const message = 'has "$template" and "$secret" directly inside each other. In a template, write {{secret NAME}}';
+    yield { pointer: '/content', keyword: '$template', message };
+  }
   const parts = locateParts(content, (part) =>
     part.kind === 'secret' ? !exists(part.name) : part.kind === 'malformed',
   );

@@ -103,7 +103,7 @@ export class SecretValues {
       // Computed on each access and never cached: a config of a few hundred bytes can expand to a megabyte.
       get content(): string {
         const valueOf = (name: string): string => values.get(name) ?? '';
-        // Values are inserted as JSON strings, in which neither step can match.
+        // Neither step can match inside an inserted string, and validation rejects a reference as a template's text.
         const content = resolveReferences(row.content, valueOf);
         return hasTemplates(row) ? resolveTemplates(content, createPlaceholderLookup(valueOf)) : content;
       },
