@@ -134,6 +134,14 @@ describe('--template', () => {
     expect(await servedText('db')).toBe(text);
   });
 
+  it('is needed even if a text file looks like a template in JSON', async () => {
+    const text = '{"$template": "{{secret db}}"}\n';
+    shell.write('note.txt', text);
+    await create('note', null);
+    await cg('set', 'note', '-f', 'note.txt');
+    expect(await contentOf('note')).toBe(text);
+  });
+
   it('is also needed to add the first placeholder to a template', async () => {
     const args = ['set', 'url', 'app@db', '--template', '--schema', anything.id];
     expect((await cg(...args)).err).toMatch(/so it is plain text/);

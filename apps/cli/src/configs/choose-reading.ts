@@ -1,4 +1,4 @@
-import { isJsonObject, isSameJsonValue, pointerOf } from '@config-guardian/values';
+import { findSecretReferences, isJsonObject, isSameJsonValue, pointerOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { typeKeywords, withTypesOf } from '@config-guardian/values/formats';
 import type { ApiSchemas } from '../api/api-schemas';
@@ -23,6 +23,9 @@ export async function chooseReading(
     isUntyped ? inferTypes(api, schemaId, value, destination) : value;
   const value = await typed(input);
   if (!input.legacy) return value;
+  // Text must never become a template because of its content.
+  if (typeof value === 'string' && [...findSecretReferences(input.legacy.value)].some((site) => site.isInTemplate))
+    return value;
   const legacy = await typed(input.legacy);
   if (isSameJsonValue(value, legacy)) return value;
 
