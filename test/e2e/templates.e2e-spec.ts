@@ -114,6 +114,16 @@ describe('a template', () => {
     });
   });
 
+  it.each([[{ $template: { $secret: 'db' } }], [{ $secret: template('db') }]])(
+    'cannot be combined with %j, which would become a template or a reference when it is resolved',
+    async (nested) => {
+      await app.create({}, anySchema.id);
+      expect(expectProblem(await app.put({ url, nested }), 422, 'content-invalid').detail).toContain(
+        'inside each other',
+      );
+    },
+  );
+
   it('is never judged by its result in a write, a rotation or a schema change', async () => {
     const schemaWith = (rule: object) => ({ properties: { url: rule, password: { minLength: 4 } } });
     const schema = await world.aSchema(schemaWith({ type: 'string', format: 'regex' }));
@@ -184,6 +194,17 @@ describe('a template', () => {
     skipMinutes(1);
     await app.waitForState(id, 'ended');
     expect(await served()).toBe('user shop\npassword p@ss/1\n');
+  });
+
+  it('keeps a scheduled line that a temporary change has set in the same way', async () => {
+    await app.create(template('a\nb\nc\n'), anySchema.id);
+    const scheduled = await app.open([replace('', template('A\nb\nc\n'))], { publishAt: inMinutes(1) });
+    const temporary = await app.open([replace('', template('A\nb\nC\n'))], { until: inMinutes(2) });
+    skipMinutes(1);
+    await app.waitForState(scheduled, 'published');
+    skipMinutes(1);
+    await app.waitForState(temporary, 'ended');
+    expect(await served()).toBe('A\nb\nc\n');
   });
 
   it.each([['none'], [template('other')]])(

@@ -99,7 +99,9 @@ function mergeTextEdit(
 ): PatchResult {
   const merged = mergeEdit(content, steps, guards, isScheduled);
   const conflict = isScheduled ? undefined : merged?.conflicts[0];
-  if (merged && !conflict) return { content: jsonText(merged.content), writtenPaths: [], guards };
+  // Lines that a temporary change has already set in the same way must be taken over, or its expiry would revert them.
+  if (merged && !conflict)
+    return { content: jsonText(merged.content), writtenPaths: merged.agreedPaths.slice(0, maxPatchOperations), guards };
   const message = `${conflict ? `Line ${conflict.line}` : 'The content'} has changed since the change request was opened`;
   return { code: 'version-conflict', error: { pointer: '/patch/0/path', message } };
 }

@@ -3,10 +3,10 @@ import { StructuralIds } from '../diff/structural-ids';
 import { isSameJsonValue } from '../json/json-equality';
 import { appendToken, tokensOf } from '../json/json-pointer';
 import { getOwnField, isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import type { JsonObject, JsonValue } from '../json/json-value';
 import { referencedSecretName } from '../json/secret-references';
 import { templateText, textOf } from '../json/templates';
-import { applyLineInverse, combineLineInverses, TextWrite } from './line-inverse';
+import { applyLineInverse, combineLineInverses, rangesOf, TextWrite } from './line-inverse';
 import type { LineInverse } from './line-inverse';
 import { mergeDocuments } from './merge-documents';
 import type { MaybeJson } from './merge-documents';
@@ -33,6 +33,10 @@ const isSame = (a: MaybeJson, b: MaybeJson): boolean =>
 const fieldOf = (value: MaybeJson, name: string): MaybeJson =>
   isJsonObject(value) ? getOwnField(value, name) : undefined;
 
+/** A secret reference or a template is one value, although it is written as an object. */
+const hasFields = (value: MaybeJson): value is JsonObject =>
+  isJsonObject(value) && (referencedSecretName(value) ?? templateText(value)) === undefined;
+
 /** Returns undefined if there are no entries. */
 function toFields(entries: readonly (readonly [string, Inverse | undefined])[]): Inverse | undefined {
   const fields: Record<string, Inverse> = {};
@@ -45,10 +49,7 @@ export const inverseOf = (original: MaybeJson, changed: MaybeJson): Inverse | un
   mergesByLines(original, changed) ? new TextWrite(original, changed).inverse : inverseOfValue(original, changed);
 
 function inverseOfValue(original: MaybeJson, changed: MaybeJson): Inverse | undefined {
-  const isReference = [original, changed].some(
-    (value) => (referencedSecretName(value) ?? templateText(value)) !== undefined,
-  );
-  if (!isJsonObject(original) || !isJsonObject(changed) || isReference)
+  if (!hasFields(original) || !hasFields(changed))
     return isSame(original, changed) ? undefined : original === undefined ? {} : { value: original };
   return toFields([
     ...Object.entries(original).map(
@@ -171,8 +172,9 @@ export function rebaseInverse(
   { takesEqualEntries = false, textWrite }: { takesEqualEntries?: boolean; textWrite?: TextWrite | undefined } = {},
 ): RebasedInverse {
   if (isLineInverse(inverse)) {
-    const write = writtenPaths.length > 0 ? undefined : (textWrite ?? textWriteOf(before, after, [inverse]));
-    const { conflicts = [0], ...parts } = write?.split(inverse, after) ?? {
+    const written = rangesOf(writtenPaths);
+    const write = written && (textWrite ?? textWriteOf(before, after, [inverse]));
+    const { conflicts = [0], ...parts } = write?.split(inverse, after, written) ?? {
       overwritten: inverse,
       conflicts: undefined,
     };
@@ -181,7 +183,15 @@ export function rebaseInverse(
       (sum, { start, end, value }) => sum + (textOf(value)?.length ?? 0) - end + start,
       0,
     );
-    const mayBeRestored = conflicts.length > 0 && (textOf(before)?.length ?? 0) + growth === textOf(after)?.length;
+    // Moving lines back may not touch them at all, because the comparison can take their neighbors as the moved ones.
+    const [first] = inverse.lines;
+    const mayBeMovedBack =
+      inverse.lines.some(({ start, end }) => start < end) &&
+      inverse.lines.some(({ value }) => textOf(value) !== '') &&
+      textOf(after)?.startsWith(textOf(first?.value)?.slice(0, -1) ?? '', first?.start);
+    const mayBeRestored =
+      (parts.overwritten !== undefined || mayBeMovedBack) &&
+      (textOf(before)?.length ?? 0) + growth === textOf(after)?.length;
     if (mayBeRestored && isSame(applyInverse(inverse, before), after)) return { overwritten: inverse, conflicts: [] };
     return { ...parts, conflicts: conflicts.length > 0 ? [''] : [], ...(write && { conflictOffsets: conflicts }) };
   }
@@ -224,7 +234,7 @@ class Rebase {
 
   split(inverse: Inverse, write: Write): SplitInverse {
     const { before, after, written, pointer } = write;
-    if ('fields' in inverse && isJsonObject(after)) {
+    if ('fields' in inverse && hasFields(after)) {
       const parts = Object.entries(inverse.fields).map(([name, field]) => ({
         name,
         ...this.split(field, {

@@ -25,6 +25,9 @@ it.each([
   ['restores a removed line between edited ones', 'abcd', 'acd', 'ACd', 'AbCd', false],
   ['does not restore a removed line twice', 'abcd', 'acd', 'abcD', 'abcD', false],
   ['follows a moved line', 'abcd', 'aBcd', 'acdB', 'acdb', false],
+  ['follows adjacent lines that were moved apart', 'abcdef', 'XYabcdef', 'abcYdefX', 'abcdef', false],
+  ['keeps a line that it moved and that was moved back', 'abcdef', 'bcdeaf', 'abcdeF', 'abcdeF', false],
+  ['has nothing to do after two lines were swapped back', 'abcd', 'acbd', 'abcd', 'abcd', false],
   ['does not blend whole texts', 'abc', 'def', 'dEf', 'dEf', true],
 ])('undo %s', (_, original, changed, current, result, hasConflict) => {
   expect(undo(lines(original), lines(changed), lines(current))).toEqual([lines(result), hasConflict]);
@@ -46,6 +49,45 @@ it.each([
     `# top\n${block('later')}`,
     false,
   ]);
+});
+
+describe('a block with a line that other blocks have too', () => {
+  const rest = lines('abcdefgh');
+  const nested = 'server {\nif (debug) {\nallow all;\n}\n}\n';
+
+  it('does not take that line from a block that is added when it is removed', () => {
+    const current = rest + block('later').replace('server', 'upstream');
+    expect(undo(rest, block('temporary') + rest, current)[0]).toBe(current);
+  });
+
+  it('is followed as a whole when it moves', () => {
+    expect(undo(rest, nested + rest, rest + nested)).toEqual([rest, false]);
+  });
+
+  it('reports a conflict if its lines may have moved but cannot be followed', () => {
+    expect(undo(rest, `x\nx\n${rest}`, `${rest}x\n`)).toEqual([`${rest}x\n`, true]);
+  });
+});
+
+it.each([
+  ['replaced', 'a\nb\nC\nd', 'A\nb\nC\nd', 'a\nb\nC\nd'],
+  ['removed', 'a\nb\nd', 'A\nb\nd', 'a\nb\nd'],
+  ['replaced last', 'a\nb\nc\nD', 'A\nb\nc\nD', 'a\nb\nc\nD'],
+])('gives up only the %s line to a pending edit that changes it in the same way', (_, edited, temporary, result) => {
+  const original = 'a\nb\nc\nd';
+  for (const overwrites of [false, true]) {
+    const { agreedPaths } = mergeTextContents(original, edited, temporary, { overwrites }) ?? {};
+    expect(undo(original, temporary, temporary, agreedPaths)).toEqual([result, true]);
+  }
+});
+
+it('keeps a removed line next to the lines that a write names', () => {
+  expect(undo('a\nb\nc\n', 'a\nc\n', 'a\nc\n', ['/0-2'])).toEqual(['a\nb\nc\n', false]);
+});
+
+it('does not restore a field into a template', () => {
+  const template = { $template: '{{secret a}}' };
+  expect(undo({ url: { x: 1, y: 1 } }, { url: { y: 1 } }, { url: template })).toEqual([{ url: template }, true]);
 });
 
 it('keeps apart the equal lines of two temporary changes', () => {
@@ -98,6 +140,7 @@ it('splits an inverse without losing a line, and keeps its edits in order', () =
       expect(
         applyInverse(textWriteOf(changed, current, [inverse])?.inverse ?? inverseOf(changed, current), current),
       ).toBe(changed);
+      expect(applyInverse(rebaseInverse(inverse, changed, original).remaining, original)).toBe(original);
       const { remaining, overwritten } = rebaseInverse(inverse, changed, current);
       if (!remaining) expect(applyInverses([overwritten], changed)).toBe(original);
       const offsets =

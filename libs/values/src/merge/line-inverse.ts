@@ -56,6 +56,22 @@ function findOverlap<Found extends Range>(ranges: readonly Found[], range: Range
   return found && overlaps(found, range) ? found : undefined;
 }
 
+/** An empty range at the edge of another one is next to it, not in it. */
+function containsRange(ranges: readonly Range[], { start, end }: Range): boolean {
+  const found = ranges[indexAfter(ranges, end - 1)];
+  return found !== undefined && found.start <= start && (found.start === found.end || overlaps(found, { start, end }));
+}
+
+/** The path by which a write names the lines between two offsets of the text before it. */
+export const linesPath = ({ start, end }: Range): string => `/${start}-${end}`;
+
+/** Returns undefined if a path names the whole text. */
+export function rangesOf(paths: readonly string[]): readonly Range[] | undefined {
+  const matches = paths.map((path) => /^\/(\d+)-(\d+)$/.exec(path));
+  if (matches.includes(null)) return undefined;
+  return matches.map((match) => ({ start: Number(match?.[1]), end: Number(match?.[2]) }));
+}
+
 export const applyLineInverse = (inverse: LineInverse, current: MaybeJson): JsonValue =>
   textLike(inverse.lines[0]?.value, applyEdits(terminated(current), editsOf(inverse)).slice(0, -1));
 
@@ -78,7 +94,7 @@ export class TextWrite {
   readonly #shifts = [0];
   /** The PEM blocks, if the write changes them. */
   readonly #pem: Range | undefined;
-  #movedLines: ReadonlyMap<string, number> | undefined;
+  #changedLines: { readonly added: LineOffsets; readonly removed: LineOffsets } | undefined;
 
   /**
    * `owners` are the inverses that will be carried across the write. `applied` is an inverse that the write may have
@@ -105,60 +121,114 @@ export class TextWrite {
     return toInverse(invertEdits(this.#before, this.#edits), this.content);
   }
 
-  /** Splits an inverse of the text before the write. `conflicts` are offsets in the text after it. */
-  split(inverse: LineInverse, after: MaybeJson) {
+  /**
+   * Splits an inverse of the text before the write. The write also overwrites the `written` ranges of that text, which
+   * it has set to the lines that they had. `conflicts` are offsets in the text after it.
+   */
+  split(inverse: LineInverse, after: MaybeJson, written: readonly Range[] = []) {
     const [remaining, overwritten, conflicts]: [TextEdit[], TextEdit[], number[]] = [[], [], []];
     const text = terminated(after);
-    const hasText = (offset: number, lines: string): boolean => text.slice(offset, offset + lines.length) === lines;
-    for (const edit of editsOf(inverse)) {
+    const owned = editsOf(inverse);
+    const moves = new Map(toRuns(owned).flatMap((run) => this.#findMoves(run, text)));
+    const addedAgain = new Map(owned.map((edit) => [edit, this.#findAddedAgain(edit, text)]));
+    const restored = [...addedAgain.values()].filter((range) => range !== undefined);
+    for (const edit of owned) {
       const index = indexAfter(this.#edits, edit.start);
-      const [previous, next, shift = 0] = [this.#edits[index - 1], this.#edits[index], this.#shifts[index]];
+      const [hit, shift = 0] = [findOverlap(this.#edits, edit), this.#shifts[index]];
       const isInPem = this.#pem !== undefined && overlaps(this.#pem, edit);
-      const hit = next && overlaps(next, edit) ? next : undefined;
-      // A write that adds removed lines again is next to their position, and so does not overlap it.
-      const isAddedAgain =
-        edit.start === edit.end &&
-        ((previous?.end === edit.start &&
-          previous.text !== '' &&
-          hasText(edit.start + shift - edit.text.length, edit.text)) ||
-          (next?.start === edit.start && next.text !== '' && hasText(edit.start + shift, edit.text)));
-      const lines = this.#before.slice(edit.start, edit.end);
-      const movedTo = hit && !isInPem ? this.#findMoved(lines.slice(0, nextLine(lines, 0))) : undefined;
-      if (!hit && !isInPem && !isAddedAgain) remaining.push(moveEdit(edit, shift));
-      else if (movedTo !== undefined && hasText(movedTo, lines)) remaining.push(moveEdit(edit, movedTo - edit.start));
+      const move = isInPem ? undefined : moves.get(edit);
+      const moved = moveEdit(edit, move ?? shift);
+      // A line that the change had moved is back in its place.
+      const isMovedBack = move !== undefined && findOverlap(restored, moved) !== undefined;
+      const isWritten = containsRange(written, edit);
+      if (!isWritten && !isMovedBack && (move !== undefined || !(hit || isInPem || addedAgain.get(edit))))
+        remaining.push(moved);
       else {
         overwritten.push(edit);
-        const isRemoved = hit?.text === '' && hit.start <= edit.start && hit.end >= edit.end;
+        const isRemoved = hit?.text === '' && hit.start <= edit.start && hit.end >= edit.end && !this.#mayBeAdded(edit);
         const isReplaced = hit?.start === edit.start && hit.end === edit.end && hit.text === edit.text;
-        if (!isAddedAgain && !isReplaced && !(isRemoved && edit.text === ''))
+        if (!addedAgain.get(edit) && !isMovedBack && !isReplaced && !(isRemoved && edit.text === ''))
           conflicts.push(Math.min(hit?.start ?? Infinity, edit.start) + shift);
       }
     }
-    return {
-      remaining: toInverse(remaining.sort(byPosition), after),
-      overwritten: toInverse(overwritten, this.content),
-      conflicts,
-    };
+    // A block may seem to have moved onto an equal line that is owned already.
+    const distinct: TextEdit[] = [];
+    for (const edit of remaining.sort(byPosition))
+      if (edit.start >= (distinct.at(-1)?.end ?? 0)) distinct.push(edit);
+      else conflicts.push(edit.start);
+    return { remaining: toInverse(distinct, after), overwritten: toInverse(overwritten, this.content), conflicts };
   }
 
-  /** Returns the new offset of a line that the write removed once and added once. */
-  #findMoved(line: string): number | undefined {
-    if (!this.#movedLines) {
-      const added = uniqueLines(this.#edits.map((edit, index) => moveEdit(edit, this.#shifts[index] ?? 0)));
-      const removed = uniqueLines(invertEdits(this.#before, this.#edits));
-      this.#movedLines = new Map([...added].filter(([text, offset]) => offset >= 0 && (removed.get(text) ?? -1) >= 0));
-    }
-    return this.#movedLines.get(line);
+  /** Returns where the write has added removed lines again. That is next to their position, and so does not overlap it. */
+  #findAddedAgain({ start, end, text }: TextEdit, after: string): Range | undefined {
+    if (start !== end) return undefined;
+    const index = indexAfter(this.#edits, start);
+    const [previous, next, offset] = [this.#edits[index - 1], this.#edits[index], start + (this.#shifts[index] ?? 0)];
+    return [
+      ...(previous?.end === start && previous.text !== '' ? [{ start: offset - text.length, end: offset }] : []),
+      ...(next?.start === start && next.text !== '' ? [{ start: offset, end: offset + text.length }] : []),
+    ].find((range) => after.slice(range.start, range.end) === text);
+  }
+
+  /**
+   * Returns how far the write has moved adjacent owned lines, either as a block or each on its own. It follows all of
+   * them or none, because a `}` that the write adds elsewhere does not belong to a block that it removes.
+   */
+  #findMoves(run: Edits, after: string): readonly (readonly [TextEdit, number])[] {
+    const hits = run.filter((edit) => edit.start < edit.end && findOverlap(this.#edits, edit));
+    const isAt = ({ start, end }: Range, move: number): boolean =>
+      (start + move === 0 || after[start + move - 1] === '\n') &&
+      after.slice(start + move, end + move) === this.#before.slice(start, end);
+    const moves = hits.flatMap((edit) => {
+      const { added, removed } = this.#lines;
+      const line = this.#firstLineOf(edit);
+      const offset = (removed?.get(line) ?? -1) < 0 ? -1 : (added?.get(line) ?? -1);
+      return offset >= 0 && isAt(edit, offset - edit.start) ? [[edit, offset - edit.start] as const] : [];
+    });
+    const blockMove = moves[0]?.[1];
+    if (blockMove !== undefined && isAt(rangeOf(run), blockMove)) return run.map((edit) => [edit, blockMove]);
+    return moves.length === hits.length ? moves : [];
+  }
+
+  /** Whether the write may have added a removed line again, at a position that `#findMoves` cannot determine. */
+  #mayBeAdded(range: Range): boolean {
+    return this.#lines.added?.has(this.#firstLineOf(range)) ?? true;
+  }
+
+  #firstLineOf({ start }: Range): string {
+    return this.#before.slice(start, nextLine(this.#before, start));
+  }
+
+  get #lines() {
+    return (this.#changedLines ??= {
+      added: offsetsOfLines(this.#edits.map((edit, index) => moveEdit(edit, this.#shifts[index] ?? 0))),
+      removed: offsetsOfLines(invertEdits(this.#before, this.#edits)),
+    });
   }
 }
 
-/** Maps the lines of edits to their offsets, or to -1 if they occur twice. Empty if there are too many. */
-function uniqueLines(edits: Edits): ReadonlyMap<string, number> {
+/** Groups edits that touch each other. */
+function toRuns(edits: Edits): readonly Edits[] {
+  const runs: TextEdit[][] = [];
+  for (const edit of edits) {
+    const run = runs.at(-1);
+    if (run?.at(-1)?.end === edit.start) run.push(edit);
+    else runs.push([edit]);
+  }
+  return runs;
+}
+
+const rangeOf = (run: Edits): Range => ({ start: run[0]?.start ?? 0, end: run.at(-1)?.end ?? 0 });
+
+/** Maps lines to their offsets, or to -1 if they occur twice. Undefined if there are too many. */
+type LineOffsets = ReadonlyMap<string, number> | undefined;
+
+function offsetsOfLines(edits: Edits): LineOffsets {
   const offsets = new Map<string, number>();
   let count = 0;
   for (const { start, text } of edits)
     for (let [from, to] = [0, nextLine(text, 0)]; from < text.length; [from, to] = [to, nextLine(text, to)]) {
-      if (++count > maxExaminedLines) return new Map();
+      if (++count > maxExaminedLines) return undefined;
       const line = text.slice(from, to);
       offsets.set(line, offsets.has(line) ? -1 : start + from);
     }
@@ -191,9 +261,7 @@ function toSingleLines(before: string, edits: Edits): Edits {
  * picks one that does not cut into owned lines, or else removing those later would leave halves of two blocks.
  */
 function slideEdits(before: string, edits: Edits, owned: Edits): Edits {
-  const runs: Range[] = [];
-  for (const { start, end } of owned)
-    runs.push({ start: runs.at(-1)?.end === start ? (runs.pop()?.start ?? start) : start, end });
+  const runs = toRuns(owned).map(rangeOf);
   let budget = maxExaminedLines;
   const slid: TextEdit[] = [];
   for (const [index, edit] of edits.entries()) {

@@ -11,7 +11,7 @@ describe('mergeLines', () => {
     ['the same edit next to an edit of one side', 'aBcd', 'aBCd', 'aBCd'],
     ['the same edit between edits of both sides', 'ABcd', 'aBCd', 'ABCd'],
   ])('combines %s', (_, ours, theirs, merged) => {
-    expect(mergeLines(lines('abcd'), lines(ours), lines(theirs))).toEqual({ text: lines(merged), conflicts: [] });
+    expect(mergeLines(lines('abcd'), lines(ours), lines(theirs))).toMatchObject({ text: lines(merged), conflicts: [] });
   });
 
   it.each([
@@ -20,7 +20,7 @@ describe('mergeLines', () => {
     ['insertions at one position', 'abxcd', 'abycd', 'abxcd', { line: 3, ours: 'x\n', theirs: 'y\n' }],
     ['an edit of a removed line', 'ad', 'abCd', 'ad', { line: 2, ours: '', theirs: 'b\nC\n' }],
   ])('reports a conflict for %s, and keeps our lines', (_, ours, theirs, merged, conflict) => {
-    expect(mergeLines(lines('abcd'), lines(ours), lines(theirs))).toEqual({
+    expect(mergeLines(lines('abcd'), lines(ours), lines(theirs))).toMatchObject({
       text: lines(merged),
       conflicts: [conflict],
     });

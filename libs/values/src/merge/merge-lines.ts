@@ -2,6 +2,7 @@ import { lineEdits, splitLines } from '../diff/line-diff';
 import type { LineEdit } from '../diff/line-diff';
 import type { JsonValue } from '../json/json-value';
 import { textOf } from '../json/templates';
+import { linesPath } from './line-inverse';
 import type { MaybeJson } from './merge-documents';
 import { mergesByLines, pemRange, textLike } from './text-values';
 
@@ -17,6 +18,8 @@ export interface MergedLines {
   /** Has our lines wherever there is a conflict. */
   readonly text: string;
   readonly conflicts: readonly LineConflict[];
+  /** The paths of the lines in their text that we have changed in the same way. */
+  readonly agreedPaths: readonly string[];
 }
 
 export interface MergeOptions {
@@ -54,16 +57,18 @@ export function mergeLines(base: string, ours: string, theirs: string, { overwri
     const group = groups.at(-1);
     const isInsertion = edit.start === edit.end;
     const isRepeated = (other: typeof edit): boolean => other.start === edit.end && linesOf(other) === linesOf(edit);
-    const touches =
+    // Not evaluated inside PEM blocks, whose group can hold an edit for every line.
+    const touches = (): boolean =>
       edit.start === group?.end && (overwrites ? group.edits.some(isRepeated) : isInsertion || group.endsWithInsertion);
-    if (group && (edit.start < group.end || touches || (isInPem(group) && isInPem(edit)))) {
+    if (group && (edit.start < group.end || (isInPem(group) && isInPem(edit)) || touches())) {
       if (edit.end >= group.end) [group.end, group.endsWithInsertion] = [edit.end, isInsertion];
       group.edits.push(edit);
     } else groups.push({ start: edit.start, end: edit.end, endsWithInsertion: isInsertion, edits: [edit] });
   }
 
   const conflicts: LineConflict[] = [];
-  let [text, lineCount, position] = ['', 0, 0];
+  const agreedPaths: string[] = [];
+  let [text, lineCount, position, theirOffset] = ['', 0, 0, 0];
   for (const group of groups) {
     const [ourLines, theirLines] = sides.map((lines, side) => {
       const own = group.edits.filter((edit) => edit.side === side);
@@ -72,7 +77,8 @@ export function mergeLines(base: string, ours: string, theirs: string, { overwri
         first && last && lines.slice(first.newStart - first.start + group.start, last.newEnd + group.end - last.end)
       );
     });
-    text += baseLines.slice(position, group.start).join('');
+    const unchanged = baseLines.slice(position, group.start).join('');
+    text += unchanged;
     lineCount += group.start - position;
     const keepsPositions = group.edits.every(({ start, end, newStart, newEnd }) => end - start === newEnd - newStart);
     const combined =
@@ -83,11 +89,16 @@ export function mergeLines(base: string, ours: string, theirs: string, { overwri
     const [chosenText, theirText] = [chosen.join(''), theirLines?.join('')];
     if (!combined && theirText !== undefined && theirText !== chosenText)
       conflicts.push({ line: lineCount + 1, ours: chosenText, theirs: theirText });
+    const start = theirOffset + unchanged.length;
+    theirOffset = start + (theirText ?? baseLines.slice(group.start, group.end).join('')).length;
+    // In an inverse, a last line without a line feed has one.
+    const end = theirOffset + (chosenText === '' || chosenText.endsWith('\n') ? 0 : 1);
+    if (ourLines && theirText === chosenText) agreedPaths.push(linesPath({ start, end }));
     text += chosenText;
     lineCount += chosen.length;
     position = group.end;
   }
-  return { text: text + baseLines.slice(position).join(''), conflicts };
+  return { text: text + baseLines.slice(position).join(''), conflicts, agreedPaths };
 }
 
 /** Merges runs of the same length line by line. Returns undefined if both sides changed a line in different ways. */
@@ -118,11 +129,11 @@ export function mergeTextContents(
   ours: MaybeJson,
   theirs: MaybeJson,
   options: MergeOptions = {},
-): { readonly content: JsonValue; readonly conflicts: readonly LineConflict[] } | undefined {
+): ({ readonly content: JsonValue } & Omit<MergedLines, 'text'>) | undefined {
   if (!mergesByLines(base, ours, theirs)) return undefined;
   // Without a last line feed, a line that one side appends could be joined to the other side's last line.
   const end = options.overwrites ? '\n' : '';
   const terminated = (content: MaybeJson): string => (textOf(content) ?? '') + end;
-  const { text, conflicts } = mergeLines(terminated(base), terminated(ours), terminated(theirs), options);
-  return { content: textLike(base, text.slice(0, text.length - end.length)), conflicts };
+  const { text, ...merged } = mergeLines(terminated(base), terminated(ours), terminated(theirs), options);
+  return { content: textLike(base, text.slice(0, text.length - end.length)), ...merged };
 }

@@ -28,7 +28,7 @@ interface ConfigName {
 
 /** How a write affects ownership beyond the values that it changes. Only the server sets these fields. */
 export interface OwnershipFields {
-  /** The paths that a patch names. The write takes them over even if their values stay the same. */
+  /** The paths that a patch names, or ranges of a text (see `linesPath`). The write takes them over even if their values stay the same. */
   readonly writtenPaths?: readonly string[];
   /** The temporary change whose values this write restores completely. */
   readonly releases?: string;
