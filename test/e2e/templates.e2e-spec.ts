@@ -124,6 +124,18 @@ describe('a template', () => {
     },
   );
 
+  it('is not formed from a secret in the content that an expiry would restore', async () => {
+    const schema = await world.aSchema({});
+    await app.create({ url, nested: 1 }, schema.id);
+    await app.open([replace('/url', 'none')], { until: inMinutes(1) });
+    await put({ url: 'none', nested: { $template: { $secret: 'db' } } });
+    const { body } = await world
+      .asAdmin('post', `/v1/schemas/${schema.id}/impact`)
+      .send({ content: { properties: { nested: { pattern: '^x' } } } })
+      .expect(200);
+    expect(body.breaks).toEqual([]);
+  });
+
   it('is never judged by its result in a write, a rotation or a schema change', async () => {
     const schemaWith = (rule: object) => ({ properties: { url: rule, password: { minLength: 4 } } });
     const schema = await world.aSchema(schemaWith({ type: 'string', format: 'regex' }));

@@ -103,9 +103,11 @@ export class SecretValues {
       // Computed on each access and never cached: a config of a few hundred bytes can expand to a megabyte.
       get content(): string {
         const valueOf = (name: string): string => values.get(name) ?? '';
-        // Neither step can match inside an inserted string, and validation rejects a reference as a template's text.
-        const content = resolveReferences(row.content, valueOf);
-        return hasTemplates(row) ? resolveTemplates(content, createPlaceholderLookup(valueOf)) : content;
+        // References go last, or one that is the value of a "$template" field would be parsed as a template.
+        const content = hasTemplates(row)
+          ? resolveTemplates(row.content, createPlaceholderLookup(valueOf))
+          : row.content;
+        return resolveReferences(content, valueOf);
       },
     };
     this.#resolved.set(row, resolved);
