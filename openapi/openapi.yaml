@@ -29238,7 +29238,7 @@ components:
           nullable: true
           example:
             - /discount
-          description: JSON Pointers into `currentVersion`. A patch that names them takes the values over. A removed field has its former path, a removed list entry that of its list, and the whole config an empty one. Null if there are too many to list.
+          description: JSON Pointers into `currentVersion`. A patch that names them takes the values over. A removed field has its former path, a removed list entry that of its list, and the whole config an empty one. Null if there are too many to list, or if the change owns lines of a text that other temporary changes share.
           type: array
           items:
             type: string

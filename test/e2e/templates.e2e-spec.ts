@@ -306,8 +306,9 @@ describe.each(['hello {{name}}', 'hello {{secret db}}'])('the plain data {"$temp
 });
 
 describe('a program that stores "$template" as its own data', () => {
-  it('gets it back in a project without secrets, and in the same config afterwards', async () => {
+  it('gets it back until it contains a placeholder', async () => {
     app = await aConfigName();
+    await putSecret('mail', 'one');
     await app.create(template('hello {{name}}'), anySchema.id);
     expect(await served()).toEqual(template('hello {{name}}'));
     expectProblem(await app.put(template('{{secret db}}')), 422, 'content-invalid');

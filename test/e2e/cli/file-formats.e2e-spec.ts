@@ -144,7 +144,7 @@ describe('--template', () => {
 
   it('is also needed to add the first placeholder to a template', async () => {
     const args = ['set', 'url', 'app@db', '--template', '--schema', anything.id];
-    expect((await cg(...args)).err).toMatch(/so it is plain text/);
+    expect((await cg(...args)).err).toMatch(/so it is stored as plain text/);
     expect(await servedText('url')).toBe('app@db');
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
     await cg(...args);

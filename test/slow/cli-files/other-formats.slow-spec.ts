@@ -81,7 +81,7 @@ it('applies only mapped files, and pulls only the lines that changed', async () 
   expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 1, err: like(/configs\/app.toml:3: \/port /) });
 });
 
-it('pulls new text as its own file, unless the key has a file or a format is requested', async () => {
+it('pulls new text as its own file, unless the key has a file or the directory has no mappings', async () => {
   const contents = {
     'nginx.conf': nginx,
     'values.yaml': 'a: 1\n',
@@ -108,9 +108,13 @@ it('pulls new text as its own file, unless the key has a file or a format is req
   await shell.cg('delete', 'values.yaml', '--yes');
   await run('pull');
   expect(read('.files.yaml')).toBe('# Ours\napp.toml:\nnginx.conf:\n  format: text\n');
-  expect(await shell.cg('pull', 'plain', '--format', 'json')).toMatchObject({ code: 0 });
+  expect(await shell.cg('pull', 'plain')).toMatchObject({ code: 0, err: like(/nginx.conf is text/) });
   expect(JSON.parse(shell.read('plain/nginx.conf.json'))).toBe(nginx);
   expect(existsSync(join(shell.folder, 'plain/.files.yaml'))).toBe(false);
+  rmSync(join(shell.folder, 'plain/nginx.conf.json'));
+  shell.write('plain/.files.yaml', '');
+  expect(await shell.cg('pull', 'plain', '--force')).toMatchObject({ code: 0 });
+  expect(shell.read('plain/nginx.conf')).toBe(nginx);
 });
 
 it('makes text a template only through its mapping, and follows the server', async () => {
@@ -134,6 +138,7 @@ it('makes text a template only through its mapping, and follows the server', asy
 
 it('merges concurrent edits by lines, and names the line of a conflict', async () => {
   await create('nginx.conf', nginx);
+  write('.files.yaml', '');
   await run('pull');
   write('nginx.conf', nginx.replace('80', '81'));
   await update('nginx.conf', nginx.replace('on;', 'off;'));
@@ -189,6 +194,7 @@ it('rejects a second file for a key, and links that leave the directory', async 
 it('keeps text exact in a checkout with core.autocrlf', async () => {
   await create('nginx.conf', nginx);
   await create('win.ini', 'a=1\r\n');
+  write('.files.yaml', '');
   await run('pull');
   await shell.git('init', '--quiet');
   await shell.git('config', 'core.autocrlf', 'true');
@@ -217,6 +223,7 @@ it('opens a change request for a merge into a protected environment, with the li
   const admin = world.admin.accessToken;
   await succeed(admin, 'env', 'create', 'production');
   await succeed(admin, 'promote', 'production');
+  write('.files.yaml', '');
   await run('pull', ...production);
   const base = await commit();
   await succeed(admin, 'set', 'nginx.conf', JSON.stringify(nginx.replace('on;', 'off;')), ...production);

@@ -28,7 +28,6 @@ import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireSecret } from '../secrets/missing-secrets';
 import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
 import { findInferredSchema, withInferredSchema } from '../schemas/inferred-schema';
-import { listSecrets } from '../secrets/secrets';
 import { describePlainPlaceholder, placeholderNames } from '../secrets/templates';
 import { chooseReading } from './choose-reading';
 import type { ConfigPath } from './config-path';
@@ -113,13 +112,9 @@ async function setValue(context: Context, target: string, text: string | undefin
   const secret = flags.secret ?? placeholderNames(templateSource ?? '')[0];
   if (secret !== undefined) await requireSecret(context, project, secret);
   const current = await findConfig(api, project, configPath.key);
-  // Until a project has a secret, the server would store a template without placeholders as an object.
-  const isOnlyText =
-    templateSource !== undefined &&
-    !hasTemplateConstructs(templateSource) &&
-    !current?.hasTemplates &&
-    (await listSecrets(api, project)).length === 0;
-  if (isOnlyText) out.message('The text has no {{secret NAME}} and the project has no secrets, so it is plain text.');
+  // The server would store a new template without placeholders as an object.
+  const isOnlyText = templateSource !== undefined && !hasTemplateConstructs(templateSource) && !current?.hasTemplates;
+  if (isOnlyText) out.message('The text has no {{secret NAME}}, so it is stored as plain text.');
   const input = isOnlyText ? { ...requested, value: templateSource } : requested;
   const options = isOnlyText ? { ...flags, template: undefined } : flags;
   const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);

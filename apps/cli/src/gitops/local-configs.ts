@@ -54,7 +54,7 @@ export function parseConfigFile({ name, format, isTemplate }: FileMapping, bytes
 
 /**
  * A file with `template: true` but no placeholder is plain text, unless `known` is a template. Services read the same
- * text either way, and in a project without secrets the server would store the template as an object.
+ * text either way, and the server would store the template as an object.
  */
 export function valueLike({ value, isTemplate }: FileMapping & FileContent, known: JsonValue | undefined): JsonValue {
   const text = isTemplate && templateText(known) === undefined ? templateText(value) : undefined;

@@ -51,8 +51,8 @@ export function removeFile(directory: string, { name, path, isMapped }: LocalFil
 }
 
 /**
- * Creates the file of a config that has none. Unless the user chose a `format`, templates and multi-line strings become
- * text files, and everything else JSON.
+ * Creates the file of a config that has none. Unless the user chose a `format`, templates become text files, and so do
+ * multi-line strings if the directory has `.files.yaml`. Everything else is JSON, as pipelines of earlier releases expect.
  */
 export function createFile(
   directory: string,
@@ -63,7 +63,11 @@ export function createFile(
   const { key, content } = stored;
   const textFile = format === undefined ? toTextFile(stored) : undefined;
   const mappings = readMappings(directory);
-  if (textFile) {
+  if (textFile && !textFile.file.isTemplate && !existsSync(join(directory, mappingsFileName)))
+    out.message(
+      `${key} is text. For a plain file instead of ${key}.json, delete that, create ${mappingsFileName}, and pull with --force.`,
+    );
+  else if (textFile) {
     const { file, bytes } = textFile;
     const path = join(directory, file.name);
     const existing = lstatSync(path, { throwIfNoEntry: false });

@@ -86,13 +86,13 @@ export const Field = memo(function Field(props: FieldProps) {
   const template = useIsPlainData() ? undefined : templateIn(json);
   const text = template ?? (control === 'string' && kindOf(json) === 'string' ? String(json.node.value) : undefined);
   /**
-   * In a project without secrets, the server would store a template without placeholders as an object. The value
-   * therefore stays a string, with the switch on, until the user adds one.
+   * The server would store a new template without placeholders as an object. The value therefore stays a string, with
+   * the switch on, until the user adds one.
    */
   const [awaitsPlaceholder, setAwaitsPlaceholder] = useState(false);
   const isTemplate = template !== undefined || (awaitsPlaceholder && !hasTemplateConstructs(text ?? ''));
   const onTextChange = (next: TextValue): void => {
-    const isStorable = projectSecrets?.resolvesReferences !== false || hasTemplateConstructs(next.text);
+    const isStorable = hasTemplateConstructs(next.text);
     setAwaitsPlaceholder(next.isTemplate && !isStorable);
     edit((source) => setValue(source, path, textValueJson({ ...next, isTemplate: next.isTemplate && isStorable })));
   };

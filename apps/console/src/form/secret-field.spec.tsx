@@ -127,8 +127,8 @@ describe('templates in a form', () => {
     expect(JSON.parse(document.text)).toEqual({ user: 'a{{secret db}}{{secret mail | url}}' });
   });
 
-  it('keeps a string until it has a placeholder, in a project without secrets', async () => {
-    const { user, document } = open('{"user": "app"}', { ...defaultSecrets, resolvesReferences: false });
+  it('keeps a string until it has a placeholder', async () => {
+    const { user, document } = open('{"user": "app"}');
     await user.click(screen.getByRole('button', { name: 'Template: user' }));
     screen.getByRole('switch', { name: 'Template: user', checked: true });
     expect(JSON.parse(document.text)).toEqual({ user: 'app' });

@@ -47,7 +47,7 @@ export function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportD
   useEffect(() => (file && format ? startReading({ file, format }) : reset()), [file, format, startReading, reset]);
   const submit = useMutation({
     mutationFn: async (content: ImportedFile) => {
-      // In a project without secrets, the server would store a new template without placeholders as an object.
+      // The server would store a new template without placeholders as an object.
       const needsTemplate =
         format === 'text' && isTemplate && (wasTemplate || hasTemplateConstructs(JSON.parse(content.json) as string));
       await onImport(needsTemplate ? { ...content, json: `{"$template":${content.json}}` } : content);

@@ -3,7 +3,7 @@
 import { reject } from '../common/problems/rejected';
 import type { StateView } from '../consensus/state/state';
 import { environmentOf, environmentsOf } from '../projects/environment.rules';
-import { hasTemplates, secretsEnabled, templateSupport } from '../secrets/core/secret.rules';
+import { hasTemplates, templateSupport } from '../secrets/core/secret.rules';
 import { hasConstructs, templatesIn } from '../secrets/core/templates';
 import type { ConfigHistory } from './config-history';
 import { configs, configTombstones } from './configs.table';
@@ -34,17 +34,14 @@ function currentPlainData(state: StateView, { projectId, key }: ConfigName): rea
 }
 
 /**
- * The part of the rule that needs no history. A `{{secret` asks for templates. Without one, they start with the
- * project's first secret, as references do, and a config that holds plain data keeps it.
+ * The part of the rule that needs no history. Without a `{{secret`, a `$template` is a program's own data, as in earlier
+ * releases, unless the key already has templates.
  */
 function asksForTemplates(state: StateView, name: ConfigName, content: string): boolean {
   const templates = templatesIn(content);
   if (templates.length === 0) return false;
   if (templates.some(hasConstructs)) return true;
-  if (state.clusterVersion < templateSupport.since) return false;
-  const projectIds = relatedProjectsOf(state, name.projectId);
-  if (projectIds.some((projectId) => hasTemplates(state.of(configs).get(projectId, name.key)))) return true;
-  return secretsEnabled(state, name.projectId) && currentPlainData(state, name).length === 0;
+  return relatedProjectsOf(state, name.projectId).some((id) => hasTemplates(state.of(configs).get(id, name.key)));
 }
 
 /** Predicts `decideTemplates` from the in-memory state, for content that an expiry will restore. */
