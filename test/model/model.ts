@@ -115,7 +115,10 @@ export class Config {
   }
   /** The contents that its schema must accept, and whose secrets must exist. */
   get contentsInUse(): MaybeContent[] {
-    return [this.content, this.permanent, this.candidate];
+    let { content } = this;
+    const byExpiry = this.owned.toSorted((one, other) => one.request.until! - other.request.until!);
+    const expired = byExpiry.map(({ originals }) => (content = withCells(content, originals)));
+    return [this.content, ...expired, this.permanent, this.candidate];
   }
   get base(): Config | undefined {
     return this.project.base?.configs.find(({ key }) => key === this.key);

@@ -181,7 +181,7 @@ export function transferOwnership(
       requestId: temporaryRequestId,
       inverse: serializeOrNull(textWrite && original === before ? textWrite.inverse : inverseOf(original, after)),
       schemaId: original === undefined || schemaId === write.after?.schemaId ? null : schemaId,
-      baseVersion: taken[0]?.baseVersion ?? baseBefore,
+      baseVersion: taken[0] ? taken[0].baseVersion : baseBefore,
       promotedVersion,
       version: write.version,
       modIndex: index,
