@@ -209,7 +209,8 @@ describe('a template', () => {
   });
 
   it('keeps a scheduled line that a temporary change has set in the same way', async () => {
-    await app.create(template('a\nb\nc\n'), anySchema.id);
+    await app.create(template('{{secret db}}'), anySchema.id);
+    await put(template('a\nb\nc\n'));
     const scheduled = await app.open([replace('', template('A\nb\nc\n'))], { publishAt: inMinutes(1) });
     const temporary = await app.open([replace('', template('A\nb\nC\n'))], { until: inMinutes(2) });
     skipMinutes(1);
@@ -217,6 +218,15 @@ describe('a template', () => {
     skipMinutes(1);
     await app.waitForState(temporary, 'ended');
     expect(await served()).toBe('A\nb\nc\n');
+  });
+
+  it('stays a template without placeholders when an expiry restores it', async () => {
+    await app.create({ url }, anySchema.id);
+    await put({ url: template('none') });
+    const id = await app.open([replace('/url', 'plain')], { until: inMinutes(1) });
+    skipMinutes(1);
+    await app.waitForState(id, 'ended');
+    expect(await served()).toEqual({ url: 'none' });
   });
 
   it.each([['none'], [template('other')]])(

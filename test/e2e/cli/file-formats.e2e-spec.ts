@@ -1,3 +1,5 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import type { JsonValue } from '@config-guardian/values';
 import { CommandLine, like } from '../../support/command-line';
 import type { CommandOutput } from '../../support/command-line';
@@ -147,6 +149,7 @@ describe('--template', () => {
     expect((await cg(...args)).err).toMatch(/so it is stored as plain text/);
     expect(await servedText('url')).toBe('app@db');
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
+    await cg('set', 'url', '{{secret db}}', '--template');
     await cg(...args);
     expect(await shell.cg('set', 'url', 'app:{{secret db}}@db')).toMatchObject({
       code: 2,
@@ -157,7 +160,8 @@ describe('--template', () => {
   it('fails if the server stores the template as plain data', async () => {
     await create('app', { greeting: { $template: 'hello' } });
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
-    expect(await shell.cg('set', 'app#/url', 'app@db', '--template')).toMatchObject({
+    await cg('set', 'app#/greeting', '{{secret db}}', '--template');
+    expect(await shell.cg('set', 'app#/greeting', 'hello', '--template')).toMatchObject({
       code: 1,
       err: like(/stored the template in app as plain data/),
     });
@@ -165,8 +169,9 @@ describe('--template', () => {
 
   it('in .files.yaml gives services the text of a file without placeholders', async () => {
     await world.aConfig(project, await world.aSchema({ type: 'string' }), 'db.ini', 'a=1\n');
-    await cg('pull', 'configs');
+    mkdirSync(join(shell.folder, 'configs'));
     shell.write('configs/.files.yaml', 'db.ini: { template: true }\n');
+    await cg('pull', 'configs');
     shell.write('configs/db.ini', 'a=2\n');
     await cg('apply', 'configs');
     expect(await servedText('db.ini')).toBe('a=2\n');

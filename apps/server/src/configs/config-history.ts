@@ -44,6 +44,9 @@ const plainTemplatesSql = String.raw`SELECT DISTINCT found[1] AS template
   regexp_matches(content, '\{"\$template":"(?:[^"\\]|\\.)*"\}', 'g') AS found
   WHERE found[1] = ANY($3)`;
 
+const versionWithTemplatesSql =
+  'SELECT FROM config_revisions WHERE project_id = ANY($1) AND key = $2 AND has_templates LIMIT 1';
+
 /** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
 @Injectable()
 export class ConfigHistory implements OnModuleDestroy {
@@ -171,6 +174,14 @@ export class ConfigHistory implements OnModuleDestroy {
       transaction.query<{ template: string }[]>(plainTemplatesSql, [projectIds, key, templates]),
     );
     return rows.map(({ template }) => template);
+  }
+
+  async hasHadTemplates(projectIds: readonly string[], key: string): Promise<boolean> {
+    const deadline = Deadline.after(this.settings.requestTimeoutMs);
+    const rows = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<unknown[]>(versionWithTemplatesSql, [projectIds, key]),
+    );
+    return rows.length > 0;
   }
 
   async revision(projectId: string, key: string, version: number, context: RequestContext) {

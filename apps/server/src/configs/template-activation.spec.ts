@@ -9,7 +9,8 @@ function decideAt(clusterVersion: number, text: string, hasTemplates?: boolean):
     of: (table) => state.of(table),
     withDeleted: (table) => state.withDeleted(table),
   };
-  const history = { findPlainTemplates: () => Promise.reject(new Error('a new config has no history')) };
+  const fail = () => Promise.reject(new Error('a new config has no history'));
+  const history = { findPlainTemplates: fail, hasHadTemplates: fail };
   return decideTemplates(
     view,
     history,

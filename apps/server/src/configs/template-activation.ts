@@ -16,6 +16,8 @@ export interface TemplatesField {
   readonly hasTemplates?: boolean | null | undefined;
 }
 
+type TemplateHistory = Pick<ConfigHistory, 'findPlainTemplates' | 'hasHadTemplates'>;
+
 interface ConfigName {
   readonly projectId: string;
   readonly key: string;
@@ -51,13 +53,14 @@ export const presumesTemplates = (state: StateView, name: ConfigName, content: s
 /** Returns whether the version that a write creates has templates. Rejects a write that mixes them with plain data. */
 export async function decideTemplates(
   state: StateView,
-  history: Pick<ConfigHistory, 'findPlainTemplates'>,
+  history: TemplateHistory,
   write: ConfigName & TemplatesField,
   content: string,
 ): Promise<boolean> {
   const isActive =
     write.hasTemplates === undefined
-      ? asksForTemplates(state, write, content) && !(await keepsPlainData(state, history, write, content))
+      ? (asksForTemplates(state, write, content) || (await returnsToTemplates(state, history, write, content))) &&
+        !(await keepsPlainData(state, history, write, content))
       : write.hasTemplates === true && templatesIn(content).length > 0;
   if (isActive && state.clusterVersion < templateSupport.since)
     reject('cluster-upgrading', {
@@ -67,9 +70,25 @@ export async function decideTemplates(
   return isActive;
 }
 
+const projectsWithHistory = (state: StateView, { projectId, key }: ConfigName): readonly string[] =>
+  relatedProjectsOf(state, projectId).filter(
+    (id) => state.of(configs).get(id, key) ?? state.of(configTombstones).get(id, key),
+  );
+
+/** An undo or an expiry can restore a template whose last placeholder had been removed. */
+async function returnsToTemplates(
+  state: StateView,
+  history: TemplateHistory,
+  name: ConfigName,
+  content: string,
+): Promise<boolean> {
+  const projectIds = templatesIn(content).length > 0 ? projectsWithHistory(state, name) : [];
+  return projectIds.length > 0 && history.hasHadTemplates(projectIds, name.key);
+}
+
 async function keepsPlainData(
   state: StateView,
-  history: Pick<ConfigHistory, 'findPlainTemplates'>,
+  history: TemplateHistory,
   { projectId, key }: ConfigName,
   content: string,
 ): Promise<boolean> {
@@ -77,9 +96,7 @@ async function keepsPlainData(
   const currentTemplates = new Set(current && hasTemplates(current) ? templatesIn(current.content) : []);
   const templates = [...new Set(templatesIn(content))];
   const added = templates.filter((template) => !currentTemplates.has(template));
-  const projectIds = relatedProjectsOf(state, projectId).filter(
-    (id) => state.of(configs).get(id, key) ?? state.of(configTombstones).get(id, key),
-  );
+  const projectIds = projectsWithHistory(state, { projectId, key });
   if (added.length === 0 || projectIds.length === 0) return false;
   const plainData = new Set(await history.findPlainTemplates(projectIds, key, added));
   // A changed text cannot be told from a new template, so it is not activated while the old one could be its source.
