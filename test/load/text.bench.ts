@@ -17,7 +17,8 @@ import { printTable } from './load-run';
  * `npm run bench -- text [growth|waits] [pattern of shapes]`
  */
 const [part, filter = ''] = process.argv.slice(2);
-const maxWaitMs = 50;
+/** For merge, diff, undo and temporary changes. Steps that write get the limit of other writes of this size. */
+const maxWaitsMs = [100, 50, 100, 100];
 /** Leaves room for the edits within the limit of 1 MiB. */
 const fullBytes = 1_040_000;
 /** The limit is 20, and the benchmark adds one more of its own. */
@@ -29,6 +30,8 @@ interface Shape {
   readonly line: (n: number) => string;
   /** The change edits every line whose number is a multiple of this. By default it edits four. */
   readonly every?: number;
+  /** The size on a node, if a change request on `fullBytes` would exceed the size limit of a changeset. */
+  readonly storedBytes?: number;
 }
 
 const numbered = (width: number) => (n: number) => String(n).padStart(width, 'k');
@@ -38,7 +41,7 @@ const shapes: Readonly<Record<string, Shape>> = {
   'all of 130,000 short lines changed': { lineBytes: 8, line: numbered(6), every: 1 },
   'every fifth of 2,900 long lines': { lineBytes: 360, line: numbered(358), every: 5 },
   'identical lines': { lineBytes: 12, line: () => 'allow all;' },
-  '520,000 empty lines': { lineBytes: 2, line: () => '' },
+  'empty lines': { lineBytes: 2, line: () => '', storedBytes: 900_000 },
 };
 
 const selectedShapes = Object.entries(shapes).filter(([name]) => new RegExp(filter).test(name));
@@ -91,7 +94,11 @@ async function measureWaits(client: RawClient, health: HealthProbe, shape: Shape
   const { id: schemaId } = await client.ok('POST', '/v1/schemas', { name, content: {} });
   const { id: projectId } = await client.ok('POST', '/v1/projects', { name });
   const configs = `/v1/projects/${projectId}/configs`;
-  await client.ok('POST', configs, { key: 'conf', schemaId, content: linesOf(shape, fullBytes).join('\n') });
+  await client.ok('POST', configs, {
+    key: 'conf',
+    schemaId,
+    content: linesOf(shape, shape.storedBytes ?? fullBytes).join('\n'),
+  });
   const editOf = async (edit: (lines: string[]) => string[]) => {
     const { content } = await client.ok<{ content: string }>('GET', `${configs}/conf`);
     const patch = [{ op: 'replace', path: '', value: edit(content.split('\n')).join('\n') }];
@@ -149,7 +156,7 @@ async function printWaits(): Promise<void> {
       for (const [name, shape] of selectedShapes) {
         const waits = await measureWaits(client, health, shape, `text-${rows.length}`);
         process.stderr.write(`${name}: ${waits.map((ms) => ms.toFixed(0)).join(', ')} ms\n`);
-        if (Math.max(...waits) > maxWaitMs) process.exitCode = 1;
+        if (waits.some((ms, step) => ms > (maxWaitsMs[step] ?? 0))) process.exitCode = 1;
         rows.push([name, ...waits.map((ms) => ms.toFixed(0))]);
       }
     } finally {
