@@ -1,8 +1,10 @@
 import { ControlledNode } from './node';
-import { runSequences } from './run-sequence';
+import { runSequence, runSequences } from './run-sequence';
 
 const firstSeed = 1;
 const stepCount = 2_000;
+/** These seeds have found bugs in the server. A change of the generators gives them other steps. */
+const regressionSeeds = [10_068, 10_729, 10_784];
 
 describe('a node', () => {
   it(
@@ -10,7 +12,8 @@ describe('a node', () => {
     async () => {
       const node = await ControlledNode.start();
       try {
-        const report = await runSequences(node, firstSeed, stepCount);
+        let report = await runSequences(node, firstSeed, stepCount);
+        for (const seed of regressionSeeds) report ??= await runSequence(node, seed);
         if (report !== undefined) throw new Error(report);
       } finally {
         await node.close();

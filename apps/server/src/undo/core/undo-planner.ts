@@ -82,7 +82,8 @@ export function planUndo({ before, after, current, base, overdue, running }: Und
     reason: current.content === null ? 'deleted' : 'changed',
     ...(conflictOffsets && { lines: lineNumbersAt(textOf(currentValue) ?? '', conflictOffsets) }),
   }));
-  const originalSchemaId = overdue.find(({ schemaId }) => schemaId !== null)?.schemaId ?? before.schemaId;
+  const originalSchemaId =
+    original === undefined ? null : (overdue.find(({ schemaId }) => schemaId !== null)?.schemaId ?? before.schemaId);
   const hasSameSchema = current.schemaId === after.schemaId;
   const schemaId = content === null ? null : hasSameSchema ? (originalSchemaId ?? current.schemaId) : current.schemaId;
   if (
