@@ -74,4 +74,11 @@ const values: readonly Case[] = [
   }),
 ];
 
-export const unacceptable: readonly Case[] = [...sizes, ...types, ...values];
+export const unacceptable: readonly Case[] = [
+  ...sizes,
+  ...types,
+  ...values,
+  cases(422, 'config-not-text')('reading an object as text', ({ world, project, key }) =>
+    world.http('get', `/v1/read/${project.apiKey}/${key}?format=text`),
+  ),
+];
