@@ -1,3 +1,5 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import type { JsonValue } from '@config-guardian/values';
 import { CommandLine, like } from '../../support/command-line';
 import { sharedWorld } from '../../support/shared-node';
@@ -45,6 +47,8 @@ describe('a placeholder that services would get as it is written', () => {
 
   it('is reported by cg apply, unless the server already has it as plain text', async () => {
     await Promise.all([create('new.conf', 'a\n'), create('old.conf', '{{secret db}}\n'), create('app', {})]);
+    mkdirSync(join(shell.folder, 'configs'));
+    shell.write('configs/.files.yaml', '');
     await cg('pull', 'configs');
     shell.write('configs/new.conf', '{{secret db}}\n');
     shell.write('configs/old.conf', '{{secret db}}\nb\n');
