@@ -1,5 +1,15 @@
 // The writes that the reference model expects from an undo and from a promotion.
-import { changedCells, changedPaths, filterCells, hasSameValues, isSame, pick, tagsOf, withPaths } from './content';
+import {
+  changedCells,
+  changedPaths,
+  filterCells,
+  hasSameValues,
+  isSame,
+  pick,
+  tagsOf,
+  withPaths,
+  withTagsByAge,
+} from './content';
 import type { MaybeContent } from './content';
 import { hasEffect, refuse, withOriginals } from './model';
 import type { Change, Config, Model, Project, Write, Written } from './model';
@@ -59,10 +69,12 @@ export function planUndoOfWrite(
     cell === '' ? hasSameValues(other, content) : other !== undefined && other[cell] === content?.[cell];
   const changed = changedCells(original, after);
   const reversible = changed.filter((cell) => holds(after, cell, current));
+  // An expiry may have put a restored list entry back in its old position.
+  const isRestored = isSame(original, current) || (original !== before && isSame(withTagsByAge(original), current));
   const isComplete = changed.every(
     (cell) =>
       holds(after, cell, current) ||
-      (cell === '' ? isSame(original, current) : holds(original, cell, current)) ||
+      (cell === '' ? isRestored : holds(original, cell, current)) ||
       (cell === 'schema' && !current),
   );
   const restored = config.restore(
