@@ -30,8 +30,8 @@ function quoteForPython(text: string): string {
 }
 
 const quoters: Readonly<Record<EnvDialect, (text: string, name: string) => string>> = {
-  // Other readers lose track of the shell's quotes. An empty pair after each line break keeps them from taking the rest
-  // of the value for further variables, which would bypass --safe-env.
+  // Other readers do not understand the shell's quoting. Empty quotes after each line break keep them from parsing the
+  // rest of the value as more variables, which would bypass --safe-env.
   env: (text) => quotePortably(text) ?? quoteForShell(text).replace(/[\n\r\u2028\u2029]/g, "$&''"),
   sh: (text) => quotePortably(text) ?? quoteForShell(text),
   dotenv: (text) => (isChangedByPython(text) ? undefined : quotePortably(text)) ?? quoteForPython(text),

@@ -217,7 +217,7 @@ export class GitFolder {
     return new Set([...splitOnNul(ignored.stdout), ...sparse]);
   }
 
-  /** Of the given files with CRLF line endings, returns those that git has committed, or would commit, with LF. */
+  /** Returns the CRLF files among `names` that git has committed, or would commit, with LF line endings. */
   async findConvertedFiles(names: readonly string[]): Promise<readonly string[]> {
     const paths = names.map((name) => `:(literal)${name}`);
     const [listing, setting] = await Promise.all([
