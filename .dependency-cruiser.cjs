@@ -93,6 +93,13 @@ module.exports = {
       to: { pathNot: ['^libs/values/src/', '^node_modules/js-yaml/'] },
     },
     {
+      name: 'protocols-import-only-values',
+      comment: 'The protocols are pure functions, shared by the nodes, the agent and the importers.',
+      severity: 'error',
+      from: { path: '^libs/protocols/src/', pathNot: '\\.spec\\.ts$' },
+      to: { pathNot: '^libs/(protocols/src/|values/src/index\\.ts$)' },
+    },
+    {
       name: 'libs-do-not-know-the-server',
       severity: 'error',
       from: { path: '^libs/' },

@@ -56,6 +56,7 @@ const shared = {
     // Dynamic imports name the compiled file.
     '^(\\./(?:[\\w-]+/)*[\\w-]+\\.(?:module|later))\\.js$': '$1',
     '^@config-guardian/database-log$': '<rootDir>/libs/database-log/src/index.ts',
+    '^@config-guardian/protocols$': '<rootDir>/libs/protocols/src/index.ts',
     '^@config-guardian/raft$': '<rootDir>/libs/raft/src/index.ts',
     '^@config-guardian/raft-node$': '<rootDir>/libs/raft-node/src/index.ts',
     '^@config-guardian/raft-node/testing$': '<rootDir>/libs/raft-node/src/testing.ts',

@@ -1,0 +1,1 @@
+export type { ConfigSet } from './config-set';
