@@ -273,6 +273,19 @@ it('lets another editor reopen the approved schedule of a deleted user, for new 
   await waitForDiscount(east, 50);
 });
 
+it('keeps a reopened change request open if it cannot be published yet', async () => {
+  await requests.protect(east.project).expect(200);
+  const author = await world.aMember(east.project, 'editor');
+  const stages = [10, 100].map((percent) => ({ percent, seconds: 60 }));
+  const id = await east.open(discount(50), { stages, publishOnApproval: true }, author);
+  await world.asAdmin('delete', `/v1/projects/${east.project.id}/protection`).expect(204);
+  await world.asAdmin('delete', `/v1/users/${author.userId}`).expect(204);
+
+  // It needs no approval now, but its rollout cannot start without instances.
+  const { status, body: copy } = await requests.decide(id, 'reopen', world.admin);
+  expect([status, copy.state]).toEqual([200, 'approved']);
+});
+
 it('reports what a temporary change still owns', async () => {
   await east.put({ discount: 10, title: 'a', hosts: ['a'] });
   const addHost = (value: string) => ({ op: 'add', path: '/hosts/0', value });

@@ -50,6 +50,10 @@ import type { ChangeRequestResult, ChangeRequestInput } from './write-change-req
 
 const maxEdits = 100;
 
+function ignoreRejection(error: unknown): void {
+  if (!(error instanceof Rejected)) throw error;
+}
+
 /** Opens, edits, rebases, reviews and withdraws change requests. */
 @Injectable()
 export class ChangeRequestsService {
@@ -110,7 +114,12 @@ export class ChangeRequestsService {
       const requestId = randomUUID();
       const { result } = await this.#propose(openChangeRequest, { requestId, ...metadata }, items, commandContext);
       ids.push(result.id);
-      await this.#publishIfReady(result.id, deriveContext(context, `publish ${ids.length}`));
+      const publishContext = deriveContext(context, `publish ${ids.length}`);
+      await this.#publishIfReady(result.id, publishContext).catch(async (error: unknown) => {
+        // The caller expected it to be published immediately, so do not leave it open.
+        if (error instanceof Rejected) await this.#withdrawOwn(result.id, error, publishContext);
+        throw error;
+      });
     }
     return ids;
   }
@@ -171,8 +180,10 @@ export class ChangeRequestsService {
     const copy = { requestId: randomUUID(), ...metadata, source: null, authors: [...authorsOf(original)] };
     const reopens = { requestId: id, hash: dto.hash };
     const { result } = await this.#propose(openChangeRequest, { ...copy, reopens }, items, context);
-    // A change that has missed its time must be published by hand.
-    if (original.publishAt === null) await this.#publishIfReady(result.id, deriveContext(context, 'publish'));
+    // A change that has missed its time must be published by hand. A copy that cannot be published yet stays open,
+    // because the original is already withdrawn.
+    if (original.publishAt === null)
+      await this.#publishIfReady(result.id, deriveContext(context, 'publish')).catch(ignoreRejection);
     return this.reader.get(result.id, context);
   }
 
@@ -218,9 +229,7 @@ export class ChangeRequestsService {
     // The scheduler may have published it since the response was read. If publishing fails here, the approval stands,
     // and the scheduler retries or records why.
     if (changeRequest?.state === 'open' && isDueOnApproval(this.consensus.state, changeRequest))
-      await this.publisher.publishDue(changeRequest).catch((error: unknown) => {
-        if (!(error instanceof Rejected)) throw error;
-      });
+      await this.publisher.publishDue(changeRequest).catch(ignoreRejection);
     return this.reader.get(id, context);
   }
 
@@ -304,13 +313,7 @@ export class ChangeRequestsService {
       approvalsNeeded(state, requiredRolesOf(state, changeRequest)) > 0
     )
       return;
-    try {
-      await this.publisher.publishOrStart(changeRequest, context);
-    } catch (error) {
-      // The caller expected it to be published immediately, so do not leave it open.
-      if (error instanceof Rejected) await this.#withdrawOwn(id, error, context);
-      throw error;
-    }
+    await this.publisher.publishOrStart(changeRequest, context);
   }
 
   /** Withdraws a change request that this HTTP request has just opened. */
