@@ -41,7 +41,7 @@ function checkReads({ reads }: NodeView, project: Project): void {
     const read = reads.get(project)!.find(({ key }) => key === config.key);
     if (read) adoptListOrder(config, read.content.tags);
     const { key, version, content } = config;
-    expectEqual(config.name, read, content && { key, version, content: toDocument(content, project.secrets) });
+    expectEqual(config.name, read, content && { key, version, content: toDocument(content, project.resolve) });
   }
 }
 
@@ -65,7 +65,7 @@ async function checkOverrides(scenario: Scenario, config: Config): Promise<void>
   const overrides = await scenario.call<{ pointer: string }[]>('cat', 'GET', `${scenario.pathOf(config)}/overrides`);
   expectEqual(
     `The list of overrides of ${config.name}`,
-    overrides.map(({ pointer }) => pointer.replace('/$secret', '')).sort(),
+    overrides.map(({ pointer }) => pointer.replace(/\/\$(secret|template)$/, '')).sort(),
     promoted
       ? changedPaths(promoted, content)
           .filter((path) => path !== 'schema')

@@ -63,20 +63,22 @@ export function withPaths(content: Content, source: Content, paths: readonly str
   return { ...filterCells(content, (cell) => !isCopied(cell)), ...filterCells(source, isCopied) };
 }
 
-/** Builds the JSON document. With `secrets`, it is the document that services read. */
-export function toDocument(content: Content, secrets?: ReadonlyMap<string, string>) {
+/** Returns what stands in a document for the secret with this name: a reference, or the value that services read. */
+type SecretForm = (name: string) => unknown;
+
+export function toDocument(content: Content, formOf: SecretForm) {
   const delay = content['/retry/delay'];
   return {
     limit: content['/limit'],
     host: content['/host'],
-    password: secrets ? secrets.get(String(content['/password'])) : { $secret: content['/password'] },
+    password: formOf(String(content['/password'])),
     retry: { count: content['/retry/count'], ...(delay !== undefined && { delay }) },
     tags: tagsOf(content).map((cell) => cell.slice('/tags/'.length)),
   };
 }
 
 /** Builds the JSON Patch that writes the cells. It may remove at most one list entry. */
-export function toPatch(content: MaybeContent, cells: Cells): object[] {
+export function toPatch(content: MaybeContent, cells: Cells, formOf: SecretForm): object[] {
   return Object.entries(cells).map(([path, value]) => {
     if (isTag(path))
       return value
@@ -86,7 +88,7 @@ export function toPatch(content: MaybeContent, cells: Cells): object[] {
     return {
       op: path === '/retry/delay' ? 'add' : 'replace',
       path,
-      value: path === '/password' ? { $secret: value } : value,
+      value: path === '/password' ? formOf(String(value)) : value,
     };
   });
 }

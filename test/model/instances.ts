@@ -45,7 +45,7 @@ export class Instances {
   async check(): Promise<void> {
     for (const [config, holder] of this.#holders) {
       const { name, key, project, rollout, candidate } = config;
-      const candidates = candidate && [{ key, content: toDocument(candidate, project.secrets) }];
+      const candidates = candidate && [{ key, content: toDocument(candidate, project.resolve) }];
       const expected = rollout ? [{ id: this.scenario.requests.get(rollout.request)!.id, candidates }] : [];
       await eventually(
         `the stream of ${name} offers ${JSON.stringify(expected)}`,

@@ -42,6 +42,7 @@ export function refuse(reason: string): never {
 export class Project {
   readonly configs = keys.map((key) => new Config(this, key));
   readonly secrets = new Map(secretNames.map((name) => [name, `initial-${name}`]));
+  readonly resolve = (name: string): string | undefined => this.secrets.get(name);
   isProtected = false;
   protectedAt = 0;
   requiresStages = false;

@@ -1,6 +1,6 @@
 // Every way to write. To add one, give the model its rule and add an entry to `operations`.
 import { expectEqual } from './checks';
-import { changedPaths, toDocument, withCells } from './content';
+import { changedPaths, toDocument } from './content';
 import {
   aConfig,
   aContent,
@@ -19,9 +19,9 @@ import {
 import type { Operation } from './generators';
 import { hasEffect, minuteMs, refuse, secretNames, undoWindowMs } from './model';
 import type { Config, Intent, Project, Write } from './model';
-import { hasAmbiguousList, planInclusion, planPromotion, planUndo, planUndoOfWrite } from './plans';
+import { hasAmbiguousList, planInclusion, planPromotion, planReplacement, planUndo, planUndoOfWrite } from './plans';
 import { runDueWork } from './request-model';
-import { openRequest, requestOperations } from './request-operations';
+import { openRequest, reopen, requestOperations } from './request-operations';
 import { boundedSchema, people } from './scenario';
 import type { Scenario } from './scenario';
 
@@ -70,6 +70,13 @@ async function applyProposal(
   );
 }
 
+async function replaceHost(scenario: Scenario, [find, replace]: string[], projects: readonly Project[]): Promise<void> {
+  const projectIds = projects.map((project) => scenario.idOf(project));
+  const proposal = await scenario.call<Proposal>('ann', 'POST', '/v1/replacements', { find, replace, projectIds });
+  const description = `replace ${find} in ${projects.map(({ name }) => name).join(', ')}`;
+  await applyProposal(scenario, description, proposal, planReplacement(projects, '/host', find, replace));
+}
+
 const aProject = (scenario: Scenario): Project => aConfig(scenario).project;
 
 function toggleProtection(scenario: Scenario, project: Project): Promise<unknown> {
@@ -92,7 +99,7 @@ export const operations: Readonly<Record<string, Operation>> = {
       const { intent, fields } = anIntent(scenario);
       const path = scenario.pathOf(config);
       const values = after && {
-        content: toDocument(after),
+        content: toDocument(after, scenario.referTo),
         schemaId: scenario.schemas.get(after['schema'])!.id,
         ...fields,
       };
@@ -287,19 +294,7 @@ export const operations: Readonly<Record<string, Operation>> = {
 
   replace: {
     weight: 2,
-    async run(scenario) {
-      const [find, replace] = scenario.random.shuffle(hosts);
-      const project = aProject(scenario);
-      const writes = project.configs
-        .filter(({ content }) => content?.['/host'] === find)
-        .map((config) => ({ config, after: withCells(config.content, { '/host': replace }) }));
-      const proposal = await scenario.call<Proposal>('ann', 'POST', '/v1/replacements', {
-        find,
-        replace,
-        projectIds: [scenario.idOf(project)],
-      });
-      await applyProposal(scenario, `replace ${find} in ${project.name}`, proposal, writes);
-    },
+    run: (scenario) => replaceHost(scenario, scenario.random.shuffle(hosts), [aProject(scenario)]),
   },
 
   import: {
@@ -314,7 +309,7 @@ export const operations: Readonly<Record<string, Operation>> = {
       const file = {
         format: 1,
         schemas: { [name]: schema },
-        configs: { [config.key]: { schema: name, content: toDocument(after) } },
+        configs: { [config.key]: { schema: name, content: toDocument(after, scenario.referTo) } },
       };
       const path = `${scenario.pathOf(config.project)}/import?onConflict=replace${intent.isEmergency ? '&emergency=Outage' : ''}`;
       // An import leaves out unchanged configs, so it may have no changeset to authorize.
@@ -378,6 +373,14 @@ export const operations: Readonly<Record<string, Operation>> = {
       );
       if (project.isDeleted) await scenario.instances.disconnect(project);
     },
+  },
+};
+
+export const rareOperations: Readonly<Record<string, Operation>> = {
+  reopen,
+  replaceEverywhere: {
+    weight: 6,
+    run: (scenario) => replaceHost(scenario, scenario.random.shuffle(hosts), scenario.model.projects),
   },
 };
 

@@ -7,10 +7,11 @@ import {
   isSame,
   pick,
   tagsOf,
+  withCells,
   withPaths,
   withTagsByAge,
 } from './content';
-import type { MaybeContent } from './content';
+import type { MaybeContent, Value } from './content';
 import { hasEffect, refuse, withOriginals } from './model';
 import type { Change, Config, Model, Project, Write, Written } from './model';
 
@@ -130,6 +131,16 @@ export function planInclusion(source: Config, path: string, target: Config): Wri
     { config: source, after: source.content, baseVersion: Infinity },
     ...(target.content && isSame(old, promoted) ? [] : [{ config: target, after, baseVersion: Infinity }]),
   ];
+}
+
+/** An environment that is up to date stays so if its base is replaced too. Base projects must come first. */
+export function planReplacement(projects: readonly Project[], cell: string, find: Value, replace: Value): Write[] {
+  const matches = projects.flatMap(({ configs }) => configs).filter(({ content }) => content?.[cell] === find);
+  return matches.map((config) => {
+    const { base, baseVersion, content } = config;
+    const follows = base && matches.includes(base) && baseVersion >= base.writes.at(-1)!.version;
+    return { config, after: withCells(content, { [cell]: replace }), ...(follows && { baseVersion: Infinity }) };
+  });
 }
 
 /** Carries a whole document over to the current content. Returns undefined if that has all of its changes. */

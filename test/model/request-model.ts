@@ -58,10 +58,18 @@ export class ChangeRequest {
     readonly author: Person,
     items: readonly Item[],
     options: RequestOptions,
+    /** The change request that this one reopens. */
+    private readonly original?: ChangeRequest,
   ) {
     this.#store(items, options);
-    const { publishAt, hasStages, publishOnApproval } = options;
-    if (this.isApproved && publishAt === undefined && (!hasStages || publishOnApproval)) this.#publishOrStart();
+    original?.withdraw();
+    const { publishAt, hasStages, publishOnApproval } = original?.options ?? options;
+    try {
+      if (this.isApproved && publishAt === undefined && (!hasStages || publishOnApproval)) this.#publishOrStart();
+    } catch (error) {
+      // A copy that cannot be published yet stays open.
+      if (!original || !(error instanceof Refusal)) throw error;
+    }
     model.requests.push(this);
   }
 
@@ -203,6 +211,10 @@ export class ChangeRequest {
     if (this.until !== undefined && !configs.some((config) => this.#owns(config))) this.stage = 'expired';
   }
 
+  #hasAuthor(person: Reviewer): boolean {
+    return person === this.author || (this.original !== undefined && this.original.#hasAuthor(person));
+  }
+
   #requireReviewer(person: Reviewer): void {
     if (!this.isEditable) refuse('closed');
     const allowed = this.projects.filter((project) => this.#mayChange(person, project));
@@ -212,7 +224,7 @@ export class ChangeRequest {
 
   approve(by: Reviewer): void {
     this.#requireReviewer(by);
-    if (this.stage === 'rejected' || by === this.author) refuse('cannot approve');
+    if (this.stage === 'rejected' || this.#hasAuthor(by)) refuse('cannot approve');
     const isRepeated = this.stage === 'failed' && this.approvers.has(by);
     this.approvers.add(by);
     const { publishOnApproval, publishAt } = this.options;
@@ -247,12 +259,22 @@ export class ChangeRequest {
   /** Rebases the items onto the current contents. It then needs a new approval, and loses a time that has passed. */
   update(): void {
     if (!this.isEditable) refuse('closed');
-    if (!this.isBehind) return;
+    if (this.isBehind) this.#store(...this.#rebased());
+  }
+
+  /** Replaces it by a rebased copy with another author. */
+  reopen(by: Person): ChangeRequest {
+    if (!this.isEditable) refuse('closed');
+    if (!this.projects.every((project) => this.#mayChange(by, project))) refuse('needs the admin role');
+    return new ChangeRequest(this.model, by, ...this.#rebased(), this);
+  }
+
+  #rebased(): [readonly Item[], RequestOptions] {
     const { publishAt = Infinity, until, reverts, hasStages } = this.options;
     const items = reverts
       ? this.#planUndo(reverts).writes
       : this.#opened.flatMap((opened) => this.#rebase(opened) ?? []);
-    this.#store(items, publishAt <= this.model.now ? { until, hasStages } : this.options);
+    return [items, publishAt <= this.model.now ? { until, hasStages } : this.options];
   }
 
   #rebase(opened: Opened): Item | undefined {

@@ -76,6 +76,9 @@ const review = (action: 'approve' | 'reject') => (scenario: Scenario, request: C
   return post(scenario, request, [by, action], () => request[action](by));
 };
 
+const canPredictRebase = ({ items, options }: ChangeRequest): boolean =>
+  !items.some(({ config }) => config.project.isDeleted) && !options.reverts?.writes.some(hasAmbiguousList);
+
 export const requestOperations: Readonly<Record<string, Operation>> = {
   request: {
     weight: 18,
@@ -142,10 +145,29 @@ export const requestOperations: Readonly<Record<string, Operation>> = {
     5,
     ({ isEditable, isBehind }) => isEditable && isBehind,
     async (scenario, request) => {
-      const { items, options, author } = request;
-      if (items.some(({ config }) => config.project.isDeleted) || options.reverts?.writes.some(hasAmbiguousList))
-        return;
-      await post(scenario, request, [author, 'update'], () => request.update());
+      if (canPredictRebase(request)) await post(scenario, request, [request.author, 'update'], () => request.update());
     },
   ),
 };
+
+/** The author loses a role, and gets it back after a colleague has taken over the change request. */
+export const reopen = onRequest(
+  10,
+  ({ isEditable }) => isEditable,
+  async (scenario, request) => {
+    if (!canPredictRebase(request)) return;
+    const { id, hash } = scenario.requests.get(request)!;
+    const by = choose(
+      scenario,
+      people.filter((person) => person !== request.author),
+    );
+    await scenario.asViewer(request.author, request.projects[0]!, async () => {
+      const ids = await scenario.perform<RequestIds>(
+        `reopen ${request.name} as request ${scenario.model.requests.length}`,
+        [by, 'POST', `/v1/requests/${id}/reopen`, { hash }],
+        () => request.reopen(by),
+      );
+      if (ids) scenario.requests.set(scenario.model.requests.at(-1)!, ids);
+    });
+  },
+);

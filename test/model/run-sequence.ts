@@ -4,7 +4,7 @@ import type { Operation } from './generators';
 import { PermanenceInvariant, ProtectionInvariant, RolloutInvariant } from './invariants';
 import type { ControlledNode } from './node';
 import { NodeView } from './node-view';
-import { operations, prepare } from './operations';
+import { operations, prepare, rareOperations } from './operations';
 import { runDueWork } from './request-model';
 import { rolloutOperations } from './rollout-operations';
 import { Scenario } from './scenario';
@@ -12,10 +12,12 @@ import { Scenario } from './scenario';
 export const stepsPerSequence = 100;
 
 /** Each sequence favors other operations, which reaches rare combinations sooner than one fixed mix. */
-const chooseMix = ({ random, hasRollouts }: Scenario): Operation[] =>
-  Object.values({ ...operations, ...(hasRollouts && rolloutOperations) }).flatMap((operation) =>
-    Array.from({ length: operation.weight * random.pick([1, 1, 1, 4])! }, () => operation),
-  );
+const chooseMix = ({ random, hasRollouts, hasRareOperations }: Scenario): Operation[] =>
+  Object.values({
+    ...operations,
+    ...(hasRollouts && rolloutOperations),
+    ...(hasRareOperations && rareOperations),
+  }).flatMap((operation) => Array.from({ length: operation.weight * random.pick([1, 1, 1, 4])! }, () => operation));
 
 /** Runs the sequence of one seed. Returns a report with all its steps if the node and the model disagree. */
 export async function runSequence(node: ControlledNode, seed: number): Promise<string | undefined> {

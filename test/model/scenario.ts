@@ -41,6 +41,10 @@ export class Scenario {
   readonly scheduledShare: number;
   /** Every third sequence has rollouts. The others spend all their steps on ordinary writes. */
   readonly hasRollouts: boolean;
+  /** Every fifth sequence also has the operations that are rare in practice. */
+  readonly hasRareOperations: boolean;
+  /** Every second sequence refers to one of the secrets through a template, which must make no difference. */
+  readonly referTo: (secret: string) => object;
   readonly instances = new Instances(this);
   readonly steps: string[] = [];
   readonly projects = new Map<Project, { id: string; apiKey: string }>();
@@ -57,6 +61,9 @@ export class Scenario {
     this.startedAt = node.now;
     this.random = new Random(seed);
     this.hasRollouts = seed % 3 === 0;
+    this.hasRareOperations = seed % 5 === 0;
+    this.referTo = (name) =>
+      seed % 2 === 0 && name === 'two' ? { $template: `{{secret ${name}}}` } : { $secret: name };
     this.focus = this.random.pick([0.5, 0.95])!;
     this.scheduledShare = this.random.pick([0.1, 0.35, 0.8])!;
   }
@@ -78,6 +85,15 @@ export class Scenario {
     }
     for (const project of model.allProjects) await this.#giveRoles(reviewers, project);
     if (this.hasRollouts) for (const project of model.allProjects) await this.instances.connect(project);
+  }
+
+  /** Runs the action while the person is only a viewer of the project. */
+  async asViewer(person: Person, project: Project, action: () => Promise<void>): Promise<void> {
+    const { id } = await this.call<{ id: string }>(person, 'GET', '/v1/auth/me');
+    const path = `${this.pathOf(project)}/roles/${id}`;
+    await this.call('root', 'PATCH', path, { role: 'viewer' });
+    await action();
+    await this.call('root', 'PATCH', path, { role: roleOf(person, project) });
   }
 
   async #giveRoles(members: readonly Reviewer[], project: Project): Promise<void> {
@@ -108,9 +124,9 @@ export class Scenario {
   /** Builds the item of a changeset or change request. */
   toItem({ config, after, patch }: Item) {
     const name = { projectId: this.idOf(config.project), key: config.key };
-    if (patch) return { ...name, operation: 'patch', patch: toPatch(config.content, patch) };
+    if (patch) return { ...name, operation: 'patch', patch: toPatch(config.content, patch, this.referTo) };
     if (!after) return { ...name, operation: 'delete', expectedVersion: config.version };
-    const values = { content: toDocument(after), schemaId: this.schemas.get(after['schema'])!.id };
+    const values = { content: toDocument(after, this.referTo), schemaId: this.schemas.get(after['schema'])!.id };
     return config.content
       ? { ...name, operation: 'update', expectedVersion: config.version, ...values }
       : { ...name, operation: 'create', ...values };
