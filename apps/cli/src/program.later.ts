@@ -21,6 +21,7 @@ import { watchCommand } from './configs/watch-configs.command';
 import { applyCommand } from './gitops/apply-directory.command';
 import { diffCommand } from './gitops/diff-directory.command';
 import { pullCommand } from './gitops/pull-directory.command';
+import { importCommand } from './import/import.command';
 import { projectCommand } from './projects/projects.command';
 import {
   approveCommand,
@@ -59,6 +60,7 @@ const commandsByHeading: Readonly<Record<string, readonly (() => Command)[]>> = 
   'Change requests:': [requestsCommand, approveCommand, rejectCommand, publishCommand, withdrawCommand],
   'Rollouts:': [rolloutCommand, safeguardsCommand],
   'GitOps:': [pullCommand, diffCommand, applyCommand],
+  'Migration:': [importCommand],
   'Environments:': [environmentsCommand, promoteCommand],
   'Administration:': [
     projectCommand,

@@ -6,7 +6,7 @@ import { replaceFile } from '../files/replace-file';
 import type { GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
 
-const attributesFileName = '.gitattributes';
+export const attributesFileName = '.gitattributes';
 
 /** The line of `.gitattributes` that turns the conversion off. A pattern ends at a space, but `?` matches one. */
 const attributeLine = (name: string): string => `/${name.replace(/[*?[]/g, '\\$&').replaceAll(' ', '?')} -text`;

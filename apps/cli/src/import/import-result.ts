@@ -1,0 +1,29 @@
+import type { JsonValue } from '@config-guardian/values';
+
+export interface ImportedConfig {
+  /** A valid config key, unique even on a file system that ignores case. See `ConfigKeys`. */
+  readonly key: string;
+  readonly content: JsonValue;
+  /** The format of the file. JSON is used instead if the format cannot hold the content exactly. */
+  readonly format: 'json' | 'yaml' | 'text';
+  /** Where the content came from, such as a file or a key prefix. */
+  readonly source: string;
+}
+
+/** An entry of the report. It names paths and never contains a value. */
+export interface ImportNote {
+  /** `skipped` is data that was not imported. Everything but a `decision` is also printed. */
+  readonly kind: 'decision' | 'warning' | 'skipped';
+  readonly subject: string;
+  /** Full sentences. */
+  readonly message: string;
+}
+
+/** What an importer makes of its input. The same input must give the same result. */
+export interface ImportResult {
+  readonly configs: readonly ImportedConfig[];
+  /** Warnings about plain-text passwords are added for every importer, and so is the list of referenced secrets. */
+  readonly notes: readonly ImportNote[];
+  /** Further files by name. They are written to `.import`, which `cg apply` does not search for configs. */
+  readonly extraFiles?: Readonly<Record<string, string>>;
+}
