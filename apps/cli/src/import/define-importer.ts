@@ -51,8 +51,13 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
         context.out.message([...describeNotes(notes), ...describeChanges(directory, result, changes)]);
         await importer.afterWrite?.(context, result, options);
         if (url === undefined) {
-          context.out.object({ configs: result.configs.map(({ key, source }) => ({ key, source })), notes, ...changes }, '');
-          return context.out.message(`To send the configs, run: cg apply ${quoteForShell(directory)}${context.targetFlags}`);
+          context.out.object(
+            { configs: result.configs.map(({ key, source }) => ({ key, source })), notes, ...changes },
+            '',
+          );
+          return context.out.message(
+            `To send the configs, run: cg apply ${quoteForShell(directory)}${context.targetFlags}`,
+          );
         }
         const target = await readVerifyTarget(context, directory);
         reportVerification(context, target, await importer.verify(context, url, target, result, options));
@@ -68,7 +73,11 @@ function describeNotes(notes: readonly ImportNote[]): readonly string[] {
   return hiddenCount > 0 ? [...lines.slice(0, maxPrintedNotes), `The report has ${hiddenCount} more.`] : lines;
 }
 
-function describeChanges(directory: string, { configs, notes }: ImportResult, changes: FolderChanges): readonly string[] {
+function describeChanges(
+  directory: string,
+  { configs, notes }: ImportResult,
+  changes: FolderChanges,
+): readonly string[] {
   const { written, removed, kept } = changes;
   const skippedCount = notes.filter(({ kind }) => kind === 'skipped').length;
   const outcome = `${formatCount(configs.length, 'config')}${skippedCount > 0 ? `, ${skippedCount} skipped` : ''}`;

@@ -9,7 +9,8 @@ const secretName =
 /** Empty values, switches and placeholders without a default, such as `${DB_PASSWORD}`. */
 const harmlessValue = /^(?:|true|false|null|[|>][-+]?|[{[]|\$\{[^:}]*:?\}|\$\w+|\{\{.*\}\})$/i;
 /** A private key, a URL with a password, or a password parameter in a connection string. */
-const embeddedSecret = /-----BEGIN [A-Z ]*PRIVATE KEY-----|:\/\/[^\s/:@]*:[^\s/@$][^\s/@]*@|[?&;](?:password|pwd)=[^\s&;$]/i;
+const embeddedSecret =
+  /-----BEGIN [A-Z ]*PRIVATE KEY-----|:\/\/[^\s/:@]*:[^\s/@$][^\s/@]*@|[?&;](?:password|pwd)=[^\s&;$]/i;
 /** `name = value`, `"name": "value"` or `<name>value`, in a text. */
 const assignment = /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=>][ \t]*["']?(\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|[^\s"'<,;]*)/g;
 

@@ -35,7 +35,9 @@ export interface Verification {
 /** Reads the project that the user named with `--project` or `CG_PROJECT`, or else the folder. */
 export async function readVerifyTarget(context: Context, directory: string): Promise<VerifyTarget> {
   if (context.projectFlag === undefined && !context.env['CG_PROJECT']) {
-    context.out.message(`Comparing with the files in ${directory}. To compare with what is served, add --project NAME.`);
+    context.out.message(
+      `Comparing with the files in ${directory}. To compare with what is served, add --project NAME.`,
+    );
     const files = [...readDirectory(directory, []).values()];
     const contents = new Map(files.map((file) => [file.key, valueLike(file, undefined)]));
     return { project: undefined, label: `the folder ${directory}`, contents };
@@ -78,7 +80,10 @@ export function reportVerification({ out }: Context, { label }: VerifyTarget, ve
     })[kind];
   out.differences(verification, differences.map(describe));
   if (differences.length > 0)
-    abortCommand('differs', `Found ${formatCount(differences.length, 'difference')} in ${formatCount(count, 'value')}.`);
+    abortCommand(
+      'differs',
+      `Found ${formatCount(differences.length, 'difference')} in ${formatCount(count, 'value')}.`,
+    );
   if (count === 0) abortCommand('differs', 'Nothing was verified, because neither side has any values.');
   out.message(`Verified ${formatCount(count, 'value')}: ${label} has no differences.`);
 }

@@ -82,7 +82,10 @@ function requireUsable(directory: string, names: readonly string[], configFiles:
     }),
     ...existingFiles
       .filter(({ key, name }) => keys.has(key) && !names.includes(name))
-      .map(({ key, name }) => `${join(directory, name)} already defines the config ${key}. Remove it or use another --out.`),
+      .map(
+        ({ key, name }) =>
+          `${join(directory, name)} already defines the config ${key}. Remove it or use another --out.`,
+      ),
   ];
   if (problems.length > 0) abortCommand('differs', [...problems, 'Nothing was written.']);
 }
