@@ -79,6 +79,7 @@ const setupByKind = {
   integration: postgres,
   e2e: nodes,
   slow: nodes,
+  interop: nodes,
   cluster: {
     ...postgres,
     globalSetup: '<rootDir>/test/support/cluster-global-setup.ts',

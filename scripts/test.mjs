@@ -29,8 +29,8 @@ const foundKinds = new Set(testFiles().map(kindOf));
 const selected = allowedKinds.filter((kind) => foundKinds.has(kind));
 if (selected.length === 0) fail(`No tests found for: ${args.join(' ')}`);
 
-// Each cluster test starts several nodes and needs the machine to itself.
-if (selected.includes('cluster')) options.push('--runInBand', '--forceExit');
+// Each cluster or interop test starts several servers and needs the machine to itself.
+if (selected.includes('cluster') || selected.includes('interop')) options.push('--runInBand', '--forceExit');
 // Jest's own command sets this, and some libraries depend on it.
 process.env.NODE_ENV ??= 'test';
 await run([...options, '--selectProjects', ...selected]);

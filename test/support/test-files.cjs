@@ -12,6 +12,7 @@ const suffixes = {
   e2e: /\.e2e-spec\.ts$/,
   slow: /\.slow-spec\.ts$/,
   cluster: /\.cluster-spec\.ts$/,
+  interop: /\.interop-spec\.ts$/,
 };
 const kinds = Object.keys(suffixes);
 const kindOf = (file) => kinds.find((kind) => suffixes[kind].test(file));
