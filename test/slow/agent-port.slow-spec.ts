@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
-import type { OpenPort } from '../../apps/cli/src/agent/http/open-port.later';
+import type { OpenPort } from '../../apps/cli/src/agent/http/listener';
 import { openPort } from '../../apps/cli/src/agent/http/open-port.later';
 import { launchChromium, withoutChromium } from '../support/documentation-page';
 import { waitTimeoutMs } from '../support/eventually';

@@ -3,3 +3,17 @@ export { compareConsulKeys, consulEntries, entriesOfConfig, sortEntries } from '
 export type { ConsulEntry, RenderDocument } from './consul/entries';
 export { consulForms, defaultConsulMap, InvalidConsulMap, parseConsulMap } from './consul/key-map';
 export type { ConsulForm, ConsulMap, ConsulMapping } from './consul/key-map';
+export { entriesIn, kvAnswer } from './consul/answers';
+export type { KvAnswer, UpstreamEntry } from './consul/answers';
+export { mappingsIn, ownershipOf, ownsKey, rangesOfTransaction } from './consul/ownership';
+export {
+  encodePath,
+  InvalidConsulRequest,
+  kvPath,
+  maxConsulWaitMs,
+  parseBlocking,
+  parseConsulTarget,
+  parseKvQuery,
+  requireReadableKey,
+} from './consul/requests';
+export type { Blocking, ConsulTarget, KeyRange, KvQuery } from './consul/requests';

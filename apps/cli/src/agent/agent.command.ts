@@ -19,6 +19,8 @@ export function agentCommand(): Command {
     'cg agent --safe-env --once --write-dir /configs',
     '# Serve configs and feature flags over HTTP',
     'cg agent --listen 127.0.0.1:8016',
+    '# Serve configs to Consul KV clients, and pass everything else to Consul',
+    'cg agent --consul 127.0.0.1:8500 --consul-upstream http://127.0.0.1:8501',
   ])
     .usage('[options] [-- COMMAND [ARGUMENT...]]')
     .argument('[words...]', 'Command to start once the configs are loaded (after --)')

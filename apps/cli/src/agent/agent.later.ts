@@ -6,6 +6,7 @@ import { initWarning } from '../processes/init-process';
 import { describeUnsafeVariables } from '../processes/unsafe-variables';
 import { AgentLog } from './agent-log';
 import { Backoff, formatSeconds } from './backoff';
+import type { ConsulPort, openConsulPort } from './consul/consul-port.later';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
 import type { HealthCheck } from './health-check.later';
 import type { openPort } from './http/open-port.later';
@@ -44,13 +45,14 @@ const validationFailure = '--validate failed, so its files stay as they were';
  * months.
  */
 export async function runAgent(settings: AgentSettings): Promise<number> {
-  const { service, commands, validateCommands, health, port } = settings;
+  const { service, commands, validateCommands, health, port, consul } = settings;
   return new Agent(settings, {
     ...(service && (await import('./service.later.js'))),
     ...(commands.length > 0 && (await import('./reload/command-action.later.js'))),
     ...(validateCommands.length > 0 && (await import('./reload/validation.later.js'))),
     ...(health && (await import('./health-check.later.js'))),
     ...(port && (await import('./http/open-port.later.js'))),
+    ...(consul && (await import('./consul/consul-port.later.js'))),
   }).run();
 }
 
@@ -60,6 +62,7 @@ interface OptionalModules {
   readonly createValidation?: typeof createValidation;
   readonly HealthCheck?: typeof HealthCheck;
   readonly openPort?: typeof openPort;
+  readonly openConsulPort?: typeof openConsulPort;
 }
 
 /** Values that are written to the files but not yet reported to the server as applied. */
@@ -88,6 +91,7 @@ class Agent {
    * it also keeps reloads from seeing files that have not passed yet.
    */
   readonly #mutex = new Mutex();
+  #consulPort: ConsulPort | undefined;
   #unreportedWrites: readonly UnreportedWrite[] = [];
   /** The positions that were last reported as applied. */
   #appliedPositions: LogPositions | undefined;
@@ -110,6 +114,7 @@ class Agent {
     this.#projects = new WatchedProjects(settings, log, (keys) => {
       for (const key of keys) this.#unwrittenKeys.add(key);
       this.#hasUpdates = true;
+      this.#consulPort?.notifyChange();
       this.#wakeup.notify();
     });
     const variables = (): ServiceVariables =>
@@ -136,7 +141,7 @@ class Agent {
     return withSignalHandler(
       (received) => this.#handleSignal(received),
       async () => {
-        const { port: portSettings, service, commands } = this.settings;
+        const { port: portSettings, consul, service, commands } = this.settings;
         const warning = initWarning();
         if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
         // Open the port first, so that health probes get a response before the configs are loaded.
@@ -145,18 +150,21 @@ class Agent {
         signal.addEventListener('abort', () => this.#wakeup.notify());
         void this.#service?.ended.then(() => this.#shutdown.abort());
         try {
+          this.#consulPort = consul && (await this.modules.openConsulPort?.(consul, this.#projects, this.#log));
+          if (this.#consulPort) this.#log.info(`Serving Consul KV on ${this.#consulPort.address}.`);
           if (await this.#projects.connect(signal)) await this.#watch(signal);
           return this.#service?.isStarted ? await this.#service.ended : 0;
         } finally {
           this.#shutdown.abort();
           await this.#files.waitForCleanup();
-          await port?.close();
+          await Promise.all([port?.close(), this.#consulPort?.close()]);
         }
       },
     );
   }
 
   async #watch(signal: AbortSignal): Promise<void> {
+    this.#consulPort?.notifyChange();
     this.#unwrittenKeys = new Set(this.#projects.keys());
     if (this.#files.hasPendingReload) this.#reloads.schedule();
     const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
@@ -269,8 +277,9 @@ class Agent {
     // Changes to other configs must not buy time for a candidate under which the service fails.
     const mayBeFix = candidates.length === 0 || candidates.some((key) => changedKeys.has(key));
     if ((result.hasChanged || hasUpdates) && mayBeFix) this.#health?.expectChange();
-    // The service may have read any field from the agent's port when it started.
-    if (result.hasChanged || (hasUpdates && this.settings.port)) this.#service?.markOutdated();
+    // The service may have read any field from the agent's ports when it started.
+    if (result.hasChanged || (hasUpdates && (this.settings.port ?? this.settings.consul)))
+      this.#service?.markOutdated();
     if (result.hasChanged || (hasUpdates && this.settings.restart && this.#service?.isOutdated()))
       this.#reloads.schedule();
     if (problems.length === 0 && !result.hasKeptNewerFile) {

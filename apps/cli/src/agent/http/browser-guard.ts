@@ -16,9 +16,15 @@ export function rejectWebPages(headers: IncomingHttpHeaders, onLoopback: boolean
     forbid('Requests from web pages are not allowed (detected by the Origin or Sec-Fetch-Site header).');
 }
 
+/** Clients repeat one Host header, and checking an address costs more than the rest of a read. */
+let lastLocalHost = 'localhost';
+
 function isLocalName(host: string): boolean {
+  if (host === lastLocalHost) return true;
   const name = parseHost(host);
-  return name.toLowerCase() === 'localhost' || isLoopback(name);
+  const isLocal = name.toLowerCase() === 'localhost' || isLoopback(name);
+  if (isLocal) lastLocalHost = host;
+  return isLocal;
 }
 
 function forbid(message: string): never {

@@ -3,7 +3,7 @@ import type { RawResponse } from '../../../../../test/support/raw-http';
 import { sendRaw } from '../../../../../test/support/raw-http';
 import { rejectWebPages } from './browser-guard';
 import { checkAgent } from './check-agent.later';
-import type { OpenPort } from './open-port.later';
+import type { OpenPort } from './listener';
 import { openPort } from './open-port.later';
 
 const checkoutJson = '{"id":12345678901234567890,"rate":1.0,"text":"é \\u2028"}';

@@ -22,20 +22,65 @@ export const commonHeaders: Readonly<Record<string, string>> = {
   'X-Content-Type-Options': 'nosniff',
 };
 
-export async function sendReply(
-  { method, headers: requestHeaders }: IncomingMessage,
-  response: ServerResponse,
-  { status = 200, type = 'application/json', headers, etag, body }: Reply,
-): Promise<void> {
-  response.setHeaders(new Map(Object.entries({ ...commonHeaders, ...headers, ...(etag && { ETag: etag }) })));
-  if (etag !== undefined && matchesEtag(etag, requestHeaders['if-none-match']))
-    return void response.writeHead(304).end();
-  response.setHeader('Content-Type', type);
-  if (typeof body === 'string')
-    return void response.writeHead(status, { 'Content-Length': Buffer.byteLength(body) }).end(body);
-  response.writeHead(status);
-  if (method === 'HEAD') return void response.end();
+export async function sendReply(request: IncomingMessage, response: ServerResponse, reply: Reply): Promise<void> {
+  const { status = 200, type = 'application/json', etag, body } = reply;
+  if (etag !== undefined && matchesEtag(etag, request.headers['if-none-match']))
+    return void response.writeHead(304, headersOf(reply)).end();
+  if (typeof body === 'string') return sendPrepared(response, prepareReply({ ...reply, body }));
+  response.writeHead(status, [...headersOf(reply), 'Content-Type', type]);
+  if (request.method === 'HEAD') return void response.end();
   return pipeline(Readable.from(toChunks(body)), response);
+}
+
+const commonHeaderList = Object.entries(commonHeaders).flat();
+
+const headersOf = ({ headers, etag }: Reply): string[] => [
+  ...(headers ? Object.entries({ ...commonHeaders, ...headers }).flat() : commonHeaderList),
+  ...(etag === undefined ? [] : ['ETag', etag]),
+];
+
+/** A response that is ready to be sent any number of times. */
+export interface PreparedReply {
+  readonly status: number;
+  /** Names and values in turn. */
+  readonly headers: string[];
+  readonly body: Buffer;
+}
+
+export function prepareReply(reply: Reply & { readonly body: string }): PreparedReply {
+  const { status = 200, type = 'application/json' } = reply;
+  const body = Buffer.from(reply.body);
+  return { status, headers: [...headersOf(reply), 'Content-Type', type, 'Content-Length', String(body.length)], body };
+}
+
+export function sendPrepared(response: ServerResponse, { status, headers, body }: PreparedReply): void {
+  response.writeHead(status, headers).end(body);
+}
+
+const maxCachedBytes = 16 * 1024 * 1024;
+/** An estimate of the memory of an entry, apart from its target and body. */
+const entryBytes = 1_024;
+
+/** Prepared replies by request target, for one revision of the values. It starts over when it is full. */
+export class ReplyCache {
+  readonly #replies = new Map<string, PreparedReply>();
+  #revision = 0;
+  #bytes = 0;
+
+  get(target: string, revision: number): PreparedReply | undefined {
+    return revision === this.#revision ? this.#replies.get(target) : undefined;
+  }
+
+  set(target: string, revision: number, reply: PreparedReply): void {
+    const bytes = entryBytes + target.length + reply.body.length;
+    if (bytes > maxCachedBytes) return;
+    if (revision !== this.#revision || this.#bytes + bytes > maxCachedBytes) {
+      this.#replies.clear();
+      [this.#revision, this.#bytes] = [revision, 0];
+    }
+    this.#replies.set(target, reply);
+    this.#bytes += bytes;
+  }
 }
 
 /** Computes an ETag that changes whenever one of the strings does. */

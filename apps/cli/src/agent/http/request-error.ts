@@ -14,7 +14,9 @@ export type ProblemCode =
   | 'payload-too-large'
   | 'request-timeout'
   | 'route-not-found'
-  | 'secrets-key-missing';
+  | 'secrets-key-missing'
+  // Only on the Consul port, whose errors are plain text without a code.
+  | 'upstream-failed';
 
 /** An error that is sent to the client as an HTTP response. */
 export class RequestError extends Error {

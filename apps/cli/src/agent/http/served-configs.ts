@@ -30,6 +30,6 @@ function findConfig(values: AgentValues, key: string): ServedConfig | undefined 
 }
 
 /** Until the configs are loaded, respond with 503 rather than claiming that a config does not exist. */
-function requireLoaded(values: AgentValues): void {
+export function requireLoaded(values: AgentValues): void {
   if (!hasValues(values)) throw new RequestError(503, 'not-ready', 'The agent has not loaded its configs yet.');
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
 import { checkAgent } from './check-agent.later';
-import type { OpenPort } from './open-port.later';
+import type { OpenPort } from './listener';
 import { openPort } from './open-port.later';
 
 describe('agent Unix socket', () => {

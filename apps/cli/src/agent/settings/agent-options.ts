@@ -114,10 +114,20 @@ export const agentOptions = {
     variable: 'CG_AGENT_LISTEN',
     help: 'Serve configs over HTTP and OFREP (OpenFeature) on 127.0.0.1:8016, [::1]:8016 or unix:/run/cg/agent.sock',
   },
+  consul: {
+    flag: '--consul <address>',
+    variable: 'CG_AGENT_CONSUL',
+    help: 'Serve configs to Consul KV clients on an address such as 127.0.0.1:8500',
+  },
+  consulUpstream: {
+    flag: '--consul-upstream <url>',
+    variable: 'CG_AGENT_CONSUL_UPSTREAM',
+    help: 'Consul that gets all other requests to --consul, such as service discovery, locks and other keys',
+  },
   allowRemote: {
     flag: '--allow-remote',
     variable: 'CG_AGENT_ALLOW_REMOTE',
-    help: 'Allow a non-loopback --listen address. Anyone who can reach it can read all configs without authentication',
+    help: 'Allow a non-loopback --listen or --consul address. Anyone who can reach it can read all configs without authentication',
   },
   once: {
     flag: '--once',
@@ -145,7 +155,7 @@ export const agentOptions = {
 
 export type OptionName = keyof typeof agentOptions;
 
-/** The config file accepts all of the options above, plus `projects`. */
+/** The config file accepts all of the options above, plus `projects` and `consulKeys`. */
 export const fileOption: AgentOption = {
   flag: '--config <file>',
   variable: 'CG_AGENT_CONFIG',

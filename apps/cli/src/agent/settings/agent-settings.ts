@@ -1,6 +1,7 @@
 import type { LogFormat } from '../agent-log';
+import type { ConsulSettings } from '../consul/consul-port.later';
 import type { OutputFormat } from '../../files/output-formats';
-import type { PortSettings } from '../http/open-port.later';
+import type { PortSettings } from '../http/listener';
 
 export interface ProjectSettings {
   readonly urls: readonly string[];
@@ -59,6 +60,8 @@ export interface AgentSettings {
   readonly reloadTimeoutMs: number;
   /** The agent's HTTP server, or undefined if it is disabled. */
   readonly port: PortSettings | undefined;
+  /** The port that serves Consul KV, or undefined if it is disabled. */
+  readonly consul: ConsulSettings | undefined;
   readonly once: boolean;
   /** How long `--once` waits for a node. */
   readonly waitMs: number;

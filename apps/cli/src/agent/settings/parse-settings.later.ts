@@ -8,7 +8,8 @@ import { abortCommand } from '../../command-line/command-error';
 import { isKey } from '../../configs/config-path';
 import { systemErrorReason } from '../../files/system-error';
 import { isEnvFormat, outputPathSyntax, parseOutputPath } from '../../files/output-formats';
-import type { PortSettings } from '../http/open-port.later';
+import type { ConsulSettings } from '../consul/consul-port.later';
+import type { PortSettings } from '../http/listener';
 import { parseListenAddress } from '../http/listen-address';
 import type { AgentSettings, FileSettings, ProjectSettings, SignalSettings } from './agent-settings';
 import type { RawOption, RawOptions } from './raw-option';
@@ -48,7 +49,8 @@ export async function parseSettings(
     health: parseHealth(input),
     spreadMs: parseDuration(input.spread) ?? 5_000,
     reloadTimeoutMs: parseDuration(input.reloadTimeout) ?? 60_000,
-    port: parsePort(input),
+    port: parsePort(input.listen, input.allowRemote),
+    consul: await parseConsul(input),
     once: parseBoolean(input.once),
     waitMs: parseDuration(input.wait) ?? 30_000,
     service,
@@ -63,7 +65,7 @@ export async function parseSettings(
 
 /** Rejects combinations of options that are each valid on their own. */
 function validateCombination(settings: AgentSettings): void {
-  const { projects, files, folder, signals, commands, port, once, service, restart } = settings;
+  const { projects, files, folder, signals, commands, port, consul, once, service, restart } = settings;
   const writesFiles = files.length > 0 || folder !== undefined;
   if (once && service)
     abortCommand('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
@@ -81,10 +83,10 @@ function validateCombination(settings: AgentSettings): void {
     abortCommand('failed', '--signal and --reload run when a file changes, so they require --write KEY=PATH.');
   if (settings.validateCommands.length > 0 && !writesFiles)
     abortCommand('failed', '--validate checks the files after a change, so it requires --write KEY=PATH.');
-  if (!writesFiles && !service && !port)
+  if (!writesFiles && !service && !port && !consul)
     abortCommand(
       'failed',
-      'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.',
+      'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS, --consul ADDRESS or -- COMMAND.',
     );
 }
 
@@ -156,11 +158,22 @@ function readPem(name: 'ca' | 'cert' | 'key', input: RawOption | undefined): Age
   }
 }
 
-function parsePort({ listen: input, allowRemote: allowRemoteInput }: RawOptions): PortSettings | undefined {
+function parsePort(input?: RawOption, allowRemoteInput?: RawOption): PortSettings | undefined {
   const listen = parseString(input);
   const allowRemote = parseBoolean(allowRemoteInput);
   if (listen !== undefined) parseListenAddress(listen, allowRemote, input?.source);
   return listen === undefined ? undefined : { listen, allowRemote };
+}
+
+async function parseConsul(input: RawOptions): Promise<ConsulSettings | undefined> {
+  const port = parsePort(input.consul, input.allowRemote);
+  const dependent = input.consulUpstream ?? input.consulKeys;
+  // The map may be in a file that an init container shares, which runs with --once and opens no port.
+  if (!port && dependent && !parseBoolean(input.once))
+    abortCommand('failed', `${dependent.source} requires --consul ADDRESS.`);
+  if (!port) return undefined;
+  const { parseConsulKeys, parseUpstream } = await import('./consul-options.later.js');
+  return { ...port, upstream: parseUpstream(input.consulUpstream, port), map: parseConsulKeys(input) };
 }
 
 function parseHealth({ health, healthTimeout }: RawOptions): AgentSettings['health'] {

@@ -111,7 +111,7 @@ projects:
     [{ keys: 'a b' }, '--keys must be a list of config keys, not "a b".'],
     [
       { write: undefined },
-      'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.',
+      'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS, --consul ADDRESS or -- COMMAND.',
     ],
     [
       { write: undefined, reload: ['x'] },

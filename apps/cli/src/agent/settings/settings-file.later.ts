@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { isJsonObject } from '@config-guardian/values';
+import { isJsonArray, isJsonObject } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { abortCommand } from '../../command-line/command-error';
 import { FormatError } from '../../files/file-format';
@@ -29,7 +29,13 @@ export function readOptionsFile(path: string): RawOptions {
       options[tokens.join('/')] = { value: field, source: describeSource(tokens) };
     }
   };
-  collect(value, [...Object.keys(agentOptions), 'projects'], []);
+  collect(value, [...Object.keys(agentOptions), 'projects', 'consulKeys'], []);
+  const { consulKeys } = options;
+  for (const [n, entry] of (isJsonArray(consulKeys?.value) ? consulKeys.value : []).entries())
+    options[`consulKeys/${n}`] = {
+      value: entry,
+      source: `${path}:${yamlFile.lineOf(text, ['consulKeys', String(n)])}: consulKeys`,
+    };
   const { projects } = options;
   if (!projects) return options;
   if (!Array.isArray(projects.value) || projects.value.length === 0)
