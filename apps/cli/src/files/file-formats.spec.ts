@@ -28,7 +28,7 @@ it.each<readonly [string, string | Buffer, RegExp]>([
   ['-', pem, /fold the lines.*--format text/],
   ['motd', 'one\n\ntwo\n', /fold the lines.*--format text/],
   ['-', '[section]\na=1\n', /guessed as json.*--format text/],
-  ['a.yaml', 'a: 1\n---\nb: 1\n', /Another document.*--format text/],
+  ['a.yaml', 'a: 1\n---\nb: 1\n', /Another document.*cg import spring.*--format text/],
   ['a.yaml', 'a: 1\n---\n---\nb: 1\n', /Another document/],
   ['a.toml', 'a = 1\nb = inf\n', /inf cannot be stored/],
   ['a.conf', Buffer.from('caf\xe9', 'latin1'), /0xE9.*save it as UTF-8.*Base64/],

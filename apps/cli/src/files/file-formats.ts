@@ -98,6 +98,7 @@ export function decodeConfigFile(format: FormatName, bytes: Buffer): FileText {
   return decodeFile(bytes);
 }
 
+const springAdvice = 'To split the profile documents of a Spring config repository, use cg import spring.';
 const textAdvice = 'To store the file unchanged, use --format text.';
 
 function readAs(format: FormatName, bytes: Buffer): ConfigFile {
@@ -112,7 +113,7 @@ function readAs(format: FormatName, bytes: Buffer): ConfigFile {
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
     if (error.message.startsWith(secondDocumentMessage))
-      throw new FormatError(`${error.message} ${textAdvice}`, error.line);
+      throw new FormatError(`${error.message} ${springAdvice} ${textAdvice}`, error.line);
     if (bytes.includes(0) && !isUtf16Text(bytes)) withFormatErrors(() => decodeText(bytes));
     throw error;
   }

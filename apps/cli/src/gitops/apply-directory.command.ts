@@ -18,6 +18,8 @@ import { patchForEdit } from '../configs/config-patch';
 import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { formatCommitNote } from './applied-commits';
+import type { Part } from './changeset-parts';
+import { requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
 import type { Comparison, Difference } from './compare-directory';
 import {
   compareDirectory,
@@ -48,6 +50,7 @@ interface Options extends ChangeOptions {
   readonly base?: string;
   readonly dryRun?: true;
   readonly prune?: true;
+  readonly inParts?: true;
 }
 
 /** The changes that one run of `cg apply` sends. */
@@ -72,6 +75,8 @@ export const applyCommand = (): Command =>
       'cg apply configs --base HEAD~1 --prune --request',
       '# Roll out in stages, and fail if the rollout halts',
       'cg apply configs --stages',
+      '# Send an import that is too large for one changeset',
+      'cg apply configs --in-parts',
     ]),
   )
     .argument('<dir>', 'Directory with one file per config, as written by cg pull', parseDirectory)
@@ -79,6 +84,7 @@ export const applyCommand = (): Command =>
     .option('--base <commit>', 'Compare against this commit instead of the last pull, for CI pipelines')
     .option('--dry-run', 'Show and validate the changes without applying them')
     .option('--prune', 'Delete configs whose files were removed')
+    .option('--in-parts', 'If one changeset cannot hold the changes, apply them as several. Each is atomic on its own')
     .action(withContext(applyDirectory));
 
 async function applyDirectory(
@@ -89,6 +95,9 @@ async function applyDirectory(
 ): Promise<void> {
   const plan = await planApply(context, directory, keys, options);
   if (plan.items.length === 0) return reportNoChanges(context, plan, options);
+  const parts = options.inParts ? splitIntoParts(plan) : [];
+  if (parts.length > 1) return applyInParts(context, plan, parts, options);
+  requireOnePart(plan.items);
   if (options.dryRun) return previewApply(context, plan, options);
   if (opensChangeRequest(options) && (await isAlreadyRequested(context, plan.comparison.merge, options))) return;
   const pending = await listPendingIfPossible(context, plan.comparison.project.id);
@@ -99,6 +108,38 @@ async function applyDirectory(
     recordApplied(plan.comparison, plan.steps, changeset, context.out);
     await reportApplied(context, plan);
   }
+  await reportEarlierApplies(context, earlierAppliesIn(pending));
+}
+
+/** Validates all parts, and then applies one after another. A later run skips the configs that are already applied. */
+async function applyInParts(
+  context: Context,
+  plan: ApplyPlan,
+  parts: readonly Part[],
+  options: Options,
+): Promise<void> {
+  const { api, out, targetFlags } = context;
+  const { comparison, differences } = plan;
+  const send = ({ steps, items }: Part, changes: Partial<ApiSchemas['CreateChangesetDto']>): Promise<Changeset> =>
+    withFileLocations(steps, targetFlags, () =>
+      sendChangeset(api, { ...toChangesetBody({ ...plan, items }, options), ...changes }),
+    );
+  const previews = await validateParts(comparison.project, parts, options, (part) => send(part, { dryRun: true }));
+  warnAboutAffectedRequests(context, previews);
+  warnAboutExpiries(context, previews, options);
+  if (options.dryRun) {
+    out.differences(differences, describeDifferences(differences));
+    return out.message(`Dry run: the changes are valid for ${comparison.project.name}, in ${parts.length} parts.`);
+  }
+  const pending = await listPendingIfPossible(context, comparison.project.id);
+  const changesets = await sendParts(out, parts, async (part) => {
+    recordSent(comparison, part.steps);
+    const changeset = await send(part, { emergency: options.emergency });
+    recordApplied(comparison, part.steps, changeset, out);
+    return changeset;
+  });
+  out.differences({ items: changesets.flatMap(({ items }) => items), changesets }, describeDifferences(differences));
+  await reportApplied(context, plan);
   await reportEarlierApplies(context, earlierAppliesIn(pending));
 }
 

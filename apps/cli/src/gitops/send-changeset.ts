@@ -1,4 +1,4 @@
-import { jsonText, tokensOf } from '@config-guardian/values';
+import { tokensOf } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { InputError } from '../api/api-error';
@@ -22,8 +22,7 @@ export interface Changeset {
 type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] &
   Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors' | 'affectedRequests' | 'expiryWarnings'>>;
 
-/** The server's limits for one changeset (docs/guides/changesets.md). */
-const limits = { items: 200, bytes: 4_500_000 };
+export const nothingChanged = 'Nothing was changed.';
 
 export async function toChangesetItems(
   api: Api,
@@ -49,13 +48,6 @@ export async function toChangesetItems(
     if (stored) items.push({ ...change, operation: 'update', expectedVersion: stored.version });
     else items.push({ ...change, operation: 'create', schemaId });
   }
-  const bytes = items.reduce((sum, item) => sum + Buffer.byteLength(jsonText(item)), 0);
-  if (items.length > limits.items || bytes > limits.bytes)
-    abortCommand(
-      'failed',
-      `Cannot apply ${items.length} configs (${bytes} bytes) atomically: the limit is ${limits.items} configs and ` +
-        `${limits.bytes} bytes. Nothing was sent. Apply them in batches: cg apply DIR KEY...`,
-    );
   return items;
 }
 
@@ -113,5 +105,5 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
     return `${path}:${fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens)}: ${location} ${message}`;
   });
-  return [...lines, ...missingSecretHints(errors, targetFlags), 'Nothing was changed.'];
+  return [...lines, ...missingSecretHints(errors, targetFlags), nothingChanged];
 }
