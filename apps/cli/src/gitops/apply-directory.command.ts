@@ -40,6 +40,7 @@ import {
 } from './merged-commits';
 import { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
+import { createProposedSchemas } from './proposed-schemas';
 import { recordApplied, recordSent } from './record-apply';
 import { describeLostMapping, requireSafePrune } from './prune-guard';
 import type { Changeset } from './send-changeset';
@@ -182,6 +183,8 @@ async function planApply(
   const selectedSteps = selectSteps(comparison, prune, out);
   warnAboutFiles(out, selectedSteps);
   await warnAboutDeletionsInUse(context, comparison, selectedSteps);
+  const { project } = comparison;
+  await createProposedSchemas(context, { project, directory, schemas, isDryRun: dryRun === true }, selectedSteps);
   const steps = await convertUntypedValues(api, selectedSteps, schemas);
   const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
   const differences = listDifferences({

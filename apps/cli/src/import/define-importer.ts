@@ -18,6 +18,7 @@ export interface ImportOptions {
   readonly out: string;
   readonly force?: true;
   readonly verify?: string;
+  readonly apiKeyFile?: string;
 }
 
 export interface Importer<Options, Result extends ImportResult> {
@@ -32,13 +33,17 @@ export interface Importer<Options, Result extends ImportResult> {
 /** The report has all of them. */
 const maxPrintedNotes = 20;
 
-/** Adds `--out`, `--force` and the action to a command that has one argument and the option `--verify`. */
+/** Adds the common options and the action to a command that has one argument and the option `--verify`. */
 export const withImporter = <Options extends ImportOptions, Result extends ImportResult>(
   command: Command,
   importer: Importer<Options, Result>,
 ): Command =>
   command
     .requiredOption('--out <dir>', 'Directory to write, in the form of cg pull', parseDirectory)
+    .option(
+      '--api-key-file <file>',
+      'With --verify: read the project as a service does, so that secrets are compared too',
+    )
     .option('--force', 'Overwrite files that were edited since the last import, keeping copies in DIR/.cg')
     .action(
       withContext(async (context, input: string, options: Options) => {
@@ -59,7 +64,7 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
             `To send the configs, run: cg apply ${quoteForShell(directory)}${context.targetFlags}`,
           );
         }
-        const target = await readVerifyTarget(context, directory);
+        const target = await readVerifyTarget(context, directory, options.apiKeyFile);
         reportVerification(context, target, await importer.verify(context, url, target, result, options));
       }),
     );

@@ -34,13 +34,14 @@ export function toFolderFiles(importer: string, result: ImportResult): FolderFil
 }
 
 /** Uses the requested format only if `cg apply` will read the same content from the file. */
-function renderConfig({ key, content, format }: ImportedConfig): { file: FileMapping; bytes: Buffer } {
+function renderConfig({ key, content, format, original }: ImportedConfig): { file: FileMapping; bytes: Buffer } {
   const isText = format === 'text';
   // Text files live in a subfolder, where a name such as `values.yaml` cannot collide with the file of another config.
   const name = isText ? `files/${key}` : `${key}.${format}`;
   const file = { name, key, format, isTemplate: isText && templateText(content) !== undefined, isMapped: isText };
   try {
-    const bytes = renderConfigFile(format, isText ? (textOf(content) ?? content) : content);
+    const value = isText ? (textOf(content) ?? content) : content;
+    const bytes = original === undefined ? renderConfigFile(format, value) : Buffer.from(original);
     if (isSameJsonValue(parseConfigFile(file, bytes).value, content)) return { file, bytes };
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;

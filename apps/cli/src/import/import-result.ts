@@ -6,6 +6,8 @@ export interface ImportedConfig {
   readonly content: JsonValue;
   /** The format of the file. JSON is used instead if the format cannot hold the content exactly. */
   readonly format: 'json' | 'yaml' | 'text';
+  /** The text to write if it reads as the content, because it has the author's comments. */
+  readonly original?: string;
   /** Where the content came from, such as a file or a key prefix. */
   readonly source: string;
 }

@@ -1,21 +1,25 @@
+import { readFileSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
-import { jsonText } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { ConfigSet } from '@config-guardian/protocols';
+import { sendRequest } from '../api/send-request';
+import { resolveAccess, resolveServer } from '../auth/access';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { formatCount } from '../command-line/output';
 import { readConfigs } from '../configs/stored-config';
 import { readDirectory, valueLike } from '../gitops/local-configs';
 import type { Project } from '../projects/find-project';
+import { isSecretOrTemplate } from '../secrets/templates';
 
 /** Our side of a comparison. */
 export interface VerifyTarget {
-  /** Undefined if the folder is compared instead. */
+  /** The project that the user named. Undefined if the contents come from the folder or were read with an API key. */
   readonly project: Project | undefined;
   /** For messages. */
   readonly label: string;
-  /** The stored contents by key. References to secrets are not resolved. */
+  /** The contents by key. References to secrets are resolved only if they were read with an API key. */
   readonly contents: ReadonlyMap<string, JsonValue>;
 }
 
@@ -32,8 +36,18 @@ export interface Verification {
   readonly differences: readonly Difference[];
 }
 
-/** Reads the project that the user named with `--project` or `CG_PROJECT`, or else the folder. */
-export async function readVerifyTarget(context: Context, directory: string): Promise<VerifyTarget> {
+/** Reads the project of the API key, else the one named with `--project` or `CG_PROJECT`, else the folder. */
+export async function readVerifyTarget(
+  context: Context,
+  directory: string,
+  apiKeyFile?: string,
+): Promise<VerifyTarget> {
+  if (apiKeyFile !== undefined)
+    return {
+      project: undefined,
+      label: `the project of ${apiKeyFile}`,
+      contents: await readAsService(context, apiKeyFile),
+    };
   if (context.projectFlag === undefined && !context.env['CG_PROJECT']) {
     context.out.message(
       `Comparing with the files in ${directory}. To compare with what is served, add --project NAME.`,
@@ -46,6 +60,20 @@ export async function readVerifyTarget(context: Context, directory: string): Pro
   const configs = await readConfigs(context.api, project, []);
   const contents = new Map(configs.map(({ key, content }) => [key, content]));
   return { project, label: `the project ${project.name}`, contents };
+}
+
+/** Users cannot read secrets, so only this shows what a service gets. The values stay in memory. */
+async function readAsService(context: Context, apiKeyFile: string): Promise<ReadonlyMap<string, JsonValue>> {
+  const apiKey = readFileSync(apiKeyFile, 'utf8').trim();
+  if (!/^[!-~]+$/.test(apiKey)) abortCommand('failed', `${apiKeyFile} must contain only the project's API key.`);
+  const { env, sessions, profile } = context;
+  const server = env['CG_URL'] ? resolveServer(env, env['CG_URL']) : resolveAccess(env, sessions, profile).server;
+  const request = { method: 'GET', path: '/v1/read', headers: { 'X-API-Key': apiKey }, timeoutMs: 120_000 };
+  const { status, text } = await sendRequest(server, request);
+  if (status === 401) abortCommand('failed', `${server.url} rejected the API key in ${apiKeyFile}.`);
+  if (status !== 200) abortCommand('failed', `Cannot read the configs: ${server.url} returned HTTP ${status}.`);
+  const { items } = parseStored(text) as unknown as { readonly items: readonly { key: string; content: JsonValue }[] };
+  return new Map(items.map(({ key, content }) => [key, content]));
 }
 
 export function toConfigSet(contents: ReadonlyMap<string, JsonValue>): ConfigSet {
@@ -68,6 +96,33 @@ export function compareValues<Old, Ours>(
   return { count: paths.length, differences };
 }
 
+/** Stands for a value that only services can read. No format escapes these characters. */
+const secretMask = 'cg-unresolved-secret';
+
+/** Replaces secret references and templates, so that `compareTexts` can tell which texts depend on a secret. */
+export function maskSecrets(value: JsonValue): JsonValue {
+  if (isSecretOrTemplate(value)) return secretMask;
+  if (isJsonArray(value)) return value.map(maskSecrets);
+  if (!isJsonObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, maskSecrets(field)]));
+}
+
+/** Compares the texts that services get. An old value is undefined if it is binary. */
+export function compareTexts(
+  oldTexts: ReadonlyMap<string, string | undefined>,
+  ourTexts: ReadonlyMap<string, string>,
+  isSame: (oldText: string, ourText: string, path: string) => boolean,
+): Verification {
+  const { count, differences } = compareValues(
+    oldTexts,
+    ourTexts,
+    (old, our, path) => old !== undefined && isSame(old, our, path),
+  );
+  const isSecret = ({ path, kind }: Difference): boolean =>
+    kind === 'changed' && ourTexts.get(path)?.includes(secretMask) === true;
+  return { count, differences: differences.map((each) => (isSecret(each) ? { ...each, kind: 'secret' } : each)) };
+}
+
 /** Prints the differences, and exits with 1 if there are any. */
 export function reportVerification({ out }: Context, { label }: VerifyTarget, verification: Verification): void {
   const { count, differences } = verification;
@@ -76,7 +131,7 @@ export function reportVerification({ out }: Context, { label }: VerifyTarget, ve
       changed: `~ ${path}: the values differ`,
       missing: `- ${path}: missing in ${label}`,
       extra: `+ ${path}: only in ${label}`,
-      secret: `! ${path}: not compared, because it uses a secret`,
+      secret: `! ${path}: not compared, because it uses a secret. Add --api-key-file`,
     })[kind];
   out.differences(verification, differences.map(describe));
   if (differences.length > 0)

@@ -21,17 +21,20 @@ export interface InferredSchemaTarget {
   readonly existingId: string | undefined;
 }
 
+/** Schemas belong to base projects, not to environments. */
+export async function findSchemaOwner(api: Context['api'], project: Project): Promise<Pick<Project, 'id' | 'name'>> {
+  const { parentId, parentName } = project;
+  if (parentId === null) return project;
+  return { id: parentId, name: parentName ?? (await api.get<Project>(`/v1/projects/${parentId}`)).name };
+}
+
 /** Fails if the name is taken by a schema of another owner, who would otherwise control which values are valid. */
 export async function findInferredSchema(
   { api }: Context,
   project: Project,
   key: string,
 ): Promise<InferredSchemaTarget> {
-  const { parentId, parentName } = project;
-  const owner =
-    parentId === null
-      ? project
-      : { id: parentId, name: parentName ?? (await api.get<Project>(`/v1/projects/${parentId}`)).name };
+  const owner = await findSchemaOwner(api, project);
   const name = `${owner.name}.${key}`;
   if (name.length > maxNameLength)
     abortCommand(

@@ -8,4 +8,4 @@ export type { PropertyEntry } from './read-properties';
 export { readToml } from './read-toml';
 export { writeToml } from './write-toml';
 export { findEnvWarnings, parseEnv, readEnv } from './read-env';
-export { guessTypes, typeBySchema, typeKeywords, withTypesOf } from './type-values';
+export { guessType, guessTypes, typeBySchema, typeKeywords, withTypesOf } from './type-values';

@@ -62,9 +62,11 @@ export function guessTypes(texts: JsonValue): JsonValue {
   if (!isJsonObject(texts)) return texts;
   const values: Record<string, JsonValue> = {};
   for (const [name, text] of Object.entries(texts))
-    setOwnField(values, name, typeof text === 'string' && printsBackTheSame(text) ? parseStored(text) : text);
+    setOwnField(values, name, typeof text === 'string' ? guessType(text) : text);
   return values;
 }
+
+export const guessType = (text: string): JsonValue => (printsBackTheSame(text) ? parseStored(text) : text);
 
 const printsBackTheSame = (text: string): boolean =>
   text === 'true' ||

@@ -1,0 +1,140 @@
+// Cuts Consul's tree into configs, with a map from which the agent serves the same keys again.
+import { compareConsulKeys } from '@config-guardian/protocols';
+import type { ConsulMap, ConsulMapping } from '@config-guardian/protocols';
+import { jsonText } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { guessType } from '@config-guardian/values/formats';
+import { ConfigKeys } from '../config-keys';
+import { asText, recognizeDocument } from '../documents';
+import { toText } from '../export-file';
+import type { ImportedConfig, ImportNote } from '../import-result';
+import type { ConsulPair } from './consul-export';
+
+export interface CutOptions {
+  /** The number of leading folders that name a config. */
+  readonly depth: number;
+  readonly keepText?: true | undefined;
+}
+
+export interface CutTree {
+  readonly configs: readonly ImportedConfig[];
+  readonly notes: readonly ImportNote[];
+  readonly map: ConsulMap;
+}
+
+type Folder = Map<string, Folder | string>;
+
+/** Deeper folders stay in the field name. A schema needs two levels for each, and the server allows 100 by default. */
+const maxNesting = 40;
+/** The default of `MAX_CONTENT_BYTES`. */
+const maxContentBytes = 1024 ** 2;
+
+export function cutTree(pairs: readonly ConsulPair[], { depth, keepText }: CutOptions): CutTree {
+  const notes: ImportNote[] = [];
+  const note = (kind: ImportNote['kind'], subject: string, message: string): void =>
+    void notes.push({ kind, subject, message });
+  const values = selectValues(pairs, notes);
+  const parents = new Set([...values.keys()].flatMap(parentsOf));
+  const folders = new Map<string, Folder>();
+  const folderKeys: string[] = [];
+  const singleKeys: (Omit<ConsulMapping, 'config'> & { readonly file: Omit<ImportedConfig, 'key'> })[] = [];
+  for (const [key, text] of values) {
+    if (key.endsWith('/') && text === '') {
+      folderKeys.push(key);
+      continue;
+    }
+    const parts = key.split('/');
+    if (parents.has(key)) note('warning', key, 'Is both a value and a folder. Both are imported and served.');
+    if (key.endsWith('/')) note('warning', key, 'Is a folder key with a value. It is imported and served.');
+    const document = parts.some((part) => part === '$secret' || part === '$template')
+      ? asText(text, 'a field with this name would be a reference to a secret')
+      : recognizeDocument(parts.at(-1) ?? '', text, keepText === true);
+    if (document) {
+      note('decision', key, document.decision);
+      singleKeys.push({ path: key, form: document.form, file: { ...document.file, source: key } });
+    } else if (parts.length > depth) {
+      const path = parts
+        .slice(0, depth)
+        .map((part) => `${part}/`)
+        .join('');
+      folders.set(path, insert(folders.get(path) ?? new Map<string, Folder | string>(), parts.slice(depth), text));
+    } else {
+      note('decision', key, `Is not inside a folder at depth ${depth}, so it is a config with a single value.`);
+      // Only `leaves` serves a number or a boolean, but it also claims the folder of the same name.
+      const content = parents.has(key) ? text : guessType(text);
+      const mapping =
+        typeof content === 'string'
+          ? ({ path: key, form: 'text' } as const)
+          : ({ path: `${key}/`, form: 'leaves' } as const);
+      singleKeys.push({ ...mapping, file: { content, format: 'yaml', source: key } });
+    }
+  }
+
+  const keys = new ConfigKeys(notes);
+  const [configs, map]: [ImportedConfig[], ConsulMapping[]] = [[], []];
+  for (const [path, folder] of folders) {
+    const config = keys.claim(path || 'consul', path || '/');
+    const content = toContent(folder);
+    if (Buffer.byteLength(jsonText(content)) > maxContentBytes)
+      note('warning', config, 'Exceeds the default size limit of 1 MiB. Import with a greater --depth.');
+    configs.push({ key: config, content, format: 'yaml', source: path || '/' });
+    map.push({ path, config, form: 'leaves' });
+  }
+  for (const { path, form, file } of singleKeys) {
+    const config = keys.claim(file.source, file.source);
+    configs.push({ key: config, ...file });
+    map.push({ path, config, form });
+  }
+  if (folderKeys.length > 0) {
+    // All folder keys share one empty config, so that the other configs need no fields with empty names.
+    const config = keys.claim('consul-folder', 'folder keys');
+    configs.push({ key: config, content: '', format: 'yaml', source: 'folder keys' });
+    for (const path of folderKeys) {
+      note('decision', path, `Is a folder key without a value. It is served from the empty config ${config}.`);
+      map.push({ path, config, form: 'text' });
+    }
+  }
+  return { configs, notes, map };
+}
+
+/** Returns the values that a config can hold, in Consul's order, and reports the others. */
+function selectValues(pairs: readonly ConsulPair[], notes: ImportNote[]): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
+  for (const { key, value, flags, isLock } of pairs.toSorted((a, b) => compareConsulKeys(a.key, b.key))) {
+    const skip = (message: string): void => void notes.push({ kind: 'skipped', subject: key, message });
+    const text = toText(value);
+    if (isLock) skip('It is a lock or a semaphore. Keep it in Consul.');
+    else if (text === undefined) skip('Its value is binary. Keep it in Consul, or store it as Base64.');
+    else if (key.startsWith('/')) skip('The agent cannot serve a key that starts with a slash.');
+    else {
+      values.set(key, text);
+      if (flags !== '0')
+        notes.push({ kind: 'warning', subject: key, message: `Has the flags ${flags}, but is served with 0.` });
+    }
+  }
+  return values;
+}
+
+const parentsOf = (key: string): readonly string[] => [...key.matchAll(/\//g)].map(({ index }) => key.slice(0, index));
+
+/** Keys arrive in order, so a value `a` is there before `a/b`, which then becomes the field `a/b` next to it. */
+function insert(root: Folder, parts: readonly string[], text: string): Folder {
+  let [folder, level] = [root, 0];
+  for (; level < Math.min(parts.length - 1, maxNesting); level++) {
+    const name = parts[level] ?? '';
+    const child = folder.get(name) ?? new Map<string, Folder | string>();
+    if (typeof child === 'string') break;
+    folder.set(name, child);
+    folder = child;
+  }
+  folder.set(parts.slice(level).join('/'), text);
+  return root;
+}
+
+/** A folder with exactly the keys 0 to N is a list, which the agent serves under the same keys. */
+function toContent(node: Folder | string): JsonValue {
+  if (typeof node === 'string') return guessType(node);
+  const items = Array.from({ length: node.size }, (_, index) => node.get(String(index)));
+  if (items.every((item) => item !== undefined)) return items.map(toContent);
+  return Object.fromEntries([...node].map(([name, child]) => [name, toContent(child)]));
+}
