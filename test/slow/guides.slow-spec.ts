@@ -30,6 +30,7 @@ const guides = [
     'docs/guides/secrets.md',
     'docs/guides/gitops.md',
     'docs/guides/export-and-import.md',
+    'docs/migrate/configmaps.md',
     'docs/guides/webhooks.md',
     'docs/clients/node.md',
     'docs/clients/reading.md',

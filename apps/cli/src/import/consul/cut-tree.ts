@@ -1,12 +1,12 @@
 // Cuts Consul's tree into configs, with a map from which the agent serves the same keys again.
-import { compareConsulKeys } from '@config-guardian/protocols';
+import { compareConsulKeys, ownsKey } from '@config-guardian/protocols';
 import type { ConsulMap, ConsulMapping } from '@config-guardian/protocols';
 import { jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { guessType } from '@config-guardian/values/formats';
 import { ConfigKeys } from '../config-keys';
 import { asText, recognizeDocument } from '../documents';
-import { toText } from '../export-file';
+import { isExcluded, toText } from '../export-file';
 import type { ImportedConfig, ImportNote } from '../import-result';
 import type { ConsulPair } from './consul-export';
 
@@ -14,7 +14,12 @@ export interface CutOptions {
   /** The number of leading folders that name a config. */
   readonly depth: number;
   readonly keepText?: true | undefined;
+  readonly prefix?: string | undefined;
+  readonly exclude?: readonly string[] | undefined;
 }
+
+export const isSelected = (key: string, { prefix = '', exclude }: CutOptions): boolean =>
+  key.startsWith(prefix) && !isExcluded(key, exclude);
 
 export interface CutTree {
   readonly configs: readonly ImportedConfig[];
@@ -29,11 +34,12 @@ const maxNesting = 40;
 /** The default of `MAX_CONTENT_BYTES`. */
 const maxContentBytes = 1024 ** 2;
 
-export function cutTree(pairs: readonly ConsulPair[], { depth, keepText }: CutOptions): CutTree {
+export function cutTree(pairs: readonly ConsulPair[], options: CutOptions): CutTree {
+  const { depth, keepText } = options;
   const notes: ImportNote[] = [];
   const note = (kind: ImportNote['kind'], subject: string, message: string): void =>
     void notes.push({ kind, subject, message });
-  const values = selectValues(pairs, notes);
+  const values = selectValues(pairs, options, notes);
   const parents = new Set([...values.keys()].flatMap(parentsOf));
   const folders = new Map<string, Folder>();
   const folderKeys: string[] = [];
@@ -94,16 +100,32 @@ export function cutTree(pairs: readonly ConsulPair[], { depth, keepText }: CutOp
       map.push({ path, config, form: 'text' });
     }
   }
+  for (const { key } of pairs) {
+    const owner = values.has(key) ? undefined : map.find((mapping) => ownsKey(mapping, key));
+    if (owner)
+      note(
+        'warning',
+        key,
+        `Is not imported, but belongs to the folder of ${owner.config}, where the agent hides Consul's keys and rejects ` +
+          'writes. Move the key, or import with a greater --depth.',
+      );
+  }
   return { configs, notes, map };
 }
 
 /** Returns the values that a config can hold, in Consul's order, and reports the others. */
-function selectValues(pairs: readonly ConsulPair[], notes: ImportNote[]): ReadonlyMap<string, string> {
+function selectValues(
+  pairs: readonly ConsulPair[],
+  options: CutOptions,
+  notes: ImportNote[],
+): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const { key, value, flags, isLock } of pairs.toSorted((a, b) => compareConsulKeys(a.key, b.key))) {
     const skip = (message: string): void => void notes.push({ kind: 'skipped', subject: key, message });
     const text = toText(value);
-    if (isLock) skip('It is a lock or a semaphore. Keep it in Consul.');
+    if (!isSelected(key, options))
+      notes.push({ kind: 'decision', subject: key, message: 'Left out by --prefix or --exclude.' });
+    else if (isLock) skip('It is a lock or a semaphore. Keep it in Consul.');
     else if (text === undefined) skip('Its value is binary. Keep it in Consul, or store it as Base64.');
     else if (key.startsWith('/')) skip('The agent cannot serve a key that starts with a slash.');
     else {

@@ -12,18 +12,15 @@ import { yamlFile } from '../../files/yaml-file';
 import { importFolderName } from '../../gitops/proposed-schemas';
 import type { ImportOptions } from '../define-importer';
 import { withImporter } from '../define-importer';
-import { collectValues, isExcluded, readExport } from '../export-file';
+import { collectValues, readExport } from '../export-file';
 import type { ImportResult } from '../import-result';
 import { parseHttpUrl } from '../verification';
 import { parseConsulExport } from './consul-export';
 import type { CutOptions } from './cut-tree';
-import { cutTree } from './cut-tree';
+import { cutTree, isSelected } from './cut-tree';
 import { compareWithConsul, fetchConsulPairs } from './verify-consul';
 
-interface Options extends ImportOptions, CutOptions {
-  readonly prefix?: string;
-  readonly exclude?: readonly string[];
-}
+interface Options extends ImportOptions, CutOptions {}
 
 const settingsName = 'agent.yaml';
 
@@ -59,19 +56,8 @@ export const importConsulCommand = (): Command =>
       ),
     {
       async read(_context, file, options) {
-        const pairs = await readExport(file, parseConsulExport);
-        const { configs, notes, map } = cutTree(
-          pairs.filter(({ key }) => isSelected(key, options)),
-          options,
-        );
-        const unselected = pairs
-          .filter(({ key }) => !isSelected(key, options))
-          .map(({ key }) => ({
-            kind: 'decision' as const,
-            subject: key,
-            message: 'Left out by --prefix or --exclude.',
-          }));
-        return { configs, notes: [...notes, ...unselected], extraFiles: { [settingsName]: formatSettings(map) } };
+        const { configs, notes, map } = cutTree(await readExport(file, parseConsulExport), options);
+        return { configs, notes, extraFiles: { [settingsName]: formatSettings(map) } };
       },
       async verify({ env, out }, url, { contents }, _result, options) {
         // The agent uses the file, which may have been edited since the import.
@@ -83,9 +69,6 @@ export const importConsulCommand = (): Command =>
       },
     },
   );
-
-const isSelected = (key: string, { prefix = '', exclude }: Options): boolean =>
-  key.startsWith(prefix) && !isExcluded(key, exclude);
 
 function parseDepth(text: string): number {
   if (!/^\d{1,2}$/.test(text)) throw new InvalidArgumentError('Expected a number from 0 to 99.');

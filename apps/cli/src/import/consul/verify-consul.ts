@@ -1,4 +1,4 @@
-import { consulEntries } from '@config-guardian/protocols';
+import { consulEntries, ownsKey } from '@config-guardian/protocols';
 import type { ConsulMap } from '@config-guardian/protocols';
 import type { JsonValue } from '@config-guardian/values';
 import { renderDocument } from '../../agent/consul/render-document';
@@ -63,8 +63,10 @@ export function compareWithConsul(
   );
   const entries = consulEntries(configs, servable, renderDocument).filter(({ key }) => isSelected(key));
   const ours = new Map(entries.map(({ key, value }) => [key, value]));
-  // The export does not show that a session holds a key, so such a key may have been imported.
-  const compared = pairs.filter(({ key, isLock }) => isSelected(key) && (!isLock || ours.has(key)));
+  // A lock works through the agent only if the map leaves its key to Consul.
+  const compared = pairs.filter(
+    ({ key, isLock }) => isSelected(key) && (!isLock || map.some((mapping) => ownsKey(mapping, key))),
+  );
   const forms = new Map(map.flatMap(({ path, form }) => (form === 'leaves' ? [] : [[path, form] as const])));
   const { count, differences } = compareTexts(
     new Map(compared.map(({ key, value }) => [key, toText(value)])),

@@ -1,0 +1,165 @@
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import type { RequestListener, Server } from 'node:http';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { CommandLine, like, waitForExit } from '../../support/command-line';
+import { eventually } from '../../support/eventually';
+import { freePort } from '../../support/free-port';
+import { sharedWorld } from '../../support/shared-node';
+import type { TestProject, World } from '../../support/world';
+
+let world: World;
+let project: TestProject;
+let shell: CommandLine;
+let oldServer: Server | undefined;
+
+beforeAll(async () => void (world = await sharedWorld()));
+beforeEach(async () => {
+  project = await world.aProject();
+  shell = CommandLine.in(world, project);
+  shell.write('key', `${project.apiKey}\n`);
+});
+afterEach(() => {
+  oldServer?.close();
+  shell.remove();
+});
+
+async function serve(listener: RequestListener): Promise<string> {
+  oldServer = createServer(listener).listen(0, '127.0.0.1');
+  await once(oldServer, 'listening');
+  return `http://127.0.0.1:${(oldServer.address() as AddressInfo).port}`;
+}
+
+const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+describe('cg import consul', () => {
+  const command = ['import', 'consul', 'export.json', '--out', 'configs', '--depth', '2'];
+
+  it('imports keys that the agent serves again, and verifies them against Consul', async () => {
+    const values = new Map([
+      ['config/', ''],
+      ['config/billing/data', 'currency: EUR\n'],
+      ['config/orders,docker/db/password', 'hunter2'],
+      ['config/orders,docker/db/port', '5432'],
+      ['config/proxy/nginx.conf', 'a;\r\nb;\r\n'],
+    ]);
+    const pairs = () =>
+      [...values].map(([Key, value]) => ({ Key, Flags: 0, Value: value === '' ? null : base64(value) }));
+    const url = await serve((request, response) => {
+      if (request.headers['x-consul-token'] !== 'reader') response.writeHead(403).end('ACL not found');
+      else response.writeHead(200, { 'X-Consul-Index': 7 }).end(JSON.stringify(pairs()));
+    });
+    const verify = (...args: readonly string[]) =>
+      shell.with({ CONSUL_HTTP_TOKEN: 'reader' }, '', ...command, '--verify', url, ...args);
+    shell.write(
+      'export.json',
+      JSON.stringify([...values].map(([key, value]) => ({ key, flags: 0, value: base64(value) }))),
+    );
+
+    const imported = await shell.cg(...command);
+    expect(imported).toMatchObject({
+      code: 0,
+      err: like(/config.orders-docker#\/db\/password: Looks like a password/),
+    });
+    expect(imported.err + shell.read('configs/.import/report.md')).not.toContain('hunter2');
+    shell.write('configs/config.orders-docker.yaml', 'db: {password: {$secret: db}, port: 5432}\n');
+    expect(await shell.with({}, 'hunter2', 'secret', 'set', 'db')).toMatchObject({ code: 0 });
+    expect(await shell.cg('apply', 'configs')).toMatchObject({
+      code: 0,
+      err: like(/^Created 4 schemas.*\nChanged 4 configs/),
+    });
+
+    const address = `127.0.0.1:${await freePort()}`;
+    const agent = shell.start([
+      'agent',
+      '--config',
+      'configs/.import/agent.yaml',
+      '--api-key-file',
+      'key',
+      '--app',
+      'orders',
+      '--consul',
+      address,
+    ]);
+    const exited = waitForExit(agent);
+    try {
+      const served = await eventually('the agent serves the keys', async () => {
+        if (agent.exitCode !== null) throw new Error((await exited).err);
+        const response = await fetch(`http://${address}/v1/kv/?recurse`).catch(() => undefined);
+        return response?.ok === true && response.json();
+      });
+      expect(served).toMatchObject(pairs());
+    } finally {
+      agent.kill('SIGKILL');
+      await exited;
+    }
+
+    expect(await verify('--api-key-file', 'key')).toMatchObject({
+      code: 0,
+      out: '',
+      err: like(/Kept your change.*\nNothing to change.*\nVerified 5 values/),
+    });
+    values.set('config/orders,docker/db/port', '6432').set('config/new/a', '1').delete('config/proxy/nginx.conf');
+    expect(await verify()).toMatchObject({
+      code: 1,
+      out:
+        `- config/new/a: missing in the project ${project.name}\n` +
+        '! config/orders,docker/db/password: not compared, because it uses a secret. Add --api-key-file\n' +
+        '~ config/orders,docker/db/port: the values differ\n' +
+        `+ config/proxy/nginx.conf: only in the project ${project.name}\n`,
+    });
+    expect(await shell.cg(...command, '--verify', url)).toMatchObject({ code: 2, err: like(/Set CONSUL_HTTP_TOKEN/) });
+  });
+
+  it('names the line of an error in the export, and writes nothing', async () => {
+    shell.write('export.json', '[\n{"key": "a/b", "value": "YQ=="},\n{"key": "a/c", "value": "plain text"}\n]');
+
+    expect(await shell.cg(...command)).toMatchObject({
+      code: 1,
+      err: like(/^export.json:3: Entry 2 \(a\/c\) .*Base64/),
+    });
+    expect(existsSync(join(shell.folder, 'configs'))).toBe(false);
+  });
+});
+
+describe('cg import configmap', () => {
+  it('imports variables and files, and verifies them against the cluster and a fresh export', async () => {
+    const command = ['import', 'configmap', 'export.json', '--out', 'configs'];
+    const items = [
+      { metadata: { name: 'web', namespace: 'shop' }, data: { PORT: '80', 'limits.yaml': '# Per client\nburst: 5\n' } },
+    ];
+    const list = JSON.stringify({ kind: 'ConfigMapList', items });
+    const url = await serve((request, response) =>
+      response.writeHead(request.url === '/api/v1/namespaces/shop/configmaps' ? 200 : 404).end(list),
+    );
+    shell.write('export.json', list);
+
+    expect(await shell.with({ CG_PROJECT: '' }, '', ...command, '--verify', url)).toMatchObject({
+      code: 0,
+      err: like(/Verified 2 values: the folder configs/),
+    });
+    expect(shell.read('configs/web.limits.yaml')).toContain('# Per client');
+    expect(await shell.cg('apply', 'configs', '--dry-run')).toMatchObject({
+      code: 2,
+      err: like(/create 2 schemas first/),
+    });
+    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, err: like(/^Created 2 schemas/) });
+    expect(await shell.with({}, list.replace('burst: 5', 'burst: 6'), ...command, '--verify', '-')).toMatchObject({
+      code: 1,
+      out: '~ shop/web/limits.yaml: the values differ\n',
+      err: like(/^Nothing to change in configs/),
+    });
+
+    const exported = await shell.cg('export', '--prefix', 'web.');
+    const schema = `${project.name}.web.limits`;
+    expect(JSON.parse(exported.out)).toEqual({
+      format: 1,
+      project: project.name,
+      schemas: { [schema]: { type: 'object', properties: { burst: { type: 'number' } } } },
+      configs: { 'web.limits': { schema, content: { burst: 5 } } },
+    });
+    await world.asAdmin('post', `/v1/projects/${project.id}/import`).type('json').send(exported.out).expect(200);
+  });
+});
