@@ -3,7 +3,6 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import type { RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +10,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually';
 import { contentOf, flagOf } from './client-flag-server';
 import { cpuTime } from './cpu-time';
+import { fakeNode } from './fake-node';
 import { printTable } from './load-run';
 
 /**
@@ -22,7 +22,6 @@ import { printTable } from './load-run';
  */
 const seconds = Number(process.env['SECONDS'] ?? 60);
 const node = process.env['NODE'] ?? process.execPath;
-const heartbeatMs = 10_000;
 const settleMs = 5_000;
 
 interface AgentFigures {
@@ -30,25 +29,6 @@ interface AgentFigures {
   readonly residentMb: number;
   readonly privateMb: number;
   readonly cpuSecondsPerHour: number;
-}
-
-function fakeNode(configs: number): RequestListener {
-  const items = Array.from(
-    { length: configs },
-    (_, n) => `{"key":"${flagOf(n)}","version":1,"content":${contentOf(n)}}`,
-  );
-  const head = { 'X-Config-Index': 10, 'X-Config-Age': 0 };
-  return (request, response) => {
-    request.resume();
-    if (request.method === 'POST') return void response.writeHead(204).end();
-    if (request.url?.startsWith('/v1/watch') !== true)
-      return void response.writeHead(200, head).end(`{"index":10,"items":[${items.join()}]}`);
-    const sendHeartbeat = (): void => void response.write(': still here\nage: 0\nid: 10\n\n');
-    response.writeHead(200, { 'Content-Type': 'text/event-stream' });
-    sendHeartbeat();
-    const heartbeatTimer = setInterval(sendHeartbeat, heartbeatMs);
-    response.once('close', () => clearInterval(heartbeatTimer));
-  };
 }
 
 /** Linux only. */
@@ -67,7 +47,8 @@ async function measureProcess({ pid = 0 }: ChildProcess): Promise<AgentFigures> 
 }
 
 async function measureAgent(configs: number, folder: string): Promise<AgentFigures> {
-  const server = createServer(fakeNode(configs)).listen(0, '127.0.0.1');
+  const contents = Array.from({ length: configs }, (_, n) => [flagOf(n), contentOf(n)] as const);
+  const server = createServer(fakeNode(contents)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const outputFile = join(folder, `${configs}.json`);

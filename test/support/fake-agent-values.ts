@@ -14,6 +14,10 @@ export class FakeAgentValues implements AgentValues {
     this.#configs.set(key, { text, version });
   }
 
+  delete(key: string): void {
+    this.#configs.delete(key);
+  }
+
   get(key: string): { readonly text: string; readonly version: number | null } | undefined {
     return this.#configs.get(key);
   }

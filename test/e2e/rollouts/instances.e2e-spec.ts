@@ -117,6 +117,33 @@ describeUnless(withoutProc, 'the agent', () => {
   const reloads = () => (existsSync(join(shell.folder, 'reloads')) ? shell.read('reloads').match(/\d+/g) : []);
   const publish = (value: number) => shell.cg('set', 'menu#/discount', String(value));
 
+  it('gives blocking Consul queries the candidate, and the published value after a rejection or a stop', async () => {
+    const map = [{ path: 'config/shop/', config: 'menu' }];
+    shell.write('agent.yaml', JSON.stringify({ consul: '127.0.0.1:0', consulKeys: map }));
+    const agent = await start('--config', 'agent.yaml', '--validate', '! grep 200 menu.json', '--', 'sleep', '600');
+    const url = `http://${/Consul KV on (\S+)\./.exec(agent.err)?.[1]}/v1/kv/config/shop/discount?raw`;
+    let index = 0;
+    const next = async (): Promise<string> => {
+      const response = await fetch(`${url}&index=${index}`);
+      expect(Number(response.headers.get('x-consul-index'))).toBeGreaterThan(index);
+      index = Number(response.headers.get('x-consul-index'));
+      return response.text();
+    };
+    expect(await next()).toBe('10');
+    const candidate = next();
+    // This response shows that the agent has also received the earlier request.
+    const waitUntilHeld = () => fetch(`${url}&index=${index}&wait=100ms`);
+    await waitUntilHeld();
+    await suite.rollouts.waitFor(await suite.roll(200), halted('Validation failed'));
+    expect([await candidate, await next()]).toEqual(['200', '10']);
+
+    await suite.roll(30, oneHour);
+    expect(await next()).toBe('30');
+    const held = next();
+    await waitUntilHeld();
+    expect([await agent.stop(), await held]).toEqual([0, '10']);
+  });
+
   it('reloads once for a good rollout, and never for a candidate or a change that fails --validate', async () => {
     const checks = ['--validate', '! grep 200 menu.json', ...logReloads];
     await start('--keys', 'menu', ...checks, '--', 'sleep', '600');

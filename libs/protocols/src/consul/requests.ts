@@ -40,6 +40,7 @@ export function parseConsulTarget(target: string): ConsulTarget {
   const query = mark === -1 ? '' : target.slice(mark + 1);
   const parameters = new URLSearchParams(query.replaceAll(';', '&'));
   if (path !== '/v1/kv' && !/\/(?:\/|\.\.?(?:\/|$))/.test(path)) return { path, parameters };
+  requirePrintable(path);
   return { path, parameters, redirect: encodePath(cleanPath(path)) + (query && `?${query}`) };
 }
 
@@ -77,10 +78,15 @@ export function parseKvQuery({ path, parameters }: ConsulTarget): KvQuery {
   };
 }
 
-/** Rejects the keys that Consul does not read. It gives no reason for a non-printable character. */
+/** Rejects the keys that Consul does not read. */
 export function requireReadableKey({ key, isPrefix }: KeyRange): void {
-  if (/[^ \p{L}\p{M}\p{N}\p{P}\p{S}]/u.test(key)) throw new InvalidConsulRequest('');
+  requirePrintable(key);
   if (key === '' && !isPrefix) throw new InvalidConsulRequest('Missing key name');
+}
+
+/** Consul gives no reason. */
+function requirePrintable(path: string): void {
+  if (/[^ \p{L}\p{M}\p{N}\p{P}\p{S}]/u.test(path)) throw new InvalidConsulRequest('');
 }
 
 export function parseBlocking(parameters: URLSearchParams): Blocking {

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Blocking, ConsulMap, ConsulTarget, KeyRange, RenderDocument } from '@config-guardian/protocols';
+import type { Blocking, ConsulMap, ConsulTarget, KeyRange } from '@config-guardian/protocols';
 import {
   InvalidConsulRequest,
   kvPath,
@@ -44,11 +44,7 @@ export async function openConsulPort(
   values: ConsulValues,
   log: AgentLog,
 ): Promise<ConsulPort> {
-  // Only a map can ask for documents, so an agent without one does not load their writers.
-  const render: RenderDocument = settings.map
-    ? (await import('./render-document.js')).renderDocument
-    : (_, json) => json;
-  const keys = new ServedKeys(values, settings.map, render, log);
+  const keys = new ServedKeys(values, settings.map, log);
   const index = new ConsulIndex();
   const upstream = settings.upstream === undefined ? undefined : new Upstream(settings.upstream);
   const routes = new ConsulRoutes(values, keys, index, upstream);

@@ -1,9 +1,10 @@
-import type { ConsulEntry, ConsulMap, ConsulMapping, KeyRange, RenderDocument } from '@config-guardian/protocols';
+import type { ConsulEntry, ConsulMap, ConsulMapping, KeyRange } from '@config-guardian/protocols';
 import { defaultConsulMap, entriesIn, entriesOfConfig, mappingsIn, sortEntries } from '@config-guardian/protocols';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import { RequestError } from '../http/request-error';
 import { requireConfig, requireLoaded } from '../http/served-configs';
+import { renderDocument } from './render-document';
 
 export interface ConsulValues extends AgentValues {
   rejectCandidates(reason: string, keys: string[]): void;
@@ -22,7 +23,6 @@ export class ServedKeys {
   constructor(
     private readonly values: ConsulValues,
     private readonly configuredMap: ConsulMap | undefined,
-    private readonly render: RenderDocument,
     private readonly log: AgentLog,
   ) {}
 
@@ -73,7 +73,7 @@ export class ServedKeys {
   #convert(mapping: ConsulMapping, text: string): readonly ConsulEntry[] {
     const known = this.#converted.get(mapping);
     if (known?.text === text) return known.entries;
-    const entries = entriesOfConfig(mapping, text, this.render);
+    const entries = entriesOfConfig(mapping, text, renderDocument);
     this.#converted.set(mapping, { text, entries });
     return entries;
   }

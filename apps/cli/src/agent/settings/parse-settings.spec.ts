@@ -71,6 +71,32 @@ mode: "0640"
     });
   });
 
+  it('reads the Consul port, its upstream and its map', async () => {
+    const text = 'consul: 127.0.0.1:8500\nconsulKeys:\n  - {path: "config/a,b", config: a-b}\n';
+    const { consul } = await parseFile(text, { ...valid, write: undefined, consulUpstream: 'http://127.0.0.1:8501/' });
+    expect(consul).toEqual({
+      listen: '127.0.0.1:8500',
+      allowRemote: false,
+      upstream: 'http://127.0.0.1:8501',
+      map: [{ path: 'config/a,b/', config: 'a-b', form: 'leaves' }],
+    });
+  });
+
+  it.each([
+    ['consul: 0.0.0.0:8500', 'Use --allow-remote'],
+    ['consulUpstream: http://127.0.0.1:8501', 'consulUpstream requires --consul ADDRESS.'],
+    ['consul: 127.0.0.1:8500\nconsulUpstream: http://localhost:8500', "is the agent's own address"],
+    ['consul: 127.0.0.1:8500\nconsulUpstream: http://a:b@127.0.0.1:8501', /^(?!.*a:b).*without a path or credentials/],
+    ['consul: 127.0.0.1:8500\nconsulKeys: {}', ':2: consulKeys: Expected a list'],
+    [
+      'consul: 127.0.0.1:8500\nconsulKeys:\n  - {path: a, config: a}\n  - {path: b, config: b/c}',
+      ':4: consulKeys: "b/c" is not a valid config key.',
+    ],
+    ['consul: 127.0.0.1:8500\nconsulKeys:\n  - {path: a,b/, config: a}', 'quote a path that contains a comma'],
+  ])('rejects the Consul options %j', async (text, message) => {
+    await expect(parseFile(text, valid)).rejects.toThrow(message);
+  });
+
   it('accepts several projects in a config file, each with its own API key', async () => {
     const text = `app: shop
 url: [http://127.0.0.1:1, http://127.0.0.1:2]
