@@ -517,7 +517,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.5, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"/v1/read[^?]*\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.5, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"(/v1/read|/spring/)[^?]*\"}[$__rate_interval])))",
               "legendFormat": "50 %"
             },
             {
@@ -526,7 +526,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.99, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"/v1/read[^?]*\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.99, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"(/v1/read|/spring/)[^?]*\"}[$__rate_interval])))",
               "legendFormat": "99 %"
             },
             {
@@ -535,7 +535,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.999, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"/v1/read[^?]*\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.999, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"(/v1/read|/spring/)[^?]*\"}[$__rate_interval])))",
               "legendFormat": "99.9 %"
             }
           ]
@@ -2255,7 +2255,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum(rate(config_guardian_http_request_duration_seconds_count{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"/v1/read[^?]*\"}[$__rate_interval]))",
+              "expr": "sum(rate(config_guardian_http_request_duration_seconds_count{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"(/v1/read|/spring/)[^?]*\"}[$__rate_interval]))",
               "legendFormat": ""
             }
           ]
@@ -2419,7 +2419,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum by (status) (rate(config_guardian_http_request_duration_seconds_count{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"/v1/read[^?]*\"}[$__rate_interval]))",
+              "expr": "sum by (status) (rate(config_guardian_http_request_duration_seconds_count{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"(/v1/read|/spring/)[^?]*\"}[$__rate_interval]))",
               "legendFormat": "{{status}}"
             }
           ]
@@ -2470,7 +2470,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.5, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"/v1/read[^?]*\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.5, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"(/v1/read|/spring/)[^?]*\"}[$__rate_interval])))",
               "legendFormat": "50 %"
             },
             {
@@ -2479,7 +2479,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.95, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"/v1/read[^?]*\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.95, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"(/v1/read|/spring/)[^?]*\"}[$__rate_interval])))",
               "legendFormat": "95 %"
             },
             {
@@ -2488,7 +2488,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.999, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"/v1/read[^?]*\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.999, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=\"GET\",route=~\"(/v1/read|/spring/)[^?]*\"}[$__rate_interval])))",
               "legendFormat": "99.9 %"
             }
           ]
@@ -2941,26 +2941,26 @@ spec:
         - record: service:config_guardian_read_slow:ratio_rate5m
           expr: |-
             1 - (
-              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"/v1/read[^?]*",le="0.1"}[5m]))
-              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"/v1/read[^?]*"}[5m])) > 0)
+              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[5m]))
+              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*"}[5m])) > 0)
             )
         - record: service:config_guardian_read_slow:ratio_rate30m
           expr: |-
             1 - (
-              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"/v1/read[^?]*",le="0.1"}[30m]))
-              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"/v1/read[^?]*"}[30m])) > 0)
+              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[30m]))
+              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*"}[30m])) > 0)
             )
         - record: service:config_guardian_read_slow:ratio_rate1h
           expr: |-
             1 - (
-              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"/v1/read[^?]*",le="0.1"}[1h]))
-              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"/v1/read[^?]*"}[1h])) > 0)
+              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[1h]))
+              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*"}[1h])) > 0)
             )
         - record: service:config_guardian_read_slow:ratio_rate6h
           expr: |-
             1 - (
-              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"/v1/read[^?]*",le="0.1"}[6h]))
-              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"/v1/read[^?]*"}[6h])) > 0)
+              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[6h]))
+              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*"}[6h])) > 0)
             )
         # The fraction of writes slower than 500 ms. Excludes inherently slow operations: password hashing, backups,
         # membership changes, and schema updates, which revalidate configs.
@@ -2991,12 +2991,12 @@ spec:
         # Absolute counts, because a ratio over a few requests is meaningless.
         - record: service:config_guardian_read_slow:increase1h
           expr: |-
-            sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"/v1/read[^?]*"}[1h]))
-              - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"/v1/read[^?]*",le="0.1"}[1h]))
+            sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*"}[1h]))
+              - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[1h]))
         - record: service:config_guardian_read_slow:increase6h
           expr: |-
-            sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"/v1/read[^?]*"}[6h]))
-              - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"/v1/read[^?]*",le="0.1"}[6h]))
+            sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*"}[6h]))
+              - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[6h]))
         - record: service:config_guardian_write_slow:increase1h
           expr: |-
             sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[1h]))

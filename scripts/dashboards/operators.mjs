@@ -39,7 +39,7 @@ export const operators = {
           'Read latency',
           's',
           ...[0.5, 0.99, 0.999].map((q) => ({
-            expr: latencyQuantile(q, 'method="GET",route=~"/v1/read[^?]*"'),
+            expr: latencyQuantile(q, 'method="GET",route=~"(/v1/read|/spring/)[^?]*"'),
             legend: `${q * 100} %`,
           })),
         ),

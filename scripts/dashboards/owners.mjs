@@ -9,7 +9,7 @@ import {
   stat,
 } from './selectors.mjs';
 
-const readMatchers = 'method="GET",route=~"/v1/read[^?]*"';
+const readMatchers = 'method="GET",route=~"(/v1/read|/spring/)[^?]*"';
 const writeMatchers = 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"';
 const totalRate = (name, matchers) => `sum(${rate(series(name, matchers))})`;
 

@@ -30,6 +30,7 @@ export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCas
   const [apiKey, project, user] = [apiKeyOf(0), seeded.projects[0] ?? '', seeded.users[2] ?? ''];
   const largeProjectKey = (n: number): string => keyOf((n * 7_919) % seeded.configsOf(0));
   const read = `/v1/read/${apiKey}`;
+  const basicAuth = { authorization: `Basic ${btoa(`user:${apiKey}`)}` };
   const publicRoute = (
     path: string | ((n: number) => string),
     headers: Readonly<Record<string, string>> = {},
@@ -51,6 +52,9 @@ export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCas
     'read: one config, by header': publicRoute((n) => `/v1/read/${largeProjectKey(n)}`, { 'x-api-key': apiKey }),
     'read: all configs': publicRoute('/v1/read', { 'x-api-key': apiKey }),
     'read: all configs, gzip': publicRoute(read, { 'accept-encoding': 'gzip' }),
+    'spring: properties': publicRoute((n) => `/spring/${largeProjectKey(n)}/default`, basicAuth),
+    'spring: properties at a label': publicRoute((n) => `/spring/${largeProjectKey(n)}/default/main`, basicAuth),
+    'spring: a missing text': publicRoute('/spring/orders/default/main/logback.xml', basicAuth),
     'watch: start over': publicRoute(`/v1/watch/${apiKey}`, { 'last-event-id': '0' }),
     'watch: start over, one key': publicRoute(`/v1/watch?keys=${largeProjectKey(1)}`, {
       'last-event-id': '0',

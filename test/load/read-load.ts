@@ -12,6 +12,7 @@ export interface ReadLoad {
   readonly body?: string;
   /** The Origin header, for cross-origin requests. */
   readonly origin?: string;
+  readonly authorization?: string;
   /** The server process and the processes that it depends on. */
   readonly pids: readonly number[];
 }
@@ -50,7 +51,11 @@ interface WrkStats {
 }
 
 /** Uses one thread, because a second would compete with the server for its core. */
-async function runWrk({ url, body, origin, pids }: ReadLoad, connections: number, seconds: number): Promise<ReadStats> {
+async function runWrk(
+  { url, body, origin, authorization, pids }: ReadLoad,
+  connections: number,
+  seconds: number,
+): Promise<ReadStats> {
   const script = join(process.cwd(), 'test', 'load', 'wrk.lua');
   const before = totalCpuTime(pids);
   const child = spawn('wrk', ['-t1', `-c${connections}`, `-d${seconds}s`, '-s', script, url], {
@@ -58,6 +63,7 @@ async function runWrk({ url, body, origin, pids }: ReadLoad, connections: number
       PATH: process.env.PATH,
       ...(body !== undefined && { WRK_METHOD: 'POST', WRK_BODY: body }),
       ...(origin !== undefined && { WRK_ORIGIN: origin }),
+      ...(authorization !== undefined && { WRK_AUTHORIZATION: authorization }),
     },
     stdio: ['ignore', 'ignore', 'pipe'],
   });
@@ -80,7 +86,7 @@ async function runWrk({ url, body, origin, pids }: ReadLoad, connections: number
 }
 
 async function runAutocannon(
-  { url, body, origin, pids }: ReadLoad,
+  { url, body, origin, authorization, pids }: ReadLoad,
   connections: number,
   seconds: number,
 ): Promise<ReadStats> {
@@ -91,7 +97,7 @@ async function runAutocannon(
     pid: pids,
     connections,
     duration: seconds,
-    ...(origin !== undefined && { headers: { origin } }),
+    headers: { ...(origin !== undefined && { origin }), ...(authorization !== undefined && { authorization }) },
     ...post,
   });
   const { user, system } = process.cpuUsage(before);

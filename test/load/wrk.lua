@@ -2,6 +2,7 @@
 wrk.method = os.getenv("WRK_METHOD") or "GET"
 wrk.body = os.getenv("WRK_BODY")
 wrk.headers["Origin"] = os.getenv("WRK_ORIGIN")
+wrk.headers["Authorization"] = os.getenv("WRK_AUTHORIZATION")
 if wrk.body then wrk.headers["Content-Type"] = "application/json" end
 
 function done(summary, latency, requests)

@@ -99,6 +99,40 @@ export function fastReadCases(fixture: FastPathFixture): void {
     });
   });
 
+  it("matches the route's response in Spring's protocol, after each change to the sources", async () => {
+    const world = fixture.world();
+    const [project, schema] = [await world.aProject(), await world.aSchema(true)];
+    const read = (url: string) => world.http('get', `/spring/${url}`).auth('user', project.apiKey);
+    const expectSources = async (...sources: readonly object[]): Promise<void> => {
+      const response = await fast(() => read('orders/docker%2Ceu/main'));
+      expect(response.body.propertySources).toEqual(sources);
+      expect(toComparable(response)).toEqual(toComparable(await slow(() => read('orders/docker,eu/mai%6e'))));
+    };
+    const configs = `/v1/projects/${project.id}/configs`;
+    await expectSources();
+    await world.aConfig(project, schema, 'orders', { port: 1 });
+    await expectSources({ name: 'orders', source: { port: 1 } });
+    await world
+      .asAdmin('put', `${configs}/orders`)
+      .send({ content: { port: 2 }, expectedVersion: 1 })
+      .expect(200);
+    await expectSources({ name: 'orders', source: { port: 2 } });
+    await world.asAdmin('delete', `${configs}/orders?expectedVersion=2`).expect(({ ok }) => expect(ok).toBe(true));
+    await expectSources();
+  });
+
+  it("includes a source with large secrets in Spring's protocol, although workers do not hold it", async () => {
+    const world = fixture.world();
+    const project = await world.aProject();
+    const value = 'x'.repeat(20_000);
+    await world.asAdmin('put', `/v1/projects/${project.id}/secrets/key`).send({ value }).expect(200);
+    await world.aConfig(project, await world.aSchema(true), 'application', { key: { $secret: 'key' } });
+    for (let n = 0; n < 4; n++) {
+      const { body } = await world.http('get', '/spring/orders/default').auth('user', project.apiKey);
+      expect(body.propertySources).toEqual([{ name: 'application', source: { key: value } }]);
+    }
+  });
+
   it("accepts the key in a header, and echoes the caller's request ID", async () => {
     const send = (query: string) =>
       fixture

@@ -137,7 +137,8 @@ export class ReadFeedFixture {
     if (!replica.isServing) return;
     // A worker keeps the configs of a deleted project, but no API key gives access to them.
     const isDeleted = this.#deletedAt.has(replica.index);
-    const modIndexes = keys.map((key) => (isDeleted ? null : (replica.config('p1', key)?.modIndex ?? null)));
+    const rows = keys.map((key) => (isDeleted ? undefined : replica.config('p1', key)));
+    const modIndexes = rows.map((row) => (typeof row === 'object' ? row.modIndex : null));
     const validKeys = testApiKeys.map((apiKey) => replica.projectOf(apiKey) !== undefined);
     expect(JSON.stringify({ modIndexes, validKeys })).toBe(this.#states.get(replica.index));
   }

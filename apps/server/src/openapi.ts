@@ -91,6 +91,10 @@ export function openApiDocument(app: NestExpressApplication): OpenAPIObject {
     .addApiKey(
       { type: 'apiKey', in: 'header', name: 'X-API-Key', description: "A project's API key, for the read API." },
       'apiKey',
+    )
+    .addBasicAuth(
+      { type: 'http', scheme: 'basic', description: "Any user name, and a project's API key as the password." },
+      'apiKeyAsPassword',
     );
   // oxlint-disable-next-line typescript/require-array-sort-compare -- Entries sort as "name,description", which orders the tags by name.
   for (const [name, description] of Object.entries(tags).sort()) builder.addTag(name, description);

@@ -4,3 +4,7 @@ export { effectiveProperties, springEnvironment } from './spring/environment';
 export type { SpringEnvironment, SpringPropertySource, SpringQuery } from './spring/environment';
 export { flattenProperties } from './spring/flatten';
 export type { SpringProperties } from './spring/flatten';
+export { parseSpringRequest } from './spring/request';
+export type { SpringRequest } from './spring/request';
+export { springResponse } from './spring/response';
+export { SpringError } from './spring/spring-error';

@@ -243,6 +243,9 @@ const others: Readonly<Record<string, Row>> = {
   readSnapshot: row(may.anybody, undefined, 401),
   readConfigOrSnapshot: row(may.anybody),
   readConfig: row(may.anybody),
+  readSpringEnvironment: row(may.anybody, () => ({ parameters: springParameters }), 401),
+  readSpringEnvironmentAtLabel: row(may.anybody, () => ({ parameters: springParameters }), 401),
+  readSpringResource: row(may.anybody, () => ({ parameters: springParameters }), 401),
   reportApplied: row(may.anybody, () => ({ body: { app: 'a', instance: 'b', index: 1 } }), 401),
   watchByHeader: row(may.anybody, undefined, 401),
   watchByPath: row(may.anybody, () => ({ parameters: { apiKey: 'nobody' } }), 401),
@@ -290,6 +293,8 @@ const apiTokenRows: Readonly<Record<string, Row>> = {
 function pick(from: Readonly<Record<string, Row>>, ...names: readonly string[]): Readonly<Record<string, Row>> {
   return Object.fromEntries(names.map((name) => [name, from[name] as Row]));
 }
+
+const springParameters = { names: 'orders', profiles: 'default', label: 'main', path: 'logback.xml' };
 
 /** Keyed by operationId. Additional rows for an operation have a suffix that describes the variant. */
 export const rows: Readonly<Record<string, Row>> = {

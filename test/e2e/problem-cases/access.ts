@@ -62,6 +62,9 @@ export const accessProblems: readonly Case[] = [
   missing('an unknown config in the read API', 'config-not-found', ({ world, project }) =>
     world.http('get', '/v1/read/none').set('X-API-Key', project.apiKey),
   ),
+  missing("an unknown label in Spring's protocol", 'label-not-found', ({ world, project }) =>
+    world.http('get', '/spring/orders/default/develop').auth('user', project.apiKey),
+  ),
   missing('an unknown changeset', 'changeset-not-found', (shop) => shop.asAdmin('get', '/v1/changesets/nothing')),
   missing('an unknown revision', 'revision-not-found', (shop) => shop.asAdmin('get', shop.configPath('/revisions/9'))),
   missing('a rollback to an unknown version', 'revision-not-found', (shop) =>

@@ -81,4 +81,8 @@ export const unacceptable: readonly Case[] = [
   cases(422, 'config-not-text')('reading an object as text', ({ world, project, key }) =>
     world.http('get', `/v1/read/${project.apiKey}/${key}?format=text`),
   ),
+  cases(422, 'config-not-renderable')('placeholders that form a cycle', async ({ world, project }) => {
+    await world.aConfig(project, await world.aSchema({}), 'cycle', { 'spring.profiles.include': '${a}', a: '${a}' });
+    return world.http('get', '/spring/cycle/default').auth('user', project.apiKey);
+  }),
 ];

@@ -60,7 +60,7 @@ export class RecordingClient {
       const operation = operations.find(({ operationId }) => operationId === name.split(' ')[0]);
       if (!operation) throw new Error(`openapi.yaml has no operation ${name}`);
       called.add(operation.operationId);
-      if (/^\/v1\/(?:read|watch)\b/.test(operation.path)) continue;
+      if (/^\/(?:v1\/read|v1\/watch|spring)\b/.test(operation.path)) continue;
       const { parameters, query = '', body } = await call(fixture, 'system admin');
       const path = fillPath(operation.path, { ...validParameters, ...parameters }) + query;
       const headers = { Authorization: `Bearer ${this.token}`, ...(body && json) };

@@ -26,6 +26,12 @@ const queries =
   () =>
     all.map((query) => ({ query }));
 const withApiKey: Generator = ({ apiKey }) => [{ headers: { 'x-api-key': apiKey, 'last-event-id': '0' } }];
+const asSpringClient: Generator = ({ apiKey }) => [
+  {
+    at: { names: 'large', profiles: 'default', label: 'main', path: 'large' },
+    headers: { authorization: `Basic ${btoa(`user:${apiKey}`)}` },
+  },
+];
 const withHash: Generator = ({ requestHash }) => [{ body: `{"hash":"${requestHash}"}` }];
 const withContent = (content: string, others = ''): string => `{${others}"content":${content}}`;
 const schemasOf = ({ dimensions }: LargeState): readonly string[] => schemaShapes.map((shape) => shape(dimensions));
@@ -46,6 +52,9 @@ const fileOf = (configs: string): string => `{"format":1,"configs":{${configs}}}
  * first, then writes, then deletions.
  */
 export const largeRequests: Readonly<Record<string, Generator>> = {
+  readSpringEnvironment: asSpringClient,
+  readSpringEnvironmentAtLabel: asSpringClient,
+  readSpringResource: asSpringClient,
   readSnapshot: withApiKey,
   readConfigOrSnapshot: plain,
   readConfig: queries('raw=false', 'raw=true'),

@@ -49,6 +49,16 @@ export class ReadEndpoint {
     else await respond(false);
   }
 
+  /** Sets the headers of an admitted read and returns its project. The caller must read before it awaits anything. */
+  beginResponse(request: ContextRequest, response: Response, apiKey: string): string {
+    response.setHeader('X-Config-Index', this.consensus.appliedIndex);
+    if (parseReadConsistency(request).level === 'local')
+      response.setHeader('X-Config-Age', formatConfigAge(this.consensus.stateAgeMs));
+    response.vary('X-API-Key, Accept-Encoding').setHeader('Cache-Control', 'private, no-cache');
+    // The key may have been rotated during authentication.
+    return this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
+  }
+
   /** Synchronous, so that no log entry is applied between checking the credential and reading. */
   #respond(
     request: ContextRequest,
@@ -57,12 +67,7 @@ export class ReadEndpoint {
     { raw, format, keys }: ReadConfigQuery,
     isUnchanged: boolean,
   ): void | Promise<void> {
-    response.setHeader('X-Config-Index', this.consensus.appliedIndex);
-    if (parseReadConsistency(request).level === 'local')
-      response.setHeader('X-Config-Age', formatConfigAge(this.consensus.stateAgeMs));
-    response.vary('X-API-Key, Accept-Encoding').setHeader('Cache-Control', 'private, no-cache');
-    // The key may have been rotated during authentication.
-    const projectId = this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
+    const projectId = this.beginResponse(request, response, apiKey);
     const ifNoneMatch = request.headers['if-none-match'];
     const selectedKeys = keys === undefined ? null : new Set(keys.split(','));
     const acceptsPartial = key === null && request.headers['x-config-partial'] === 'true';

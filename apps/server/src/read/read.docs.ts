@@ -1,7 +1,9 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiExtraModels, ApiHeader, ApiOperation, ApiResponse, getSchemaPath } from '@nestjs/swagger';
+import type { ApiResponseOptions } from '@nestjs/swagger';
 import { ageHeader } from '../common/http/api-docs';
 import { Problems } from '../common/http/problem-docs';
+import type { ProblemCode } from '../common/problems/problems';
 import { ReadConfigDto, ReadSnapshotDto } from './read.dto';
 
 const headers = {
@@ -62,25 +64,30 @@ export function ReadRoute({ operationId, summary, description, returns, credenti
   return applyDecorators(
     ApiExtraModels(ReadConfigDto, ReadSnapshotDto),
     ApiOperation({ operationId, summary, description, security: security[credential] }),
+    ReadResponses(
+      { 'application/json': { schema }, ...(returns !== 'project' && text) },
+      returns === 'project' ? [] : ['config-not-found', 'config-not-text'],
+    ),
+    ...(returns === 'config' ? [] : [ApiHeader(partialHeader)]),
+  );
+}
+
+/** Documents the responses that all reads with an API key share, plus the route's own content and problems. */
+export function ReadResponses(content: NonNullable<ApiResponseOptions['content']>, problems: readonly ProblemCode[]) {
+  return applyDecorators(
     ApiHeader({
       name: 'If-None-Match',
       required: false,
       description: 'The ETag of an earlier response, in any encoding. Returns 304 if nothing has changed.',
       schema: { type: 'string' },
     }),
-    ...(returns === 'config' ? [] : [ApiHeader(partialHeader)]),
-    ApiResponse({
-      status: 200,
-      description: 'OK',
-      headers,
-      content: { 'application/json': { schema }, ...(returns !== 'project' && text) },
-    }),
+    ApiResponse({ status: 200, description: 'OK', headers, content }),
     ApiResponse({ status: 304, description: 'Not modified. The response has no body.', headers }),
     Problems(
       'secrets-key-missing',
       'validation-failed',
       'invalid-api-key',
-      ...(returns === 'project' ? [] : (['config-not-found', 'config-not-text'] as const)),
+      ...problems,
       'rate-limited',
       'internal-error',
       'no-leader',

@@ -18,6 +18,7 @@ import { ReadLimit } from './read-limit';
 import { ReadController } from './read.controller';
 import { ReadService } from './read.service';
 import { ServedConfigs } from './served-configs';
+import { SpringController } from './spring/spring.controller';
 import { ReadFeed } from './workers/read-feed';
 import { ReadWorkers } from './workers/read-workers';
 import { ChangeRing } from './watch/change-ring';
@@ -31,7 +32,7 @@ import { Watchers } from './watch/watchers';
 
 @Module({
   imports: [AuthModule, ProjectsModule, SecretsCoreModule],
-  controllers: [ReadController, WatchController, MemberWatchController],
+  controllers: [ReadController, SpringController, WatchController, MemberWatchController],
   providers: [
     ReadAdmission,
     ReadLimit,

@@ -1,3 +1,4 @@
+import type { SpringRequest } from '@config-guardian/protocols';
 import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { listsEtag } from '../common/http/etag';
@@ -10,7 +11,7 @@ import type { TableView } from '../consensus/state/table-view';
 import { shortHash } from '../projects/project-fingerprint';
 import type { LargeResponse } from './large-response';
 import type { CachedResponse, Representation } from './response-cache';
-import { ResponseCache } from './response-cache';
+import { ResponseCache, toSpringTarget } from './response-cache';
 import type { ProjectRevision } from './project-revisions';
 import { ProjectRevisions } from './project-revisions';
 import { projectChunks } from './project-json';
@@ -47,6 +48,15 @@ export class ReadService {
       this.cache.config(this.servedConfigs.resolve(config), representation) ??
       reject('config-not-text', `The content of ${key} is not text. Read it without format=text.`)
     );
+  }
+
+  /** Throws a `SpringError` if the protocol rejects the request. */
+  spring(projectId: string, request: SpringRequest): CachedResponse {
+    const table = this.consensus.state.of(configs);
+    return this.cache.spring(projectId, toSpringTarget(request), (key) => {
+      const config = table.get(projectId, key);
+      return config && this.servedConfigs.resolve(config);
+    });
   }
 
   project(projectId: string, ifNoneMatch?: string): CachedResponse | LargeResponse {

@@ -1,7 +1,10 @@
+import { springResponse } from '@config-guardian/protocols';
+import type { SpringRequest } from '@config-guardian/protocols';
 import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { toUnpooled, unpooledFromString } from '../common/unpooled-buffer';
 import type { ConfigEntity } from '../configs/config.entity';
+import { shortHash } from '../projects/project-fingerprint';
 import { CompressedBodies } from './compression/compressed-bodies';
 import { Compressor } from './compression/compressor';
 import { LargeResponse } from './large-response';
@@ -15,7 +18,19 @@ export interface CachedResponse {
   readonly compressed: CompressedBodies;
   /** The body is plain text instead of JSON. */
   readonly isText?: boolean;
+  /** For a Spring response, each key that was looked up to build it, with the serial number of the row that it had. */
+  readonly lookups?: Lookups;
 }
+
+type Lookups = readonly (readonly [key: string, rowSerial: number])[];
+
+/** A request of Spring's protocol, and a string that identifies it in the cache. */
+export interface SpringTarget {
+  readonly request: SpringRequest;
+  readonly id: string;
+}
+
+export const toSpringTarget = (request: SpringRequest): SpringTarget => ({ request, id: JSON.stringify(request) });
 
 /** The fields of a config that appear in responses. */
 export type ServedConfig = Pick<ConfigEntity, 'key' | 'version' | 'content' | 'modIndex'>;
@@ -37,13 +52,18 @@ const maxCacheBytes = 64 * mebibyte;
 /** Limit on the total content size. Larger projects are streamed in chunks, without a Content-Length. */
 const maxBufferedCharacters = 8 * mebibyte;
 const entryOverheadBytes = 300;
+const lookupOverheadBytes = 100;
 const emptyBody = Buffer.alloc(0);
 
 /** An LRU cache with a size limit in bytes, including compressed bodies. */
-class BoundedCache<Key extends object> {
+class BoundedCache<Key extends object | string> {
   readonly #entries = new LRUCache<Key, CachedResponse>({
     maxSize: maxCacheBytes,
-    sizeCalculation: ({ body, compressed }) => body.length + compressed.bytes + entryOverheadBytes,
+    sizeCalculation: ({ body, compressed, lookups = [] }, key) =>
+      lookups.reduce(
+        (bytes, [configKey]) => bytes + 2 * configKey.length + lookupOverheadBytes,
+        body.length + compressed.bytes + entryOverheadBytes + (typeof key === 'string' ? 2 * key.length : 0),
+      ),
   });
 
   constructor(private readonly compressor: Compressor) {}
@@ -52,12 +72,13 @@ class BoundedCache<Key extends object> {
     return this.#entries.get(key);
   }
 
-  add(key: Key, etag: string, body: Buffer, isText = false): CachedResponse {
+  add(key: Key, etag: string, body: Buffer, isText = false, lookups?: Lookups): CachedResponse {
     const onGrown = (): void => {
       // lru-cache recomputes the size only when it is given a new object.
       if (this.#entries.peek(key)?.body === body) this.#entries.set(key, { ...response });
     };
-    const response = { etag, body, compressed: new CompressedBodies(body, this.compressor, onGrown), isText };
+    const compressed = new CompressedBodies(body, this.compressor, onGrown);
+    const response = { etag, body, compressed, isText, ...(lookups && { lookups }) };
     this.#entries.set(key, response);
     return response;
   }
@@ -83,6 +104,11 @@ export class ResponseCache {
     sizeCalculation: ({ response }) => response.memoryBytes,
   });
 
+  readonly #springResponses = new BoundedCache<string>(this.#compressor);
+  /** Serial numbers identify rows without keeping old ones in memory. */
+  readonly #rowSerials = new WeakMap<ServedConfig, number>();
+  #lastRowSerial = 0;
+
   readonly #emptyCompressed = new CompressedBodies(emptyBody, this.#compressor, () => undefined);
 
   /** Returns undefined if text is requested and the content is not a string that UTF-8 can encode. */
@@ -101,6 +127,40 @@ export class ResponseCache {
     return representation === 'raw'
       ? cache.add(row, `"${row.modIndex}-raw"`, unpooledFromString(row.content))
       : cache.add(row, `"${row.modIndex}"`, unpooledFromString(toConfigJson(row)));
+  }
+
+  /**
+   * Returns the response to a request of Spring's protocol. It stays cached while every key that it looked up has the
+   * same row or is still missing, so it survives changes to the configs of other applications. `find` must throw for a
+   * config that exists but cannot be served.
+   */
+  spring(
+    projectId: string,
+    { request, id }: SpringTarget,
+    find: (key: string) => ServedConfig | undefined,
+  ): CachedResponse {
+    const cacheKey = projectId + id;
+    const cached = this.#springResponses.get(cacheKey);
+    if (cached?.lookups?.every(([key, serial]) => this.#serialOf(find(key)) === serial)) return cached;
+    const rows = new Map<string, ServedConfig | undefined>();
+    const get = (key: string) => {
+      const row = find(key);
+      rows.set(key, row);
+      return row && { text: row.content };
+    };
+    const version = (): string =>
+      shortHash([projectId, ...[...rows].flatMap(([key, row]) => (row ? [key, row.modIndex] : []))].join());
+    const body = unpooledFromString(springResponse({ get }, request, version));
+    const lookups = [...rows].map(([key, row]) => [key, this.#serialOf(row)] as const);
+    return this.#springResponses.add(cacheKey, `"${shortHash(version() + id)}"`, body, !!request.resource, lookups);
+  }
+
+  #serialOf(row: ServedConfig | undefined): number {
+    if (!row) return 0;
+    const serial = this.#rowSerials.get(row);
+    if (serial !== undefined) return serial;
+    this.#rowSerials.set(row, ++this.#lastRowSerial);
+    return this.#lastRowSerial;
   }
 
   /** Returns the response with all configs of a revision, if it is cached. */

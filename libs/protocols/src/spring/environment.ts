@@ -1,9 +1,11 @@
-import { isJsonObject, parseStored } from '@config-guardian/values';
+import { parseStored } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { ConfigSet } from '../config-set';
-import { profileDocumentKey } from './config-keys';
+import { profileDocumentKey, resourceKey } from './config-keys';
 import { flattenProperties } from './flatten';
 import type { SpringProperties } from './flatten';
+import { activeProfiles } from './profiles';
+import { SizeBudget } from './size-budget';
 
 export interface SpringQuery {
   readonly names: readonly string[];
@@ -12,6 +14,7 @@ export interface SpringQuery {
 }
 
 export interface SpringPropertySource {
+  /** The config's key and nothing else, because Spring Boot treats a name that contains `-PROFILE` as profile-specific. */
   readonly name: string;
   readonly source: JsonObject;
 }
@@ -19,35 +22,67 @@ export interface SpringPropertySource {
 /** The response to `GET /{names}/{profiles}[/{label}]`. Serialize it with `jsonText`, which keeps numbers exact. */
 export interface SpringEnvironment {
   readonly name: string;
+  /** A single comma-separated entry, as Spring Cloud Config Server returns it. */
   readonly profiles: readonly string[];
   readonly label: string | null;
   readonly version: string | null;
-  readonly state: null;
+  readonly state: string;
   /** The first source that has a property wins. */
   readonly propertySources: readonly SpringPropertySource[];
 }
 
-export function springEnvironment(
-  configs: Pick<ConfigSet, 'get'>,
-  { names, profiles, label = null }: SpringQuery,
-  version: string | null = null,
-): SpringEnvironment {
-  const files = [...new Set(['application', ...names])];
-  const keys = [...files, ...profiles.flatMap((profile) => files.map((file) => `${file}-${profile}`))].flatMap((file) => [
-    file,
-    ...profiles.map((profile) => profileDocumentKey(file, profile)),
-  ]);
-  const propertySources = [...new Set(keys)].toReversed().flatMap((name) => {
-    const content = parseStored(configs.get(name)?.text ?? 'null');
-    return isJsonObject(content) ? [{ name, source: Object.fromEntries(flattenProperties(content)) }] : [];
-  });
-  return { name: names.join(','), profiles, label, version, state: null, propertySources };
+export function springEnvironment(configs: Pick<ConfigSet, 'get'>, query: SpringQuery): SpringEnvironment {
+  return {
+    name: query.names.join(),
+    profiles: [query.profiles.join()],
+    label: query.label ?? null,
+    version: null,
+    state: '',
+    propertySources: [...findSources(configs, query)].map(([name, properties]) => ({
+      name,
+      source: Object.fromEntries(properties),
+    })),
+  };
 }
 
 /** Returns each property's value from the first source that has it. Works on the response of either server. */
-export function effectiveProperties({ propertySources }: Pick<SpringEnvironment, 'propertySources'>): SpringProperties {
+export const effectiveProperties = ({
+  propertySources,
+}: Pick<SpringEnvironment, 'propertySources'>): SpringProperties =>
+  mergeProperties(propertySources.map(({ source }) => Object.entries(source)));
+
+function mergeProperties(sources: readonly Iterable<readonly [string, JsonValue]>[]): SpringProperties {
   const properties = new Map<string, JsonValue>();
-  for (const { source } of propertySources.toReversed())
-    for (const [name, value] of Object.entries(source)) properties.set(name, value);
+  for (const source of sources.toReversed()) for (const [name, value] of source) properties.set(name, value);
   return properties;
+}
+
+/**
+ * Returns the properties by config key, with the highest precedence first. A later profile beats an earlier one, and
+ * within a profile a later name beats an earlier one and `application`. A profile document ranks directly above its file.
+ */
+function findSources(configs: Pick<ConfigSet, 'get'>, query: SpringQuery): ReadonlyMap<string, SpringProperties> {
+  const budget = new SizeBudget();
+  const load = (keys: readonly string[], loaded?: ReadonlyMap<string, SpringProperties>) => {
+    const sources = new Map<string, SpringProperties>();
+    for (const key of [...new Set(keys)].toReversed()) {
+      const properties = loaded?.get(key) ?? loadProperties(configs.get(key)?.text, budget);
+      if (properties) sources.set(key, properties);
+    }
+    return sources;
+  };
+  const names = ['application', ...query.names.map(resourceKey)];
+  const baseSources = load(names);
+  const baseFiles = [...baseSources.values()];
+  const profiles = activeProfiles(query.profiles, baseFiles, mergeProperties(baseFiles));
+  const files = [...names, ...profiles.flatMap((profile) => names.map((name) => `${name}-${profile}`))];
+  const keys = files.flatMap((file) => [file, ...profiles.map((profile) => profileDocumentKey(file, profile))]);
+  return load(keys, baseSources);
+}
+
+/** Null content is an empty YAML file, which Spring skips. */
+function loadProperties(text: string | undefined, budget: SizeBudget): SpringProperties | undefined {
+  if (text === undefined || text === 'null') return undefined;
+  budget.spend(text.length);
+  return flattenProperties(parseStored(text), budget);
 }

@@ -12,14 +12,16 @@ export function configReply(values: AgentValues, key: string, query?: URLSearchP
   const content: unknown = JSON.parse(text);
   if (typeof content !== 'string' || !content.isWellFormed())
     throw new RequestError(422, 'config-not-text', `The content of ${key} is not text. Read it without format=text.`);
-  return {
-    etag: etagOf(['text', text]),
-    type: 'text/plain; charset=utf-8',
-    // An editor can store HTML or a script as a text config.
-    headers: { 'Content-Security-Policy': "default-src 'none'; sandbox" },
-    body: content,
-  };
+  return textReply(content);
 }
+
+export const textReply = (text: string): Reply => ({
+  etag: etagOf(['text', JSON.stringify(text)]),
+  type: 'text/plain; charset=utf-8',
+  // An editor can store HTML or a script as a text config.
+  headers: { 'Content-Security-Policy': "default-src 'none'; sandbox" },
+  body: text,
+});
 
 /** Responds with an object that maps each key to its content. */
 export function configsReply(values: AgentValues): Reply {

@@ -108,7 +108,7 @@ async function respond(
     const { method, handle } = findRoute(path);
     if ((request.method === 'HEAD' ? 'GET' : request.method) !== method) rejectMethod(method);
     if (method === 'POST') await requireJson(request);
-    await sendReply(request, response, handle(values, new URLSearchParams(query)));
+    await sendReply(request, response, handle(values, new URLSearchParams(query), request.headers.accept));
   } catch (error) {
     if (response.headersSent) throw error;
     await sendReply(request, response, errorReply(path, error));

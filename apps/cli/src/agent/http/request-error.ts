@@ -3,10 +3,12 @@ import type { Reply } from './reply';
 /** The problem codes of the agent's HTTP server. They have the same meaning as those of a Config Guardian node. */
 export type ProblemCode =
   | 'config-not-found'
+  | 'config-not-renderable'
   | 'config-not-text'
   | 'forbidden'
   | 'headers-too-large'
   | 'internal-error'
+  | 'label-not-found'
   | 'malformed-json'
   | 'malformed-request'
   | 'method-not-allowed'

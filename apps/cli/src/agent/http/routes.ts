@@ -3,10 +3,11 @@ import type { Reply } from './reply';
 import { configReply, configsReply, healthReply } from './config-replies';
 import { flagReply, flagErrorReply, flagsReply } from './flag-replies';
 import { problemReply, RequestError } from './request-error';
+import { springReply } from './spring-replies';
 
 interface Route {
   readonly method: 'GET' | 'POST';
-  readonly handle: (values: AgentValues, query: URLSearchParams) => Reply;
+  readonly handle: (values: AgentValues, query: URLSearchParams, accept?: string) => Reply;
 }
 
 const flagsPath = '/ofrep/v1/evaluate/flags';
@@ -21,10 +22,13 @@ export function findRoute(path: string): Route {
     return { method: 'GET', handle: (values, query) => configReply(values, decodeSegment(key), query) };
   if (path === flagsPath) return { method: 'POST', handle: flagsReply };
   if (flag !== undefined) return { method: 'POST', handle: (values) => flagReply(values, decodeSegment(flag)) };
+  const spring = stripPrefix('/spring/', path);
+  if (spring !== undefined)
+    return { method: 'GET', handle: (values, query, accept) => springReply(values, spring, query, accept) };
   throw new RequestError(
     404,
     'route-not-found',
-    `Path not found. The agent serves /configs, /configs/KEY, /health and ${flagsPath}/FLAG.`,
+    `Path not found. The agent serves /configs, /configs/KEY, /health, /spring/NAME/PROFILES and ${flagsPath}/FLAG.`,
   );
 }
 

@@ -16,12 +16,18 @@ export function allConfigs(values: AgentValues): readonly ServedConfig[] {
 }
 
 export function requireConfig(values: AgentValues, key: string): ServedConfig {
+  const config = findAvailableConfig(values, key);
+  if (config) return config;
+  throw new RequestError(404, 'config-not-found', `Config ${JSON.stringify(key)} was not found.`);
+}
+
+/** Returns undefined only if the config is known not to exist. */
+export function findAvailableConfig(values: AgentValues, key: string): ServedConfig | undefined {
   requireLoaded(values);
   const config = findConfig(values, key);
-  if (config) return config;
-  if (values.status.unavailable?.includes(key))
+  if (!config && values.status.unavailable?.includes(key))
     throw new RequestError(503, 'secrets-key-missing', `No node can decrypt the secrets of ${key}.`);
-  throw new RequestError(404, 'config-not-found', `Config ${JSON.stringify(key)} was not found.`);
+  return config;
 }
 
 function findConfig(values: AgentValues, key: string): ServedConfig | undefined {

@@ -132,10 +132,15 @@ export function sendProblem(request: Request, response: Response, rejection: Rej
     response.setHeader('X-Config-Age', formatConfigAge(stateAgeMs()));
   if (etag !== undefined) response.setHeader('ETag', etag);
   if (allow) response.setHeader('Allow', allow.join(', '));
-  if (problem.status === 401)
-    response.setHeader('WWW-Authenticate', problem.code === 'invalid-api-key' ? 'ApiKey' : 'Bearer');
+  if (problem.status === 401) response.setHeader('WWW-Authenticate', challengeOf(problem.code, request));
   if (isTemporary && isEventSource(request)) return sendEventSourceRetry(response, problem.code, retryAfter);
   response.status(problem.status).type('application/problem+json').send(JSON.stringify(problem));
+}
+
+/** Some clients of Spring's protocol send their password only after a Basic challenge. */
+function challengeOf(code: string, { path }: Request): string {
+  if (code !== 'invalid-api-key') return 'Bearer';
+  return /^\/spring\//i.test(path) ? 'Basic realm="Config Guardian"' : 'ApiKey';
 }
 
 function translateHttpException(error: unknown, request: Request): Rejected {

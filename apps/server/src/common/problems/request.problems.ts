@@ -148,6 +148,13 @@ export const requestProblems = {
     explanation:
       'The project has no config with this key. If the config was deleted, its revisions are still readable.',
   },
+  'label-not-found': {
+    status: 404,
+    title: 'Label not found',
+    explanation:
+      "Spring's protocol has only the labels main and master, which both mean the current values. Remove " +
+      '`spring.cloud.config.label`, and use the API key of an environment instead of a git branch.',
+  },
   'secret-not-found': {
     status: 404,
     title: 'Secret not found',

@@ -58,6 +58,13 @@ export const unprocessableProblems = {
       'A read with `format=text` needs a config whose content is a string of well-formed Unicode. Read any other ' +
       'config as JSON, without `format`.',
   },
+  'config-not-renderable': {
+    status: 422,
+    title: 'Config cannot be rendered',
+    explanation:
+      "The configs cannot be served in Spring's protocol: their placeholders form a cycle, they activate too many " +
+      'profiles, or they expand beyond the size limit. The detail says which. Correct the configs.',
+  },
   'value-not-representable': {
     status: 422,
     title: 'Value not representable',

@@ -29,9 +29,10 @@ function fastReads(body: Buffer): FastReads {
     config: () => ({ key: 'app', version: 1, modIndex: 7, content: '{}' }),
   };
   const compressed = { findReadyCoding: () => undefined } as Partial<CompressedBodies> as CompressedBodies;
+  const cached = { etag: '"7"', body, compressed };
   return new FastReads(
     source,
-    { config: () => ({ etag: '"7"', body, compressed }) },
+    { config: () => cached, spring: () => cached },
     { onResponse: () => undefined },
     { tryCount: () => [] },
     fastReadSettings(parseSettings({})),

@@ -7,7 +7,7 @@ import { closeOnSlowReader } from '../../common/http/middleware/slow-readers.mid
 import { tracing } from '../../common/tracing';
 import { acceptedCodings } from '../compression/accepted-codings';
 import { readyRepresentation } from '../compression/representation';
-import type { CachedResponse, ResponseCache } from '../response-cache';
+import type { CachedResponse, ResponseCache, SpringTarget } from '../response-cache';
 import { contentTypeOf, textSecurityPolicy } from '../response-cache';
 import { ResponseWriter } from './response-writer';
 import { SharedConfirmation, confirmationTimeoutMs } from './shared-confirmation';
@@ -83,7 +83,7 @@ export class FastReads {
 
   constructor(
     private readonly source: ReadSource,
-    private readonly cache: Pick<ResponseCache, 'config'>,
+    private readonly cache: Pick<ResponseCache, 'config' | 'spring'>,
     private readonly recorder: ReadRecorder,
     private readonly limit: ReadLimiter,
     settings: FastReadSettings,
@@ -174,14 +174,28 @@ export class FastReads {
 
   #findResponse(
     projectId: string,
-    { key, representation, minIndex }: FastTarget,
+    { key, spring, representation, minIndex }: FastTarget,
     { headers }: IncomingMessage,
   ): CachedResponse | undefined {
     // An index below `firstOwnIndex` may come from before a backup was restored, and only the route can check that. A
     // `minIndex` of 0 or 1 imposes no requirement.
     if (minIndex > 1 && (minIndex > this.source.index || minIndex < this.source.firstOwnIndex)) return undefined;
+    if (spring) return this.#findSpringResponse(projectId, spring);
     if (key === null) return this.source.cachedProject(projectId, headers['if-none-match']);
     const row = this.source.config(projectId, key);
-    return row && this.cache.config(row, representation);
+    return typeof row === 'object' ? this.cache.config(row, representation) : undefined;
+  }
+
+  #findSpringResponse(projectId: string, target: SpringTarget): CachedResponse | undefined {
+    try {
+      return this.cache.spring(projectId, target, (key) => {
+        const row = this.source.config(projectId, key);
+        if (row === 'unresolved') throw new Error(`the secrets of ${key} are not resolved`);
+        return row;
+      });
+    } catch {
+      // The route serves the request or reports the error.
+      return undefined;
+    }
   }
 }

@@ -60,9 +60,9 @@ export class NodeReadSource implements ReadSource {
     return this.apiKeys.projectOfHash(keyHash);
   }
 
-  config(projectId: string, key: string): ServedConfig | undefined {
+  config(projectId: string, key: string): ServedConfig | 'unresolved' | undefined {
     const config = this.node.machine.state.of(configs).get(projectId, key);
-    return config && this.servedConfigs.tryResolve(config);
+    return config && (this.servedConfigs.tryResolve(config) ?? 'unresolved');
   }
 
   cachedProject(projectId: string, ifNoneMatch: string | undefined): CachedResponse | undefined {

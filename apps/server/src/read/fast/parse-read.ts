@@ -28,7 +28,7 @@ export function parseRead(request: IncomingMessage): ParsedRead | undefined {
   const { method, url, headers } = request;
   const socket = request.socket as CachingSocket;
   const cached = socket[lastRead];
-  const header = headers['x-api-key'];
+  const header = url?.startsWith('/spring/') ? headers.authorization : headers['x-api-key'];
   if (cached !== undefined && cached.url === url && cached.header === header && method === 'GET') return cached;
   const target = parseFastTarget(request);
   if (target === undefined || !hasApiKeyLength(target.apiKey)) return undefined;

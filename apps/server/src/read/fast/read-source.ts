@@ -33,7 +33,8 @@ export interface ReadSource {
   projectOf(apiKey: string): string | undefined;
   /** Like `projectOf`, but takes the result of `hashApiKey`. */
   projectOfHash(keyHash: string): string | undefined;
-  config(projectId: string, key: string): ServedConfig | undefined;
+  /** Returns `unresolved` for a config that exists, but whose secrets this source has not resolved. */
+  config(projectId: string, key: string): ServedConfig | 'unresolved' | undefined;
   /**
    * Returns the response with all configs of a project if it is cached, or if the client's ETag matches and no body is
    * needed.

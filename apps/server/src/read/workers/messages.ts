@@ -5,8 +5,8 @@ import type { FastReadSettings } from '../fast/plain-requests';
 import type { ServedConfig } from '../response-cache';
 import type { ReadCounts } from './read-counts';
 
-/** The current version of a config, or null if it was deleted. */
-export type ConfigState = readonly [projectId: string, key: string, config: ServedConfig | null];
+/** The current version of a config, `unresolved` if only the node can serve it, or null if it was deleted. */
+export type ConfigState = readonly [projectId: string, key: string, config: ServedConfig | 'unresolved' | null];
 
 /** Maps an API key hash to its project, or to null if the key is no longer valid. */
 export type ApiKeyState = readonly [hash: string, projectId: string | null];

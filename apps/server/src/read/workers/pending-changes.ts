@@ -14,12 +14,12 @@ import type { ApiKeyState, ConfigState } from './messages';
 const maxGrowthCharacters = 16 * 1024;
 
 /**
- * Returns the fields that reads need, with secrets resolved. Returns null if they cannot be resolved, so that workers
- * forward reads of this config to the node.
+ * Returns the fields that reads need, with secrets resolved. Returns `unresolved` if they cannot be resolved, so that
+ * workers forward reads of this config to the node.
  */
-export function toServedConfig(config: ConfigEntity, servedConfigs: ServedConfigs): ServedConfig | null {
+export function toServedConfig(config: ConfigEntity, servedConfigs: ServedConfigs): ServedConfig | 'unresolved' {
   const resolved = servedConfigs.tryResolve(config, maxGrowthCharacters);
-  if (!resolved) return null;
+  if (!resolved) return 'unresolved';
   const { key, version, content, modIndex } = resolved;
   return { key, version, content, modIndex };
 }

@@ -201,7 +201,7 @@ it('keeps the batches of a full sync small even if secrets expand the configs', 
   const workers = new ReadFeedFixture(machine, { tryResolve } as unknown as ServedConfigs);
   workers.join();
   while (!workers.replicas[0]?.isServing) await turn();
-  expect(workers.replicas[0].config('p1', 'd')?.content).toContain(filler);
+  expect(workers.replicas[0].config('p1', 'd')).toMatchObject({ content: expect.stringContaining(filler) });
   expect(workers.configsPerMessage.filter((count) => count > 0)).toEqual(keys.map(() => 1));
   workers.close();
 });

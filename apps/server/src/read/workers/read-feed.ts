@@ -193,7 +193,7 @@ function* batchesOf(state: () => StateView, servedConfigs: ServedConfigs): Gener
       const config = toServedConfig(row, servedConfigs);
       served.push([row.projectId, row.key, config]);
       // Count the resolved content, which may be much longer than the references.
-      return (characters += config?.content.length ?? 0) >= maxBatchCharacters;
+      return (characters += config === 'unresolved' ? 0 : config.content.length) >= maxBatchCharacters;
     });
     yield { configs: served };
   } while (configWalk.isInProgress);

@@ -16,7 +16,7 @@ const maxPending = 1_000;
 
 /** A worker's copy of the state that reads need. Only messages from the node change it. */
 export class Replica implements ReadSource {
-  readonly #configs = new Map<string, ServedConfig>();
+  readonly #configs = new Map<string, ServedConfig | 'unresolved'>();
   readonly #projectIdsByKeyHash = new Map<string, string>();
   readonly #pending = new Map<number, PendingConfirmation>();
   readonly #batchedRequests: Partial<Record<ReadLevel, Promise<void>>> = {};
@@ -59,7 +59,7 @@ export class Replica implements ReadSource {
     return this.#projectIdsByKeyHash.get(keyHash);
   }
 
-  config(projectId: string, key: string): ServedConfig | undefined {
+  config(projectId: string, key: string): ServedConfig | 'unresolved' | undefined {
     return this.#configs.get(encodeKey([projectId, key]));
   }
 

@@ -6,7 +6,7 @@ import { etagWithCoding } from '../etag';
 const minCompressedBytes = 1024;
 
 /** These routes either compress once for many requests, or are streams that must not be buffered. */
-const exemptPaths = /^\/v1\/(?:read|watch)(?:\/|$)|^\/v1\/(?:cluster\/backup|projects\/[^/]+\/watch)\/?$/i;
+const exemptPaths = /^\/v1\/(?:read|watch)(?:\/|$)|^\/spring\/|^\/v1\/(?:cluster\/backup|projects\/[^/]+\/watch)\/?$/i;
 
 /**
  * The length of a compressed response can leak a secret if an attacker controls another part of it (BREACH), so

@@ -7,7 +7,7 @@ import type { TLSSocket } from 'node:tls';
 import type { ContextRequest } from '../request-context';
 
 /** Other routes (probes, metrics, docs) need no state. The match ignores case, as Express's routing does. */
-const needsState = (path: string): boolean => /^\/(?:v1|console\/session)(?:\/|$)/i.test(path);
+const needsState = (path: string): boolean => /^\/(?:v1|spring|console\/session)(?:\/|$)/i.test(path);
 
 /** Rejects requests while the node has not loaded its state, or must no longer serve it. */
 export function requireReadiness(readiness: Pick<Readiness, 'reason'>): RequestHandler {
@@ -38,7 +38,7 @@ export function requireHttps(): RequestHandler {
  * is spelled.
  */
 const certificateExemptPaths =
-  /^\/(?:v1\/(?:read|watch)(?:\/|$)|health$|ready$|metrics$|problems(?:\/|$)|docs(?:\/|$)|openapi\.(?:json|yaml)$)/;
+  /^\/(?:v1\/(?:read|watch)(?:\/|$)|spring\/|health$|ready$|metrics$|problems(?:\/|$)|docs(?:\/|$)|openapi\.(?:json|yaml)$)/;
 
 /** Requires a client certificate for the admin API, as a second factor in addition to a password or token. */
 export function requireClientCertificate(): RequestHandler {
