@@ -4,3 +4,7 @@ export { effectiveProperties, springEnvironment } from './spring/environment';
 export type { SpringEnvironment, SpringPropertySource, SpringQuery } from './spring/environment';
 export { flattenProperties } from './spring/flatten';
 export type { SpringProperties } from './spring/flatten';
+export { compareConsulKeys, consulEntries, entriesOfConfig, sortEntries } from './consul/entries';
+export type { ConsulEntry, RenderDocument } from './consul/entries';
+export { consulForms, defaultConsulMap, InvalidConsulMap, parseConsulMap } from './consul/key-map';
+export type { ConsulForm, ConsulMap, ConsulMapping } from './consul/key-map';
