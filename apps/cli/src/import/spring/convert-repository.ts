@@ -1,0 +1,117 @@
+import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';
+import type { FileOwner } from './applications';
+import { findOwners } from './applications';
+import type { SourcedProperty, SpringDocument } from './documents';
+import { readDocuments } from './documents';
+import type { MergedConfig, ProfileConflict } from './merge-documents';
+import { mergeDocuments } from './merge-documents';
+import { nestProperties } from './properties';
+import { readRepository } from './repository';
+import type { Resource } from './resources';
+import { readResources } from './resources';
+import { writeWithComments } from './yaml-comments';
+
+/** A `{cipher}` value, which the configs reference as a secret. */
+export interface EncryptedValue {
+  readonly secretName: string;
+  readonly propertyName: string;
+  readonly property: SourcedProperty;
+}
+
+export interface SpringImport extends ImportResult {
+  /** Includes the documents that could not be imported. */
+  readonly documents: readonly SpringDocument[];
+  readonly owners: ReadonlyMap<string, FileOwner>;
+  readonly conflicts: readonly ProfileConflict[];
+  readonly resources: readonly Resource[];
+  readonly encryptedValues: readonly EncryptedValue[];
+}
+
+export function convertRepository(directory: string, searchPaths: readonly string[] = []): SpringImport {
+  const notes: ImportNote[] = [];
+  const repository = readRepository(directory, searchPaths, notes);
+  const documents = readDocuments(repository.propertyFiles, notes);
+  const owners = findOwners(documents);
+  const { configs: mergedConfigs, conflicts } = mergeDocuments(documents, owners, notes);
+  const claimKey = keyClaimer(notes);
+  const encryptedValues = new Map<SourcedProperty, EncryptedValue>();
+  const configs = mergedConfigs
+    .filter((config) => claimKey(config.key, sourceOf(config)))
+    .map((config) => toConfig(config, encryptedValues));
+  const resources = readResources(repository, notes).filter(({ key, source }) => claimKey(key, source));
+  notes.push(
+    ...conflicts.map(describeConflict),
+    ...[...encryptedValues.values()].map(({ secretName, propertyName, property: { file, line } }) => ({
+      kind: 'decision' as const,
+      subject: `${file.path}:${line}`,
+      message: `${propertyName} is encrypted, and became a reference to the secret ${secretName}.`,
+    })),
+    {
+      kind: 'decision',
+      subject: 'Comments',
+      message:
+        'Comments were copied above their fields, except those after the last property of a file. Anchors were ' +
+        'expanded. The server stores only values.',
+    },
+  );
+  return {
+    configs: [...configs, ...resources],
+    notes,
+    documents,
+    owners,
+    conflicts,
+    resources,
+    encryptedValues: [...encryptedValues.values()],
+  };
+}
+
+const sourceOf = ({ documents }: MergedConfig): string => [...new Set(documents.map(({ file }) => file.path))].join(', ');
+
+/** Services ask for configs by name, so a file whose key is invalid or taken cannot be imported under another key. */
+function keyClaimer(notes: ImportNote[]): (key: string, source: string) => boolean {
+  const sourcesByKey = new Map<string, string>();
+  return (key, source) => {
+    const owner = sourcesByKey.get(key.toLowerCase());
+    if (owner === undefined && /^[A-Za-z0-9][\w.-]{0,119}$/.test(key)) {
+      sourcesByKey.set(key.toLowerCase(), source);
+      return true;
+    }
+    const problem =
+      owner === undefined ? 'must have up to 120 ASCII letters, digits, dots, dashes or underscores' : `collides with that of ${owner}`;
+    notes.push({ kind: 'skipped', subject: source, message: `Its key ${key} ${problem}. Rename the file or profile.` });
+    return false;
+  };
+}
+
+function toConfig(config: MergedConfig, encryptedValues: Map<SourcedProperty, EncryptedValue>): ImportedConfig {
+  const { key, properties, documents } = config;
+  const values = [...properties].map(([propertyName, property]) => {
+    if (typeof property.value !== 'string' || !property.value.startsWith('{cipher}'))
+      return [propertyName, property] as const;
+    const takenNames = [...encryptedValues.values()].map(({ secretName }) => secretName);
+    const secretName = encryptedValues.get(property)?.secretName ?? nameSecret(`${key}.${propertyName}`, takenNames);
+    if (!encryptedValues.has(property)) encryptedValues.set(property, { secretName, propertyName, property });
+    return [propertyName, { value: { $secret: secretName } }] as const;
+  });
+  const content = nestProperties(new Map(values));
+  const text = writeWithComments(
+    content,
+    documents.flatMap(({ comments }) => [...comments]),
+  );
+  return { key, content, format: 'yaml', text, source: sourceOf(config) };
+}
+
+function nameSecret(path: string, takenNames: readonly string[]): string {
+  const preferred = path.replace(/\[(\d+)\]/g, '.$1').replace(/[^\w.-]+/g, '-').slice(0, 240);
+  let name = preferred;
+  for (let number = 2; takenNames.includes(name); number++) name = `${preferred}-${number}`;
+  return name;
+}
+
+const describeConflict = ({ fileKey, winner, loser }: ProfileConflict): ImportNote => ({
+  kind: 'warning',
+  subject: fileKey,
+  message:
+    `The documents for ${loser} and ${winner} set the same property. In Spring the later document wins, and here the ` +
+    `later profile. A service that activates both must list ${winner} after ${loser}.`,
+});

@@ -1,0 +1,73 @@
+// Copies decrypted values from the old server to the project's secrets. They exist only in this process's memory.
+import { posix } from 'node:path';
+import { getOwnField } from '@config-guardian/values';
+import type { SpringPropertySource } from '@config-guardian/protocols';
+import type { Context } from '../../command-line/command';
+import { abortCommand } from '../../command-line/command-error';
+import { formatCount } from '../../command-line/output';
+import { listSecrets, secretsPath } from '../../secrets/secrets';
+import { activationOf } from './activation';
+import type { ConfigServer } from './config-server';
+import type { EncryptedValue } from './convert-repository';
+import { suffixAfter } from './repository';
+
+/** Creates the missing secrets, or none if one of them cannot be decrypted. Existing ones may have been rotated. */
+export async function putSecrets(
+  { api, out, currentProject }: Context,
+  server: ConfigServer,
+  encryptedValues: readonly EncryptedValue[],
+): Promise<void> {
+  const project = await currentProject();
+  const existingNames = new Set((await listSecrets(api, project)).map(({ name }) => name));
+  const missing = encryptedValues.filter(({ secretName }) => !existingNames.has(secretName));
+  const plainTexts = new Map<string, string>();
+  const errors: string[] = [];
+  for (const encrypted of missing) {
+    const { secretName, propertyName, property } = encrypted;
+    const result = await decrypt(server, encrypted);
+    if ('value' in result) plainTexts.set(secretName, result.value);
+    else errors.push(`${property.file.path}:${property.line}: ${propertyName} (secret ${secretName}): ${result.problem}`);
+  }
+  if (errors.length > 0)
+    abortCommand('differs', [
+      ...errors,
+      'No secret was created. Fix the old server, or create these with `cg secret set NAME`, and run the import again.',
+    ]);
+  for (const [name, value] of plainTexts) {
+    await api.change('PUT', `${secretsPath(project)}/${name}`, { value, expectedVersion: 0 });
+    out.message(`Created secret ${name} in ${project.name}.`);
+  }
+  const keptCount = encryptedValues.length - missing.length;
+  if (keptCount > 0) out.message(`Left ${formatCount(keptCount, 'existing secret')} in ${project.name} unchanged.`);
+  if (encryptedValues.length === 0) out.message('The repository has no {cipher} values, so no secret was created.');
+}
+
+/** Reads the value as a service would, because `POST /decrypt` is often disabled or blocked. */
+async function decrypt(
+  server: ConfigServer,
+  encrypted: EncryptedValue,
+): Promise<{ readonly value: string } | { readonly problem: string }> {
+  const { propertyName, property } = encrypted;
+  const { stem, location } = property.file;
+  const { application = stem } = location;
+  const fileProfile = (suffixAfter(application, stem) ?? suffixAfter('application', stem))?.slice(1);
+  const profiles = [fileProfile, property.activation.profiles[0]].filter((profile): profile is string => !!profile);
+  const sources = await server.environment(application, profiles.length > 0 ? [...new Set(profiles)] : ['default']);
+  if (typeof sources === 'number') return { problem: `${server.url} returned HTTP ${sources} for ${application}.` };
+  for (const { source } of sources.filter((candidate) => isSourceOf(encrypted, candidate))) {
+    if (getOwnField(source, `invalid.${propertyName}`) !== undefined)
+      return { problem: 'the old server cannot decrypt it. Check its encryption key.' };
+    const value = getOwnField(source, propertyName);
+    if (value === property.value) return { problem: 'the old server serves it encrypted.' };
+    if (typeof value === 'string') return { value };
+  }
+  return { problem: 'the old server does not serve it. Check that it uses the same commit and search paths.' };
+}
+
+/** Another file or document may override the property with a value that belongs in another secret, or in none. */
+function isSourceOf({ property: { file, activation } }: EncryptedValue, { name, source }: SpringPropertySource): boolean {
+  const properties = new Map(Object.entries(source).map(([field, value]) => [field, { value }]));
+  return (
+    name.includes(posix.join('/', file.path)) && activationOf(properties).signature === activation.signature
+  );
+}

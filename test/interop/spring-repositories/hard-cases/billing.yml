@@ -1,0 +1,2 @@
+winner: billing.yml
+root: true

@@ -1,0 +1,4 @@
+﻿name: Grüße
+block: |
+  a
+  b

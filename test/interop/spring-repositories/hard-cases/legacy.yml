@@ -1,0 +1,5 @@
+old: false
+---
+spring:
+  profiles: legacy
+old: true

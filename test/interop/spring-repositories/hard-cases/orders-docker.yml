@@ -1,0 +1,1 @@
+winner: orders-docker.yml

@@ -1,0 +1,3 @@
+winner: orders.yaml
+yml: orders.yaml
+yaml: orders.yaml

@@ -1,0 +1,1 @@
+winner: services/billing/application-docker.yml

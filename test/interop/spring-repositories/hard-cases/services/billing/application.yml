@@ -1,0 +1,2 @@
+winner: services/billing/application.yml
+folder: billing

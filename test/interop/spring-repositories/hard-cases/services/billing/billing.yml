@@ -1,0 +1,1 @@
+winner: services/billing/billing.yml

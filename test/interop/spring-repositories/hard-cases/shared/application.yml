@@ -1,0 +1,2 @@
+winner: shared/application.yml
+fromShared: true

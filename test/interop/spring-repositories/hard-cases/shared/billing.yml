@@ -1,0 +1,2 @@
+winner: shared/billing.yml
+folder: shared
