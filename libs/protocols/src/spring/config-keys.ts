@@ -7,7 +7,9 @@
 export const profileDocumentKey = (fileKey: string, profile: string): string => `${fileKey}.on.${profile}`;
 
 /** The inverse of `profileDocumentKey`. Returns undefined for the key of a whole file. */
-export function parseProfileDocumentKey(key: string): { readonly fileKey: string; readonly profile: string } | undefined {
+export function parseProfileDocumentKey(
+  key: string,
+): { readonly fileKey: string; readonly profile: string } | undefined {
   const [, fileKey, profile] = /^(.+?)\.on\.(.+)$/.exec(key) ?? [];
   return fileKey === undefined || profile === undefined ? undefined : { fileKey, profile };
 }

@@ -33,10 +33,9 @@ export function springEnvironment(
   version: string | null = null,
 ): SpringEnvironment {
   const files = [...new Set(['application', ...names])];
-  const keys = [...files, ...profiles.flatMap((profile) => files.map((file) => `${file}-${profile}`))].flatMap((file) => [
-    file,
-    ...profiles.map((profile) => profileDocumentKey(file, profile)),
-  ]);
+  const keys = [...files, ...profiles.flatMap((profile) => files.map((file) => `${file}-${profile}`))].flatMap(
+    (file) => [file, ...profiles.map((profile) => profileDocumentKey(file, profile))],
+  );
   const propertySources = [...new Set(keys)].toReversed().flatMap((name) => {
     const content = parseStored(configs.get(name)?.text ?? 'null');
     return isJsonObject(content) ? [{ name, source: Object.fromEntries(flattenProperties(content)) }] : [];

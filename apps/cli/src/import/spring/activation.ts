@@ -17,11 +17,14 @@ const profileProperty = /^spring\.(?:config\.activate\.on[-_]?profile|profiles)(
 const platformProperty = /^spring\.config\.activate\.on[-_]?cloud[-_]?platform$/i;
 
 /** These properties select a document and are not imported, because the key of its config says the same. */
-export const isActivationProperty = (name: string): boolean => profileProperty.test(name) || platformProperty.test(name);
+export const isActivationProperty = (name: string): boolean =>
+  profileProperty.test(name) || platformProperty.test(name);
 
 export function activationOf(properties: ReadonlyMap<string, Pick<Property, 'value'>>): Activation {
   const valuesOf = (pattern: RegExp): readonly string[] =>
-    [...properties].flatMap(([name, { value }]) => (pattern.test(name) && value !== null && scalarToString(value)) || []);
+    [...properties].flatMap(
+      ([name, { value }]) => (pattern.test(name) && value !== null && scalarToString(value)) || [],
+    );
   const expression = valuesOf(profileProperty).join();
   const platform = valuesOf(platformProperty).join();
   const namedProfiles = [...new Set(expression.split(/[\s,|&!()]+/).filter(Boolean))];

@@ -8,14 +8,12 @@ import { abortCommand } from '../../command-line/command-error';
 
 const timeoutMs = 60_000;
 
-/** A server with Spring Cloud Config's protocol. Its responses hold decrypted values, so no error may quote them. */
+/** The old Spring Cloud Config Server. Its responses hold decrypted values, so no error may quote them. */
 export class ConfigServer {
-  constructor(
+  private constructor(
     private readonly server: Server,
     /** `USER:PASSWORD` for HTTP Basic authentication. */
     private readonly credentials: string | undefined,
-    /** What to do if the server rejects the credentials. */
-    private readonly loginAdvice: string,
   ) {}
 
   /** Takes credentials from the URL or else from the variables that Spring's own clients read. */
@@ -32,7 +30,6 @@ export class ConfigServer {
     return new ConfigServer(
       { url: url.origin + url.pathname.replace(/\/+$/, ''), ca: ca || undefined },
       url.username || url.password ? unescape(`${url.username}:${url.password}`) : fromVariables,
-      'Set SPRING_CLOUD_CONFIG_USERNAME and SPRING_CLOUD_CONFIG_PASSWORD to its credentials.',
     );
   }
 
@@ -41,7 +38,10 @@ export class ConfigServer {
   }
 
   /** Returns the property sources, the highest first, or the status of an error response. */
-  async environment(application: string, profiles: readonly string[]): Promise<readonly SpringPropertySource[] | number> {
+  async environment(
+    application: string,
+    profiles: readonly string[],
+  ): Promise<readonly SpringPropertySource[] | number> {
     const path = `/${encodeURIComponent(application)}/${profiles.map(encodeURIComponent).join()}`;
     const { status, text } = await this.#get(path, 'application/json');
     if (status !== 200) return status;
@@ -69,7 +69,10 @@ export class ConfigServer {
     };
     const response = await sendRequest(this.server, { method: 'GET', path, headers, timeoutMs });
     if (response.status === 401 || response.status === 403)
-      abortCommand('failed', `${this.url} returned HTTP ${response.status}. ${this.loginAdvice}`);
+      abortCommand(
+        'failed',
+        `${this.url} returned HTTP ${response.status}. Set SPRING_CLOUD_CONFIG_USERNAME and SPRING_CLOUD_CONFIG_PASSWORD to its credentials.`,
+      );
     return response;
   }
 }

@@ -1,3 +1,4 @@
+import type { JsonValue } from '@config-guardian/values';
 import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';
 import type { FileOwner } from './applications';
 import { findOwners } from './applications';
@@ -65,7 +66,8 @@ export function convertRepository(directory: string, searchPaths: readonly strin
   };
 }
 
-const sourceOf = ({ documents }: MergedConfig): string => [...new Set(documents.map(({ file }) => file.path))].join(', ');
+const sourceOf = ({ documents }: MergedConfig): string =>
+  [...new Set(documents.map(({ file }) => file.path))].join(', ');
 
 /** Services ask for configs by name, so a file whose key is invalid or taken cannot be imported under another key. */
 function keyClaimer(notes: ImportNote[]): (key: string, source: string) => boolean {
@@ -77,7 +79,9 @@ function keyClaimer(notes: ImportNote[]): (key: string, source: string) => boole
       return true;
     }
     const problem =
-      owner === undefined ? 'must have up to 120 ASCII letters, digits, dots, dashes or underscores' : `collides with that of ${owner}`;
+      owner === undefined
+        ? 'must have up to 120 ASCII letters, digits, dots, dashes or underscores'
+        : `collides with that of ${owner}`;
     notes.push({ kind: 'skipped', subject: source, message: `Its key ${key} ${problem}. Rename the file or profile.` });
     return false;
   };
@@ -93,7 +97,7 @@ function toConfig(config: MergedConfig, encryptedValues: Map<SourcedProperty, En
     if (!encryptedValues.has(property)) encryptedValues.set(property, { secretName, propertyName, property });
     return [propertyName, { value: { $secret: secretName } }] as const;
   });
-  const content = nestProperties(new Map(values));
+  const content = nestProperties(new Map<string, { readonly value: JsonValue }>(values));
   const text = writeWithComments(
     content,
     documents.flatMap(({ comments }) => [...comments]),
@@ -102,7 +106,10 @@ function toConfig(config: MergedConfig, encryptedValues: Map<SourcedProperty, En
 }
 
 function nameSecret(path: string, takenNames: readonly string[]): string {
-  const preferred = path.replace(/\[(\d+)\]/g, '.$1').replace(/[^\w.-]+/g, '-').slice(0, 240);
+  const preferred = path
+    .replace(/\[(\d+)\]/g, '.$1')
+    .replace(/[^\w.-]+/g, '-')
+    .slice(0, 240);
   let name = preferred;
   for (let number = 2; takenNames.includes(name); number++) name = `${preferred}-${number}`;
   return name;

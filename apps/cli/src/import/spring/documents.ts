@@ -27,24 +27,14 @@ export interface SpringDocument extends ParsedDocument {
   readonly activation: Activation;
 }
 
-/** Properties that make Spring Cloud Config Server load more files. */
-const directives: readonly (readonly [RegExp, string])[] = [
-  [
-    /^spring\.profiles\.(?:include|group\.[^[]+)(?:\[0\])?$/,
-    'activates more profiles. Config Guardian serves only the requested ones, so add them to the profiles of the service.',
-  ],
-  [
-    /^spring\.config\.import(?:\[0\])?$/,
-    'is served as a value, but Config Guardian does not load what it names. Copy those properties into the config.',
-  ],
-];
-
 /** Returns the documents in the order of the files. Fails with a list of all files that Spring rejects. */
 export function readDocuments(files: readonly PropertyFile[], notes: ImportNote[]): readonly SpringDocument[] {
   const errors: string[] = [];
   const documents = files.flatMap((file) => {
     try {
-      const parsed = (posix.extname(file.path) === '.properties' ? readPropertiesDocuments : readYamlDocuments)(file.bytes);
+      const parsed = (posix.extname(file.path) === '.properties' ? readPropertiesDocuments : readYamlDocuments)(
+        file.bytes,
+      );
       return toDocuments(file, parsed, notes);
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
@@ -72,7 +62,12 @@ function toDocuments(file: PropertyFile, parsed: ParsedFile, notes: ImportNote[]
           'Give it a single profile, and activate that profile in the services that need it.',
       );
     for (const [name, { line }] of own)
-      for (const [pattern, message] of directives) if (pattern.test(name)) note('warning', line, `${name} ${message}`);
+      if (/^spring\.config\.import(?:\[0\])?$/.test(name))
+        note(
+          'warning',
+          line,
+          `Config Guardian does not load what ${name} names. Copy those properties into the config.`,
+        );
     const properties = new Map(own.map(([name, property]) => [name, { ...property, file, activation }]));
     return [{ properties, comments, file, fileKey: fileKeyOf(file), activation }];
   });

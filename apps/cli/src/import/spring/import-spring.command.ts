@@ -19,8 +19,7 @@ interface Options extends ImportOptions {
 }
 
 const credentialsHelp = `
-For an old server with Basic authentication, set SPRING_CLOUD_CONFIG_USERNAME and SPRING_CLOUD_CONFIG_PASSWORD.
-With --project and its API key in CG_API_KEY, --verify also compares the node's responses, including secrets.`;
+For an old server with Basic authentication, set SPRING_CLOUD_CONFIG_USERNAME and SPRING_CLOUD_CONFIG_PASSWORD.`;
 
 const parseList = (text: string): readonly string[] => text.split(',').flatMap((item) => item.trim() || []);
 
@@ -58,7 +57,7 @@ export const importSpringCommand = (): Command =>
           );
       },
       verify: (context, url, target, result, { profiles = [] }) =>
-        verifySpring(context, ConfigServer.ofOption('--verify', url, context.env), target, result, profiles),
+        verifySpring(context.out, ConfigServer.ofOption('--verify', url, context.env), target, result, profiles),
     },
   );
 

@@ -82,7 +82,13 @@ class MergedFile {
   #merge(profile: string | undefined, document: SpringDocument): void {
     const { fileKey } = this;
     const key = profile === undefined ? fileKey : profileDocumentKey(fileKey, profile);
-    const config: MergedConfig = this.#configs.get(profile) ?? { key, fileKey, profile, properties: new Map(), documents: [] };
+    const config: MergedConfig = this.#configs.get(profile) ?? {
+      key,
+      fileKey,
+      profile,
+      properties: new Map(),
+      documents: [],
+    };
     this.#configs.set(profile, config);
     this.#reportOverrides(config, document);
     this.#warnAboutSpellings(config, document);

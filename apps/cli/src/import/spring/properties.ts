@@ -30,7 +30,8 @@ export const childName = (parent: string, field: string): string =>
 export function overriddenBy(higher: Iterable<string>, lower: Iterable<string>): (name: string) => boolean {
   const higherNames = new Set(higher);
   const [higherLists, lowerLists] = [listNamesIn(higherNames), listNamesIn(lower)];
-  const isReplaced = (list: string): boolean => lowerLists.has(list) && (higherLists.has(list) || higherNames.has(list));
+  const isReplaced = (list: string): boolean =>
+    lowerLists.has(list) && (higherLists.has(list) || higherNames.has(list));
   return (name) =>
     higherNames.has(name) ||
     higherLists.has(name) ||
@@ -94,7 +95,9 @@ function toObject({ children }: NameTree): JsonObject {
 function toValue(node: NameTree): JsonValue {
   if (node.value !== undefined) return node.value;
   const items = Array.from({ length: node.children.size }, (_, index) => node.children.get(`[${index}]`));
-  return items.every((item): item is NameTree => item !== undefined && canNest(item)) ? items.map(toValue) : toObject(node);
+  return items.every((item): item is NameTree => item !== undefined && canNest(item))
+    ? items.map(toValue)
+    : toObject(node);
 }
 
 /** A value cannot have fields, and an object whose only field is `$secret` or `$template` would become a reference. */

@@ -26,7 +26,8 @@ export async function putSecrets(
     const { secretName, propertyName, property } = encrypted;
     const result = await decrypt(server, encrypted);
     if ('value' in result) plainTexts.set(secretName, result.value);
-    else errors.push(`${property.file.path}:${property.line}: ${propertyName} (secret ${secretName}): ${result.problem}`);
+    else
+      errors.push(`${property.file.path}:${property.line}: ${propertyName} (secret ${secretName}): ${result.problem}`);
   }
   if (errors.length > 0)
     abortCommand('differs', [
@@ -65,9 +66,10 @@ async function decrypt(
 }
 
 /** Another file or document may override the property with a value that belongs in another secret, or in none. */
-function isSourceOf({ property: { file, activation } }: EncryptedValue, { name, source }: SpringPropertySource): boolean {
+function isSourceOf(
+  { property: { file, activation } }: EncryptedValue,
+  { name, source }: SpringPropertySource,
+): boolean {
   const properties = new Map(Object.entries(source).map(([field, value]) => [field, { value }]));
-  return (
-    name.includes(posix.join('/', file.path)) && activationOf(properties).signature === activation.signature
-  );
+  return name.includes(posix.join('/', file.path)) && activationOf(properties).signature === activation.signature;
 }

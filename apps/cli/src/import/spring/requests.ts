@@ -25,7 +25,10 @@ export function listRequests(
     const conditions = documents.filter(isLoaded).flatMap((document) => {
       const { profiles: alternatives, namedProfiles } = document.activation;
       return (alternatives.length > 0 ? alternatives.map((profile) => [profile]) : [namedProfiles])
-        .map((needed) => ({ names: [...document.properties.keys()], profiles: [...fileProfilesOf(document), ...needed] }))
+        .map((needed) => ({
+          names: [...document.properties.keys()],
+          profiles: [...fileProfilesOf(document), ...needed],
+        }))
         .filter((condition) => condition.profiles.length > 0);
     });
     const overlaps = conditions.flatMap((lower) =>
@@ -34,11 +37,16 @@ export function listRequests(
         .map((higher) => [...lower.profiles, ...higher.profiles]),
     );
     const isReversed = (list: readonly string[]): boolean =>
-      conflicts.filter(isLoaded).some(({ winner, loser }) => list.includes(winner) && list.indexOf(winner) < list.indexOf(loser));
+      conflicts
+        .filter(isLoaded)
+        .some(({ winner, loser }) => list.includes(winner) && list.indexOf(winner) < list.indexOf(loser));
     const combinations = overlaps
       .map((list) => [...new Set(list)])
       .filter((list) => !list.includes('default') && !isReversed(list));
     const lists = [['default'], ...profiles.map((profile) => [profile]), ...combinations, ...extraProfiles];
-    return [...new Map(lists.map((list) => [list.join(), list])).values()].map((list) => ({ application, profiles: list }));
+    return [...new Map(lists.map((list) => [list.join(), list])).values()].map((list) => ({
+      application,
+      profiles: list,
+    }));
   });
 }

@@ -17,7 +17,8 @@ export function readResources({ otherFiles, locations }: Repository, notes: Impo
   // For resources, the first location wins.
   const files = otherFiles.toSorted((a, b) => locationIndexOf(a.path) - locationIndexOf(b.path));
   return files.flatMap(({ path: source, bytes }) => {
-    const note = (kind: ImportNote['kind'], message: string): void => void notes.push({ kind, subject: source, message });
+    const note = (kind: ImportNote['kind'], message: string): void =>
+      void notes.push({ kind, subject: source, message });
     const content = decodeOrUndefined(bytes);
     if (content === undefined) {
       note('skipped', 'It is not UTF-8 text. Convert it, or deliver it in another way.');
@@ -34,7 +35,10 @@ export function readResources({ otherFiles, locations }: Repository, notes: Impo
     if (isPropertyFile(source))
       note('warning', 'Imported as a text file. If the server loads properties from its folder, pass --search-paths.');
     else if (/<!DOCTYPE properties\b/.test(content))
-      note('warning', 'Imported as a text file. XML properties are not supported, so convert it to a .properties file.');
+      note(
+        'warning',
+        'Imported as a text file. XML properties are not supported, so convert it to a .properties file.',
+      );
     if (content.includes('{cipher}')) note('warning', 'The {cipher} values of a text file are not decrypted.');
     return [{ key: resourceKey(path), content, format: 'text' as const, source, path }];
   });

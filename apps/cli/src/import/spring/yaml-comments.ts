@@ -4,7 +4,10 @@ import { yamlText } from '@config-guardian/values/yaml';
 import { childName } from './properties';
 
 /** Writes YAML with each comment above the field or list item that has its name. Other comments go to the top. */
-export function writeWithComments(content: JsonObject, comments: readonly (readonly [string, readonly string[]])[]): string {
+export function writeWithComments(
+  content: JsonObject,
+  comments: readonly (readonly [string, readonly string[]])[],
+): string {
   const text = yamlText(content);
   const lineStarts = new Map<string, number>();
   const visit = (name: string, start: unknown, node: unknown): void => {

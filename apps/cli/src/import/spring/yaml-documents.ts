@@ -87,7 +87,11 @@ class DocumentReader {
     }
     const earlier = properties.get(name);
     if (earlier)
-      this.#notes.push({ kind: 'decision', line, message: `${name} is also set on line ${earlier.line}. This one wins.` });
+      this.#notes.push({
+        kind: 'decision',
+        line,
+        message: `${name} is also set on line ${earlier.line}. This one wins.`,
+      });
     if (node.isRespelled) {
       const message = `Spring reads ${name} as ${typeNames[node.tag]}, and serves it in another notation. That is what was imported.`;
       this.#notes.push({ kind: 'decision', line, message });
@@ -206,7 +210,10 @@ class DocumentReader {
 
   #rejectTag(offset: number): never {
     const line = countLineBreaks(this.text.slice(0, offset)) + 1;
-    throw new FormatError('This tag is not supported, or does not fit its value. Quote a value that starts with !.', line);
+    throw new FormatError(
+      'This tag is not supported, or does not fit its value. Quote a value that starts with !.',
+      line,
+    );
   }
 
   #fail(message: string): never {

@@ -1,5 +1,0 @@
-old: false
----
-spring:
-  profiles: legacy
-old: true
