@@ -8,8 +8,6 @@ export interface ImportedConfig {
   readonly format: 'json' | 'yaml' | 'text';
   /** The text to write if it reads as the content, because it has the author's comments. */
   readonly original?: string;
-  /** The text of the file, if it has more than the content, such as comments. */
-  readonly text?: string;
   /** Where the content came from, such as a file or a key prefix. */
   readonly source: string;
 }

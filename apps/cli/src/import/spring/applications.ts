@@ -18,7 +18,7 @@ export function findOwners(documents: readonly SpringDocument[]): ReadonlyMap<st
   const profiles = [
     ...documents.flatMap(({ activation }) => activation.namedProfiles),
     ...keys.flatMap((key) => suffixAfter('application', key)?.slice(1) || []),
-  ];
+  ].sort((a, b) => b.length - a.length);
   const ownerOf = (key: string): FileOwner => {
     if (folderApplications.includes(key)) return { application: key, profile: undefined };
     const knownProfile = profiles.find((profile) => key.endsWith(`-${profile}`));

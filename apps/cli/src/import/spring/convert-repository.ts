@@ -98,11 +98,11 @@ function toConfig(config: MergedConfig, encryptedValues: Map<SourcedProperty, En
     return [propertyName, { value: { $secret: secretName } }] as const;
   });
   const content = nestProperties(new Map<string, { readonly value: JsonValue }>(values));
-  const text = writeWithComments(
+  const original = writeWithComments(
     content,
     documents.flatMap(({ comments }) => [...comments]),
   );
-  return { key, content, format: 'yaml', text, source: sourceOf(config) };
+  return { key, content, format: 'yaml', original, source: sourceOf(config) };
 }
 
 function nameSecret(path: string, takenNames: readonly string[]): string {

@@ -1,0 +1,182 @@
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import fc from 'fast-check';
+import { findSecretReferences, jsonText } from '@config-guardian/values';
+import { flattenProperties } from '@config-guardian/protocols';
+import { convertRepository } from './convert-repository';
+import { nestProperties } from './properties';
+import { listRequests } from './requests';
+
+let directory: string;
+beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), 'spring-repository-'))));
+afterEach(() => rmSync(directory, { recursive: true }));
+
+function convert(files: Readonly<Record<string, string | Buffer>>, searchPaths?: readonly string[]) {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory, path)), { recursive: true });
+    writeFileSync(join(directory, path), text);
+  }
+  const result = convertRepository(directory, searchPaths);
+  return {
+    ...result,
+    contents: Object.fromEntries(result.configs.map(({ key, content }) => [key, content])),
+    report: result.notes.map(({ kind, subject, message }) => `${kind} ${subject}: ${message}`).join('\n'),
+  };
+}
+
+const on = (profile: string): string => `---\nspring.config.activate.on-profile: ${profile}\n`;
+
+describe('the conversion of a Spring config repository', () => {
+  it('splits documents by the current and the older profile property', () => {
+    const { contents } = convert({
+      'a.yml': `x: 1\n${on('dev, test')}x: 2\n---\nspring:\n  profiles: [old]\nx: 3\n`,
+      'b.properties': 'x=1\n!---\nspring.profiles=dev\nx=2\n',
+    });
+    expect(contents).toEqual({
+      a: { x: 1 },
+      'a.on.dev': { x: 2 },
+      'a.on.test': { x: 2 },
+      'a.on.old': { x: 3 },
+      b: { x: '1' },
+      'b.on.dev': { x: '2' },
+    });
+  });
+
+  it.each([
+    [on('"!prod"'), 'profile expression "!prod"'],
+    [on('a & b'), 'profile expression "a & b"'],
+    ['---\nspring.config.activate.on-cloud-platform: kubernetes\n', 'cloud platform kubernetes'],
+  ])('reports a document that starts with %j as not imported', (start, reason) => {
+    const { contents, report } = convert({ 'a.yml': `x: 1\n${start}x: 2\n` });
+    expect(contents).toEqual({ a: { x: 1 } });
+    expect(report).toMatch(new RegExp(`^skipped a.yml:3: .*${reason}`, 'm'));
+  });
+
+  it('lists the values that Spring reads in another notation, without the values', () => {
+    const { contents, report } = convert({ 'a.yml': 'cache: off\nmode: 0644\nversion: 1.10\nport: 80\n' });
+    expect(jsonText(contents)).toBe('{"a":{"cache":false,"mode":420,"version":1.1,"port":80}}');
+    expect(report.match(/a.yml:\d: Spring reads \w+/g)).toEqual([
+      'a.yml:1: Spring reads cache',
+      'a.yml:2: Spring reads mode',
+      'a.yml:3: Spring reads version',
+    ]);
+    expect(report).not.toMatch(/0644|420/);
+  });
+
+  it('replaces a list as a whole, but merges a map with numeric keys', () => {
+    const { contents } = convert({
+      'a.yml': 'list: [a, b, c]\ncommas: [a, b]\npages: {404: x}\n',
+      'a.properties': 'list[0]=d\ncommas=e,f\npages[500]=y\n',
+    });
+    expect(contents).toEqual({ a: { list: ['d'], commas: 'e,f', pages: { '[404]': 'x', '[500]': 'y' } } });
+  });
+
+  it('keeps comments above their fields', () => {
+    const { configs } = convert({
+      'a.yml': '# Top\ndb.url: "x#y" # Trailing\ndb:\n  # Inner\n  hosts:\n    # Item\n    - a\n',
+      'b.properties': '! Port\nserver.port=80\n',
+    });
+    expect(configs.map(({ original }) => original)).toEqual([
+      'db:\n  # Top\n  # Trailing\n  url: x#y\n  # Inner\n  hosts:\n    # Item\n    - a\n',
+      'server:\n  # Port\n  port: "80"\n',
+    ]);
+  });
+
+  it('names every file that Spring rejects, with its line', () => {
+    const files = {
+      'alias.yml': 'a: &a 1\n---\nb: *a\n',
+      'duplicate.yml': 'a: 1\nb: 2\na: 3\n',
+      'escape.properties': 'a=1\nb=\\u12\n',
+      'latin.yml': Buffer.from('a: \xfc\n', 'latin1'),
+      'maven.yml': 'a: 1\nb: @version@\n',
+      'tag.yml': 'a: 1\npassword: !hunter2\n',
+    };
+    for (const location of ['alias.yml:3', 'duplicate.yml:3', 'escape.properties:2', 'latin.yml', 'maven.yml:2', 'tag.yml:2'])
+      expect(() => convert(files)).toThrow(location);
+    expect(() => convert(files)).not.toThrow('hunter2');
+  });
+
+  it('rejects aliases that expand without bound', () => {
+    const levels = Array.from({ length: 9 }, (_, n) => `l${n + 1}: &l${n + 1} [${`*l${n},`.repeat(9)}]\n`);
+    expect(() => convert({ 'a.yml': `l0: &l0 {}\n${levels.join('')}` })).toThrow('aliases expanded');
+  });
+
+  it.each([
+    ['a.properties', 'x=1\n#---\n# Docker\ny=2\n', 'a.properties:2: Spring does not start a new document'],
+    ['a.properties', 'x=1\ny=ü\n', 'a.properties:2: The file is UTF-8'],
+    ['a.yml', 'spring.config.import: other.yml\n', 'a.yml:1: Config Guardian does not load'],
+    ['a.yml', 'maxSize: 1\n---\nmax-size: 2\n', 'a: Has both maxSize and max-size'],
+    ['a.yml', `${on('p')}x: 1\n${on('q')}x: 2\n`, 'must list q after p'],
+    ['folder/a.yml', 'x: 1\n', 'pass --search-paths'],
+  ])('warns about %s with %j', (path, text, warning) => {
+    expect(convert({ [path]: text }).report).toMatch(new RegExp(`^warning .*${warning}`, 'm'));
+  });
+
+  it('imports text files, and reports the files that it leaves out', () => {
+    symlinkSync(__filename, join(directory, 'outside.txt'));
+    const { contents, report } = convert({
+      '.git/config': '',
+      'README.md': '# Configs',
+      'license.yml': 'seats: 5',
+      'configs/.import/report.md': '',
+      'configs/earlier.yaml': 'x: 1',
+      'keystore.jks': Buffer.from([0xfe, 0xed, 0]),
+      'my app.yml': 'x: 1',
+      'nginx/site.conf': 'listen ${port};\r\n',
+    });
+    expect(contents).toEqual({ license: { seats: 5 }, 'nginx__site.conf': 'listen ${port};\r\n' });
+    expect(report.match(/(?<=^skipped )[^:]+/gm)).toEqual(['outside.txt', 'my app.yml', 'keystore.jks']);
+  });
+
+  it('lets the shared files of a later search path override an application', () => {
+    const { contents } = convert(
+      {
+        'a.yml': 'x: a\ny: a\nz: a\n',
+        'common/application.yml': `x: shared\n${on('dev')}y: shared\n`,
+        'env/prod/a.yml': 'z: prod\n',
+      },
+      ['comm*', 'env/{profile}'],
+    );
+    expect(contents).toEqual({
+      application: { x: 'shared' },
+      'application.on.dev': { y: 'shared' },
+      a: { y: 'a', z: 'a' },
+      'a.on.dev': { y: 'shared' },
+      'a.on.prod': { z: 'prod' },
+    });
+    expect(() => convert({}, ['typo'])).toThrow('No folder with files matches the search path typo');
+  });
+
+  it('gives each encrypted value a secret of its own', () => {
+    const { contents } = convert({ 'a.yml': `${on('p, q')}"x y": "{cipher}01"\nx-y: "{cipher}02"\n` });
+    const names = [...findSecretReferences(contents)].map(({ name }) => name);
+    expect(names).toEqual(['a.on.p.x-y', 'a.on.p.x-y-2', 'a.on.p.x-y', 'a.on.p.x-y-2']);
+  });
+
+  it('verifies each application with each profile, and with the profiles that interact', () => {
+    const result = convert({
+      'api-gateway.yml': 'x: 1',
+      'orders.yml': `${on('p')}x: 1\n${on('q')}x: 2\n`,
+      'orders-r.yml': `y: 1\n${on('p')}z: 1\n`,
+    });
+    const profilesOf = (name: string): readonly string[] =>
+      listRequests(result, [['q', 'r']]).flatMap(({ application, profiles }) => (application === name ? profiles.join() : []));
+    expect(profilesOf('api-gateway')).toEqual(['default', 'r', 'p', 'q', 'q,r']);
+    expect(profilesOf('orders')).toEqual(['default', 'r', 'p', 'q', 'r,p', 'p,q', 'q,r']);
+    expect(profilesOf('orders-r')).toEqual([]);
+  });
+
+  it('nests any property names so that they flatten to the same names, and never to a secret reference', () => {
+    const piece = fc.constantFrom('a', 'b', '.', '.', '[0]', '[1]', '[a.b]', '[', ']', '.$secret', '__proto__');
+    const name = fc.array(piece, { minLength: 1, maxLength: 5 }).map((pieces) => pieces.join(''));
+    fc.assert(
+      fc.property(fc.uniqueArray(name), (names) => {
+        const content = nestProperties(new Map(names.map((each) => [each, { value: each }])));
+        expect(new Map(flattenProperties(content))).toEqual(new Map(names.map((each) => [each, each])));
+        expect([...findSecretReferences(content)]).toEqual([]);
+      }),
+      { numRuns: 500 },
+    );
+  });
+});

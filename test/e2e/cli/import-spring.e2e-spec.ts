@@ -1,0 +1,95 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { CommandLine, like } from '../../support/command-line';
+import type { SpringRecording } from '../../support/recorded-spring-server';
+import { hardCases, readRecording, serveRecording } from '../../support/recorded-spring-server';
+import { sharedWorld } from '../../support/shared-node';
+import type { TestProject, World } from '../../support/world';
+
+let world: World;
+let project: TestProject;
+let shell: CommandLine;
+let recording: SpringRecording;
+let oldServer: Awaited<ReturnType<typeof serveRecording>>;
+
+beforeEach(async () => {
+  world = await sharedWorld();
+  project = await world.aProject();
+  shell = CommandLine.in(world, project);
+  recording = readRecording();
+  oldServer = await serveRecording(recording);
+});
+afterEach(() => {
+  oldServer.close();
+  shell.remove();
+});
+
+const { user, password } = hardCases.basicAuth;
+const credentials = { SPRING_CLOUD_CONFIG_USERNAME: user, SPRING_CLOUD_CONFIG_PASSWORD: password };
+const command = ['import', 'spring', hardCases.directory, '--out', 'configs', '--search-paths', hardCases.searchPaths];
+const importWith = (...args: readonly string[]) => shell.with(credentials, '', ...command, ...args);
+
+function changeOldSource(file: string, change: Readonly<Record<string, string | number | undefined>>): void {
+  const name = Object.keys(recording.sources).find((each) => each.endsWith(`/${file}`)) ?? '';
+  Object.assign(recording.sources[name] ?? {}, change);
+}
+
+const folderText = (): string =>
+  readdirSync(join(shell.folder, 'configs'), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'))
+    .join();
+
+describe('cg import spring, with recorded responses of Spring Cloud Config Server', () => {
+  it('gives the same values after an import, finds later differences, and never shows a decrypted value', async () => {
+    shell.write('api-key', project.apiKey);
+    const imported = await importWith('--put-secrets', oldServer.url);
+    expect(imported).toMatchObject({ code: 0, err: like(/vault.on.default#\/db\/password: Looks like a password/) });
+    expect(shell.read('configs/application.yaml')).toContain('# Behind the load balancer');
+    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0 });
+    const verified = await importWith('--put-secrets', '--verify', oldServer.url, '--api-key-file', 'api-key');
+    expect(verified).toMatchObject({ code: 0, out: '', err: like(/Nothing to change[^]*Left 3 existing[^]*Verified/) });
+
+    changeOldSource('vault-docker.properties', { 'db.password': 'rotated-s3cret' });
+    changeOldSource('scalars.yml', { 'floats[1]': 1, unicode: undefined });
+    recording.resources['logback.xml'] += '\n';
+    const differing = await importWith('--verify', oldServer.url, '--api-key-file', 'api-key');
+    expect(differing.code).toBe(1);
+    expect(differing.out.split('\n')).toEqual(
+      expect.arrayContaining([
+        '~ vault/docker db.password: the values differ',
+        '~ scalars/default floats[1]: the values differ',
+        like(/^\+ scalars\/default unicode: only in/),
+        '~ logback.xml: the values differ',
+      ]),
+    );
+    const everything = [imported, verified, differing].flatMap(({ out, err }) => [out, err]).join() + folderText();
+    for (const secret of [...Object.values(hardCases.secrets), 'rotated-s3cret', password])
+      expect(everything).not.toContain(secret);
+  });
+
+  it('creates no secret if the old server cannot decrypt one', async () => {
+    changeOldSource('vault-docker.properties', { 'db.password': undefined, 'invalid.db.password': '<n/a>' });
+    expect(await importWith('--put-secrets', oldServer.url)).toMatchObject({
+      code: 1,
+      err: like(/vault-docker.properties:1: db.password .*cannot decrypt it.*\nNo secret was created/),
+    });
+    expect((await world.asAdmin('get', `/v1/projects/${project.id}/secrets`)).body.items).toEqual([]);
+  });
+
+  it('compares the folder, with credentials in the URL, and does not count secrets as verified', async () => {
+    const url = oldServer.url.replace('//', `//${user}:${encodeURIComponent(password)}@`);
+    const { code, out } = await shell.with({ CG_PROJECT: '' }, '', ...command, '--verify', url);
+    expect(code).toBe(1);
+    expect(out).toMatch(/^(?:! vault\/.* not compared, because it uses a secret.*\n)+$/);
+  });
+
+  it.each([
+    ['a wrong password', 'hunter2', /returned HTTP 401. Set SPRING_CLOUD_CONFIG_USERNAME/],
+    ['a password that is not encoded', 'hunter2/x', /Percent-encode a password/],
+  ])('reports %s without printing it', async (_name, text, message) => {
+    const { code, err } = await shell.cg(...command, '--verify', oldServer.url.replace('//', `//${user}:${text}@`));
+    expect({ code, err }).toEqual({ code: 2, err: like(message) });
+    expect(err).not.toContain('hunter2');
+  });
+});
