@@ -234,7 +234,10 @@ describe('the Consul port with an upstream', () => {
     const second = send(`kv/?keys&index=${first.index}`);
     await answerNext(5, keys);
     expect((await answerNext(6, '["d"]')).url).toContain('index=5');
-    expect(await second).toMatchObject({ body: '["banner","d","shop/db/host","shop/ports/0"]', index: first.index + 1 });
+    expect(await second).toMatchObject({
+      body: '["banner","d","shop/db/host","shop/ports/0"]',
+      index: first.index + 1,
+    });
 
     const third = send(`kv/?keys&index=${first.index + 1}`);
     await answerNext(6, '["d"]');
@@ -250,7 +253,11 @@ describe('the Consul port with an upstream', () => {
     expect(denied).toMatchObject({ status: 403, body: 'ACL not found' });
     const [garbled] = await Promise.all([send('kv/?keys'), answerNext(5, '<html>')]);
     server.close().closeAllConnections();
-    const others = [await send('kv/?keys'), await send('kv/other', { method: 'PUT', body: 'x' }), await send('kv/banner')];
+    const others = [
+      await send('kv/?keys'),
+      await send('kv/other', { method: 'PUT', body: 'x' }),
+      await send('kv/banner'),
+    ];
     expect([garbled, ...others].map(({ status }) => status)).toEqual([502, 502, 502, 200]);
   });
 
@@ -258,6 +265,10 @@ describe('the Consul port with an upstream', () => {
     values.status = { source: 'defaults', index: 0, ageMs: Infinity };
     await open({ upstream, map: parseConsulMap([{ path: 'shop', config: 'shop' }]) });
     const [other] = await Promise.all([send('kv/other?raw'), answerNext(5, 'value')]);
-    expect([other.body, (await send('kv/shop/db')).status, (await send('kv/?keys')).status]).toEqual(['value', 503, 503]);
+    expect([other.body, (await send('kv/shop/db')).status, (await send('kv/?keys')).status]).toEqual([
+      'value',
+      503,
+      503,
+    ]);
   });
 });

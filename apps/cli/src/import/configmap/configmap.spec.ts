@@ -35,9 +35,22 @@ describe('parseManifests', () => {
 
   const head = 'kind: ConfigMap\nmetadata: {name: a}\n';
 
+  it('reads the strings that kubectl leaves unquoted', () => {
+    const [manifest] = parseManifests(
+      `${head}data:\n  COMMIT: 7204e999\n  M: <<\n  EMPTY:\nbinaryData: null\n`,
+      'default',
+    );
+
+    expect([...(manifest?.entries ?? [])]).toEqual([
+      ['COMMIT', '7204e999'],
+      ['M', '<<'],
+      ['EMPTY', ''],
+    ]);
+  });
+
   it.each([
     ['apiVersion: v1\nitems:\n- data: {}\n', 1, 'Is the file complete?'],
-    [`${head}data:\n  PORT: 80\n`, 4, 'data.PORT of a must be a string'],
+    [`${head}data:\n  app.yaml: {b: 1}\n`, 4, 'data.app.yaml of a must be a string'],
     [`${head}data:\n  A: a\n  A: b\n`, 5, 'duplicate key'],
     [`${head}binaryData:\n  a: "?"\n`, 4, 'not Base64'],
     [`${head}---\n${head}`, 4, 'default/a appears twice'],

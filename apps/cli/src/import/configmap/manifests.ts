@@ -19,6 +19,15 @@ type Fail = (path: Path, message: string) => never;
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** Reads every scalar but null as a string. kubectl does not quote strings that overflow Go's numbers, such as 1e999. */
+const parseOptions: Parameters<typeof parseAllDocuments>[1] = {
+  schema: 'failsafe',
+  customTags: ['null'],
+  merge: true,
+  stringKeys: true,
+  prettyErrors: false,
+};
+
 const validName = /^[\w.-]+$/;
 
 /** Parses objects and lists of them, in YAML or JSON documents. Throws `FormatError`, without quoting values. */
@@ -26,7 +35,7 @@ export function parseManifests(source: string, defaultNamespace: string): readon
   // `jq` prints JSON documents one after another. The separator goes on the same line, to keep the line numbers.
   const text = /^\s*\{/.test(source) ? source.replace(/(?<=\}[ \t]*\n+)\{(?<=\n\{)/g, '--- {') : source;
   const ids = new Set<string>();
-  return parseAllDocuments(text, { merge: true, stringKeys: true, prettyErrors: false }).flatMap((document) => {
+  return parseAllDocuments(text, parseOptions).flatMap((document) => {
     const fail: Fail = (path, message) => {
       throw new FormatError(message, lineAt(text, offsetOf(document, path)));
     };
@@ -98,7 +107,8 @@ function toManifest(kind: string, object: Fields, defaultNamespace: string, fail
           [section, entry],
           `A name in ${section} of ${name} has characters other than letters, digits, ".", "_" and "-".`,
         );
-      if (typeof text !== 'string') return reject('must be a string. Put it in quotes.');
+      if (typeof text !== 'string')
+        return reject('must be a string. For the content of a file, write | after the colon.');
       if (!text.isWellFormed()) return reject('has an unpaired surrogate.');
       if (entries.has(entry)) return reject('is also in data. Remove one of the two.');
       entries.set(entry, section === 'data' ? text : (decodeBase64(text) ?? reject('is not Base64.')));

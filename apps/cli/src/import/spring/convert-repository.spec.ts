@@ -92,7 +92,14 @@ describe('the conversion of a Spring config repository', () => {
       'maven.yml': 'a: 1\nb: @version@\n',
       'tag.yml': 'a: 1\npassword: !hunter2\n',
     };
-    for (const location of ['alias.yml:3', 'duplicate.yml:3', 'escape.properties:2', 'latin.yml', 'maven.yml:2', 'tag.yml:2'])
+    for (const location of [
+      'alias.yml:3',
+      'duplicate.yml:3',
+      'escape.properties:2',
+      'latin.yml',
+      'maven.yml:2',
+      'tag.yml:2',
+    ])
       expect(() => convert(files)).toThrow(location);
     expect(() => convert(files)).not.toThrow('hunter2');
   });
@@ -161,7 +168,9 @@ describe('the conversion of a Spring config repository', () => {
       'orders-r.yml': `y: 1\n${on('p')}z: 1\n`,
     });
     const profilesOf = (name: string): readonly string[] =>
-      listRequests(result, [['q', 'r']]).flatMap(({ application, profiles }) => (application === name ? profiles.join() : []));
+      listRequests(result, [['q', 'r']]).flatMap(({ application, profiles }) =>
+        application === name ? profiles.join() : [],
+      );
     expect(profilesOf('api-gateway')).toEqual(['default', 'r', 'p', 'q', 'q,r']);
     expect(profilesOf('orders')).toEqual(['default', 'r', 'p', 'q', 'r,p', 'p,q', 'q,r']);
     expect(profilesOf('orders-r')).toEqual([]);
