@@ -25,9 +25,15 @@ const folders = {
 };
 
 /** Keys of the upstream around those of the agent. */
-export const foreignKeys = ['ab', 'config/', 'config/order', 'config/orders-2/x', 'config/doc/data/x', 'z/😀', 'z/～'].map(
-  (key) => [key, `value of ${key}`] as const,
-);
+export const foreignKeys = [
+  'ab',
+  'config/',
+  'config/order',
+  'config/orders-2/x',
+  'config/doc/data/x',
+  'z/😀',
+  'z/～',
+].map((key) => [key, `value of ${key}`] as const);
 /** Keys that exist only in the upstream, where the agent must hide them. */
 export const staleKeys = ['config/orders', 'config/orders/stale', 'a/stale/x', 'config/deleted/x'];
 
@@ -62,8 +68,14 @@ const separators = ['/', '/', '%2F', '', ',', '+', '%2B', 'a', '//', '%C3%A9', '
 const flags = fc.oneof(
   { weight: 8, arbitrary: fc.constantFrom('recurse', 'recurse=false', 'keys', 'keys=', 'raw', 'raw=0', 'pretty') },
   { weight: 3, arbitrary: fc.constantFrom(...separators).map((separator) => `keys&separator=${separator}`) },
-  { weight: 2, arbitrary: fc.constantFrom('stale', 'dc=dc1', 'token=', 'index=0', 'wait=1m0.5s', 'seperator=/', 'x;raw') },
-  { weight: 1, arbitrary: fc.constantFrom('index=1', 'index=', 'index=x', 'index=-1', 'wait=5', 'wait=-1s', 'wait=1d') },
+  {
+    weight: 2,
+    arbitrary: fc.constantFrom('stale', 'dc=dc1', 'token=', 'index=0', 'wait=1m0.5s', 'seperator=/', 'x;raw'),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.constantFrom('index=1', 'index=', 'index=x', 'index=-1', 'wait=5', 'wait=-1s', 'wait=1d'),
+  },
 );
 
 /** Request targets for whole keys, for prefixes that end anywhere, and for keys that are slightly wrong. */
@@ -72,7 +84,10 @@ export const queries = (keys: readonly string[]): fc.Arbitrary<string> =>
     .record({
       key: fc.noBias(fc.constantFrom(...keys)),
       length: fc.oneof(fc.constant(Infinity), fc.noBias(fc.nat(24))),
-      suffix: fc.oneof({ weight: 5, arbitrary: fc.constant('') }, fc.constantFrom('/', '//', 'x', '/..', '\u00a0', '\n')),
+      suffix: fc.oneof(
+        { weight: 5, arbitrary: fc.constant('') },
+        fc.constantFrom('/', '//', 'x', '/..', '\u00a0', '\n'),
+      ),
       encode: fc.constantFrom(...encodings),
       query: fc.array(flags, { maxLength: 3 }),
     })

@@ -24,7 +24,11 @@ async function read(url: string, target: string) {
 /** A transaction also stores keys that no URL can name, such as those with doubled slashes. */
 async function store({ url }: Consul, entries: Iterable<readonly [string, string]>, flags = '0'): Promise<void> {
   for (const [key, value] of entries) {
-    const fields = JSON.stringify({ Verb: 'set', Key: key, Value: value ? Buffer.from(value).toString('base64') : null });
+    const fields = JSON.stringify({
+      Verb: 'set',
+      Key: key,
+      Value: value ? Buffer.from(value).toString('base64') : null,
+    });
     const body = `[{"KV":{"Flags":${flags},${fields.slice(1)}}]`;
     const response = await fetch(`${url}/v1/txn`, { method: 'PUT', body });
     expect([response.status, await response.text()]).toEqual([200, expect.any(String)]);
@@ -66,7 +70,8 @@ describeUnless(withoutConsul, `the agent compared with Consul (CONSUL_SEED=${see
     for (const target of fc.sample(queries(keys), { seed, numRuns: 1_000 })) {
       // Consul's development mode always indents, so a query without `pretty` is compared without the indentation.
       const [actual, expected] = [await read(url, target), await read(reference.url, target)];
-      const compact = (body: string): string => (target.includes('pretty') ? body : body.replace(/\n *|(?<=\w":) /g, ''));
+      const compact = (body: string): string =>
+        target.includes('pretty') ? body : body.replace(/\n *|(?<=\w":) /g, '');
       expect({ ...actual, body: compact(actual.body) }).toEqual({ ...expected, body: compact(expected.body) });
       statuses[String(actual.status)] = (statuses[String(actual.status)] ?? 0) + 1;
     }

@@ -75,7 +75,8 @@ const cellsOf = (runs: readonly ReadStats[]): readonly string[] =>
 
 async function compare(agent: Server, consul: Server, path: string): Promise<readonly string[]> {
   strictEqual(await bodyOf(agent, path), await bodyOf(consul, path));
-  for (const server of [agent, consul]) await measure(server, path, 1);
+  // The first round is a warm-up.
+  for (const server of [agent, consul]) await measure(server, path);
   const [ours, theirs]: [ReadStats[], ReadStats[]] = [[], []];
   for (let round = 0; round < rounds; round++) {
     ours.push(await measure(agent, path));

@@ -18,4 +18,3 @@ export function fakeNode(configs: readonly (readonly [string, string])[]): Reque
     response.once('close', () => clearInterval(heartbeatTimer));
   };
 }
-

@@ -31,7 +31,7 @@ export class ConsulIndex {
         this.#waiters.delete(release);
         resolve();
       };
-      const timer = setTimeout(release, waitMs);
+      const timer = setTimeout(release, Math.max(waitMs, 0));
       signal.addEventListener('abort', release);
       this.#waiters.set(release, minIndex);
     });

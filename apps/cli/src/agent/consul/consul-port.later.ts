@@ -14,7 +14,7 @@ import {
 import { parseJson } from '@config-guardian/values';
 import type { AgentLog } from '../agent-log';
 import { type OpenPort, type PortSettings, openListener, readBody } from '../http/listener';
-import { type PreparedReply, type Reply, prepareReply, sendPrepared } from '../http/reply';
+import { PreparedReply, type Reply } from '../http/reply';
 import { RequestError } from '../http/request-error';
 import { requireLoaded } from '../http/served-configs';
 import { ConsulIndex } from './consul-index';
@@ -85,11 +85,11 @@ class ConsulRoutes {
 
   respond(request: IncomingMessage, response: ServerResponse): Promise<void> | void {
     const cached = request.method === 'GET' ? this.#reads.cached(request.url ?? '') : undefined;
-    if (cached) return sendPrepared(response, cached);
+    if (cached) return cached.send(response);
     return this.#route(request, response).then((reply) => {
       // A client whose query was released by the shutdown would repeat it on this connection.
       if (this.index.isClosed) response.shouldKeepAlive = false;
-      if (reply) sendPrepared(response, reply);
+      if (reply) reply.send(response);
     });
   }
 
@@ -196,7 +196,7 @@ const htmlEscapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;
 
 function redirectReply(location: string): PreparedReply {
   const href = location.replace(/[&<>"']/g, (char) => htmlEscapes[char] ?? `&#${char.charCodeAt(0)};`);
-  return prepareReply({
+  return new PreparedReply({
     status: 301,
     type: 'text/html; charset=utf-8',
     headers: { Location: location },

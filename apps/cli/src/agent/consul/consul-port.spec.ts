@@ -72,6 +72,20 @@ describe('the Consul port', () => {
     }
   });
 
+  it.each([10, 10_000])(
+    'repeats a reply of %i characters, and closes only the connection that asks',
+    async (length) => {
+      const value = 'é'.repeat(length);
+      values.set('banner', JSON.stringify(value));
+      await open();
+      for (let n = 0; n < 3; n++) expect((await send('kv/banner?raw')).body).toBe(value);
+      const last = 'GET /v1/kv/banner?raw HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n';
+      const { head, body } = await sendRaw(`http://${port.address}`, last);
+      expect([head, body]).toEqual([expect.stringContaining('Connection: close'), value]);
+      expect((await send('kv/banner?raw')).headers.get('connection')).toBe('keep-alive');
+    },
+  );
+
   it('holds a query until a change, and returns the whole answer when the time is up', async () => {
     await open();
     const { index } = await send('kv/banner?raw');
@@ -234,7 +248,10 @@ describe('the Consul port with an upstream', () => {
     const second = send(`kv/?keys&index=${first.index}`);
     await answerNext(5, keys);
     expect((await answerNext(6, '["d"]')).url).toContain('index=5');
-    expect(await second).toMatchObject({ body: '["banner","d","shop/db/host","shop/ports/0"]', index: first.index + 1 });
+    expect(await second).toMatchObject({
+      body: '["banner","d","shop/db/host","shop/ports/0"]',
+      index: first.index + 1,
+    });
 
     const third = send(`kv/?keys&index=${first.index + 1}`);
     await answerNext(6, '["d"]');
@@ -250,7 +267,11 @@ describe('the Consul port with an upstream', () => {
     expect(denied).toMatchObject({ status: 403, body: 'ACL not found' });
     const [garbled] = await Promise.all([send('kv/?keys'), answerNext(5, '<html>')]);
     server.close().closeAllConnections();
-    const others = [await send('kv/?keys'), await send('kv/other', { method: 'PUT', body: 'x' }), await send('kv/banner')];
+    const others = [
+      await send('kv/?keys'),
+      await send('kv/other', { method: 'PUT', body: 'x' }),
+      await send('kv/banner'),
+    ];
     expect([garbled, ...others].map(({ status }) => status)).toEqual([502, 502, 502, 200]);
   });
 
@@ -258,6 +279,10 @@ describe('the Consul port with an upstream', () => {
     values.status = { source: 'defaults', index: 0, ageMs: Infinity };
     await open({ upstream, map: parseConsulMap([{ path: 'shop', config: 'shop' }]) });
     const [other] = await Promise.all([send('kv/other?raw'), answerNext(5, 'value')]);
-    expect([other.body, (await send('kv/shop/db')).status, (await send('kv/?keys')).status]).toEqual(['value', 503, 503]);
+    expect([other.body, (await send('kv/shop/db')).status, (await send('kv/?keys')).status]).toEqual([
+      'value',
+      503,
+      503,
+    ]);
   });
 });

@@ -1,13 +1,13 @@
 import type { Blocking, KvAnswer, KvQuery } from '@config-guardian/protocols';
 import { kvAnswer, mappingsIn, ownsKey, sortEntries } from '@config-guardian/protocols';
 import type { AgentValues } from '../agent-values';
-import { type PreparedReply, prepareReply, ReplyCache } from '../http/reply';
+import { PreparedReply, ReplyCache } from '../http/reply';
 import type { ConsulIndex } from './consul-index';
 import type { ServedKeys } from './served-keys';
 import type { UpstreamListing } from './upstream';
 
 export const indexedReply = (answer: KvAnswer, index: number): PreparedReply =>
-  prepareReply({
+  new PreparedReply({
     ...answer,
     headers: { 'X-Consul-Index': String(index), 'X-Consul-KnownLeader': 'true', 'X-Consul-LastContact': '0' },
   });

@@ -8,11 +8,24 @@ import { allConfigs, hasValues, requireConfig } from './served-configs';
 /** Responds with the content of one config, as JSON or as the bytes of a text config. */
 export function configReply(values: AgentValues, key: string, query?: URLSearchParams): Reply {
   const { text } = requireConfig(values, key);
-  if (query?.get('format') !== 'text') return { etag: etagOf([text]), body: text };
+  if (query?.get('format') !== 'text') return jsonReply(key, text);
   const content: unknown = JSON.parse(text);
   if (typeof content !== 'string' || !content.isWellFormed())
     throw new RequestError(422, 'config-not-text', `The content of ${key} is not text. Read it without format=text.`);
   return textReply(content);
+}
+
+const maxRememberedReplies = 1_000;
+/** The last reply for each key, so that a config is hashed once and not for every request. */
+const lastReplies = new Map<string, Reply>();
+
+function jsonReply(key: string, text: string): Reply {
+  const last = lastReplies.get(key);
+  if (last?.body === text) return last;
+  const reply = { etag: etagOf([text]), body: text };
+  if (lastReplies.size >= maxRememberedReplies) lastReplies.clear();
+  lastReplies.set(key, reply);
+  return reply;
 }
 
 export const textReply = (text: string): Reply => ({

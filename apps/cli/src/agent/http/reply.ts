@@ -26,7 +26,8 @@ export async function sendReply(request: IncomingMessage, response: ServerRespon
   const { status = 200, type = 'application/json', etag, body } = reply;
   if (etag !== undefined && matchesEtag(etag, request.headers['if-none-match']))
     return void response.writeHead(304, headersOf(reply)).end();
-  if (typeof body === 'string') return sendPrepared(response, prepareReply({ ...reply, body }));
+  if (typeof body === 'string')
+    return void response.writeHead(status, headersWithLength(reply, Buffer.byteLength(body))).end(body);
   response.writeHead(status, [...headersOf(reply), 'Content-Type', type]);
   if (request.method === 'HEAD') return void response.end();
   return pipeline(Readable.from(toChunks(body)), response);
@@ -39,22 +40,47 @@ const headersOf = ({ headers, etag }: Reply): string[] => [
   ...(etag === undefined ? [] : ['ETag', etag]),
 ];
 
+const headersWithLength = (reply: Reply, bytes: number): string[] =>
+  headersOf(reply).concat('Content-Type', reply.type ?? 'application/json', 'Content-Length', String(bytes));
+
+/** Node.js stores the response head in `_header` between `writeHead` and sending it. */
+type ResponseInternals = ServerResponse & { _header?: string | null };
+
+/** Up to this size, the head and the body are sent as one string. */
+const maxInlineBodyBytes = 4_096;
+
 /** A response that is ready to be sent any number of times. */
-export interface PreparedReply {
-  readonly status: number;
-  /** Names and values in turn. */
-  readonly headers: string[];
-  readonly body: Buffer;
-}
+export class PreparedReply {
+  readonly byteLength: number;
+  readonly #status: number;
+  readonly #headers: string[];
+  /** A string holds one byte in each character. */
+  readonly #body: Buffer | string;
+  #head: string | undefined;
+  #headSecond = 0;
 
-export function prepareReply(reply: Reply & { readonly body: string }): PreparedReply {
-  const { status = 200, type = 'application/json' } = reply;
-  const body = Buffer.from(reply.body);
-  return { status, headers: [...headersOf(reply), 'Content-Type', type, 'Content-Length', String(body.length)], body };
-}
+  constructor(reply: Reply & { readonly body: string }) {
+    const body = Buffer.from(reply.body);
+    this.byteLength = body.length;
+    this.#status = reply.status ?? 200;
+    this.#headers = headersWithLength(reply, body.length);
+    this.#body = body.length > maxInlineBodyBytes ? body : body.toString('latin1');
+  }
 
-export function sendPrepared(response: ServerResponse, { status, headers, body }: PreparedReply): void {
-  response.writeHead(status, headers).end(body);
+  /**
+   * `writeHead` validates and formats every header each time. On persistent connections, its result differs only in the
+   * Date header, so it is reused within a second.
+   */
+  send(response: ResponseInternals): void {
+    const isPersistent = response.shouldKeepAlive && response.req.httpVersion === '1.1' && response._header === null;
+    const second = Math.floor(Date.now() / 1_000);
+    if (isPersistent && this.#head && second === this.#headSecond) response._header = this.#head;
+    else {
+      response.writeHead(this.#status, this.#headers);
+      if (isPersistent) [this.#head, this.#headSecond] = [response._header ?? undefined, second];
+    }
+    response.end(this.#body, 'latin1');
+  }
 }
 
 const maxCachedBytes = 16 * 1024 * 1024;
@@ -72,7 +98,7 @@ export class ReplyCache {
   }
 
   set(target: string, revision: number, reply: PreparedReply): void {
-    const bytes = entryBytes + target.length + reply.body.length;
+    const bytes = entryBytes + target.length + reply.byteLength;
     if (bytes > maxCachedBytes) return;
     if (revision !== this.#revision || this.#bytes + bytes > maxCachedBytes) {
       this.#replies.clear();
