@@ -14,7 +14,7 @@ export {
   parseBlocking,
   parseConsulTarget,
   parseKvQuery,
-  requireReadableKey,
+  validateRead,
 } from './consul/requests';
 export type { Blocking, ConsulTarget, KeyRange, KvQuery } from './consul/requests';
 export { parseProfileDocumentKey, profileDocumentKey, resourceKey } from './spring/config-keys';

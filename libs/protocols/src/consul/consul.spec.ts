@@ -1,9 +1,10 @@
+import type { JsonValue } from '@config-guardian/values';
 import fc from 'fast-check';
 import { kvAnswer, entriesIn } from './answers';
 import { compareConsulKeys, consulEntries } from './entries';
 import { type ConsulMap, parseConsulMap } from './key-map';
 import { ownershipOf, rangesOfTransaction } from './ownership';
-import { parseBlocking, parseConsulTarget, parseKvQuery, requireReadableKey } from './requests';
+import { parseBlocking, parseConsulTarget, parseKvQuery, validateRead } from './requests';
 
 function serve(texts: Readonly<Record<string, string>>, map?: ConsulMap) {
   const get = (key: string) => (texts[key] === undefined ? undefined : { text: texts[key] });
@@ -58,8 +59,7 @@ describe('the answers recorded from Consul 1.7.3', () => {
     const parsed = parseConsulTarget(`/v1/kv/${target}`);
     if (parsed.redirect !== undefined) return parsed.redirect;
     const query = parseKvQuery(parsed);
-    parseBlocking(parsed.parameters);
-    requireReadableKey(query);
+    validateRead(query, parsed.parameters);
     const { status, body } = kvAnswer(query, entriesIn(entries, query), 7);
     return status === 200 ? body : status;
   }
@@ -86,7 +86,7 @@ describe('the answers recorded from Consul 1.7.3', () => {
   it.each([
     ['?raw', 'Missing key name'],
     ['%zz', '400 Bad Request'],
-    ['a%C2%A0', ''],
+    ['a%C2%A0?index=-1', ''],
     ['ab?index=-1', 'Invalid index'],
     ['ab?index=99999999999999999999', 'Invalid index'],
     ['ab?wait=5', 'Invalid wait time'],
@@ -127,7 +127,7 @@ it.each([
 });
 
 it('finds the keys of a transaction, whatever the case of its field names', () => {
-  const operations = [{ kv: { VERB: 'set', key: 'a' } }, { KV: { Verb: 'delete-tree' } }, { Node: { Key: 'b' } }, null];
+  const operations: JsonValue = [{ kv: { VERB: 'set', key: 'a' } }, { KV: { Verb: 'delete-tree' } }, { Node: { Key: 'b' } }, null];
   expect(rangesOfTransaction(operations)).toEqual([
     { key: 'a', isPrefix: false },
     { key: '', isPrefix: true },

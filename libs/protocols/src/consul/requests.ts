@@ -78,10 +78,12 @@ export function parseKvQuery({ path, parameters }: ConsulTarget): KvQuery {
   };
 }
 
-/** Rejects the keys that Consul does not read. */
-export function requireReadableKey({ key, isPrefix }: KeyRange): void {
+/** Checks a read in Consul's order, and returns how long to hold it. */
+export function validateRead({ key, isPrefix }: KeyRange, parameters: URLSearchParams): Blocking {
   requirePrintable(key);
+  const blocking = parseBlocking(parameters);
   if (key === '' && !isPrefix) throw new InvalidConsulRequest('Missing key name');
+  return blocking;
 }
 
 /** Consul gives no reason. */

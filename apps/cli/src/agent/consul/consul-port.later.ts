@@ -9,7 +9,7 @@ import {
   parseConsulTarget,
   parseKvQuery,
   rangesOfTransaction,
-  requireReadableKey,
+  validateRead,
 } from '@config-guardian/protocols';
 import { parseJson } from '@config-guardian/values';
 import type { AgentLog } from '../agent-log';
@@ -115,8 +115,7 @@ class ConsulRoutes {
     if (request.method === 'PUT' || request.method === 'DELETE') this.#rejectWrite(range);
     if (!isRead)
       throw new RequestError(405, 'method-not-allowed', `method ${request.method} not allowed`, { Allow: 'GET' });
-    const blocking = parseBlocking(target.parameters);
-    requireReadableKey(query);
+    const blocking = validateRead(query, target.parameters);
     if (upstream && ownership === 'some') {
       requireLoaded(this.values);
       const list = (signal: AbortSignal, minIndex?: number) =>

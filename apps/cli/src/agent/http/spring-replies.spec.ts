@@ -1,5 +1,5 @@
 import { FakeAgentValues } from '../../../../../test/support/fake-agent-values';
-import type { OpenPort } from './open-port.later';
+import type { OpenPort } from './listener';
 import { openPort } from './open-port.later';
 
 describe("Spring's protocol on the agent's port", () => {
