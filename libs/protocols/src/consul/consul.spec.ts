@@ -127,7 +127,12 @@ it.each([
 });
 
 it('finds the keys of a transaction, whatever the case of its field names', () => {
-  const operations: JsonValue = [{ kv: { VERB: 'set', key: 'a' } }, { KV: { Verb: 'delete-tree' } }, { Node: { Key: 'b' } }, null];
+  const operations: JsonValue = [
+    { kv: { VERB: 'set', key: 'a' } },
+    { KV: { Verb: 'delete-tree' } },
+    { Node: { Key: 'b' } },
+    null,
+  ];
   expect(rangesOfTransaction(operations)).toEqual([
     { key: 'a', isPrefix: false },
     { key: '', isPrefix: true },
