@@ -72,6 +72,20 @@ describe('the Consul port', () => {
     }
   });
 
+  it.each([10, 10_000])(
+    'repeats a reply of %i characters, and closes only the connection that asks',
+    async (length) => {
+      const value = 'é'.repeat(length);
+      values.set('banner', JSON.stringify(value));
+      await open();
+      for (let n = 0; n < 3; n++) expect((await send('kv/banner?raw')).body).toBe(value);
+      const last = 'GET /v1/kv/banner?raw HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n';
+      const { head, body } = await sendRaw(`http://${port.address}`, last);
+      expect([head, body]).toEqual([expect.stringContaining('Connection: close'), value]);
+      expect((await send('kv/banner?raw')).headers.get('connection')).toBe('keep-alive');
+    },
+  );
+
   it('holds a query until a change, and returns the whole answer when the time is up', async () => {
     await open();
     const { index } = await send('kv/banner?raw');
