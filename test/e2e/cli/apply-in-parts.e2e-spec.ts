@@ -32,7 +32,8 @@ function writeConfigs(count: number, content: object = { port: 1 }): void {
 const apply = (...args: readonly string[]) => shell.cg('apply', 'configs', '--in-parts', ...args);
 
 const countConfigs = async (): Promise<number> =>
-  ((await world.http('get', '/v1/read').set('X-API-Key', project.apiKey).expect(200)).body as { items: [] }).items.length;
+  ((await world.http('get', '/v1/read').set('X-API-Key', project.apiKey).expect(200)).body as { items: [] }).items
+    .length;
 
 /** A proxy for the node that lets another user act just before the second changeset that is not a dry run. */
 async function interfereWithSecondPart(interfere: () => Promise<unknown>) {
@@ -54,7 +55,10 @@ describe('cg apply --in-parts', () => {
   it('changes nothing if any part is invalid, and reports the errors of all parts', async () => {
     writeConfigs(201);
     for (const key of ['k000', 'k200']) shell.write(`configs/${key}.json`, '{"port": "none"}');
-    expect(await apply()).toMatchObject({ code: 1, err: like(/k000.json:1: .*\n.*k200.json:1: .*\nNothing was changed.\n$/) });
+    expect(await apply()).toMatchObject({
+      code: 1,
+      err: like(/k000.json:1: .*\n.*k200.json:1: .*\nNothing was changed.\n$/),
+    });
     expect(await countConfigs()).toBe(0);
   });
 

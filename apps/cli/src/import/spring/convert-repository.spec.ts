@@ -92,7 +92,14 @@ describe('the conversion of a Spring config repository', () => {
       'maven.yml': 'a: 1\nb: @version@\n',
       'tag.yml': 'a: 1\npassword: !hunter2\n',
     };
-    for (const location of ['alias.yml:3', 'duplicate.yml:3', 'escape.properties:2', 'latin.yml', 'maven.yml:2', 'tag.yml:2'])
+    for (const location of [
+      'alias.yml:3',
+      'duplicate.yml:3',
+      'escape.properties:2',
+      'latin.yml',
+      'maven.yml:2',
+      'tag.yml:2',
+    ])
       expect(() => convert(files)).toThrow(location);
     expect(() => convert(files)).not.toThrow('hunter2');
   });
@@ -108,6 +115,7 @@ describe('the conversion of a Spring config repository', () => {
     ['a.yml', 'spring.config.import: other.yml\n', 'a.yml:1: Config Guardian does not load'],
     ['a.yml', 'maxSize: 1\n---\nmax-size: 2\n', 'a: Has both maxSize and max-size'],
     ['a.yml', `${on('p')}x: 1\n${on('q')}x: 2\n`, 'must list q after p'],
+    ['a.YML', 'x: 1\n', 'only lowercase extensions'],
     ['folder/a.yml', 'x: 1\n', 'pass --search-paths'],
   ])('warns about %s with %j', (path, text, warning) => {
     expect(convert({ [path]: text }).report).toMatch(new RegExp(`^warning .*${warning}`, 'm'));
@@ -161,7 +169,9 @@ describe('the conversion of a Spring config repository', () => {
       'orders-r.yml': `y: 1\n${on('p')}z: 1\n`,
     });
     const profilesOf = (name: string): readonly string[] =>
-      listRequests(result, [['q', 'r']]).flatMap(({ application, profiles }) => (application === name ? profiles.join() : []));
+      listRequests(result, [['q', 'r']]).flatMap(({ application, profiles }) =>
+        application === name ? profiles.join() : [],
+      );
     expect(profilesOf('api-gateway')).toEqual(['default', 'r', 'p', 'q', 'q,r']);
     expect(profilesOf('orders')).toEqual(['default', 'r', 'p', 'q', 'r,p', 'p,q', 'q,r']);
     expect(profilesOf('orders-r')).toEqual([]);

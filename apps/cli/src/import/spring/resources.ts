@@ -34,6 +34,8 @@ export function readResources({ otherFiles, locations }: Repository, notes: Impo
     }
     if (isPropertyFile(source))
       note('warning', 'Imported as a text file. If the server loads properties from its folder, pass --search-paths.');
+    else if (isPropertyFile(source.toLowerCase()))
+      note('warning', 'Imported as a text file, because Spring loads only lowercase extensions.');
     else if (/<!DOCTYPE properties\b/.test(content))
       note(
         'warning',
