@@ -82,7 +82,8 @@ async function record(real: SpringConfigServer, checkout: string): Promise<Sprin
     recording.environments[path] = positions.join(' ');
   }
   for (const { path } of convertRepository(checkout, searchPaths.split(',')).resources) {
-    const response = await get(`${real.url}/application/default/${path}?useDefaultLabel&resolvePlaceholders=false`);
+    const response = await get(`${real.url}/application/default/main/${path}?resolvePlaceholders=false`);
+    expect(response.status).toBe(200);
     recording.resources[path] = await response.text();
   }
   return recording;
@@ -210,7 +211,10 @@ describeUnless(withoutJava, 'cg import spring', () => {
             code: 0,
             err: expect.not.stringContaining('Skipped') as string,
           });
-          expect(await cg('apply', 'configs', '--in-parts')).toMatchObject({ code: 0 });
+          // The keys for these values are not public.
+          for (const { secretName } of convertRepository(directory).encryptedValues)
+            expect(await shell.with({}, 'unknown', 'secret', 'set', secretName)).toMatchObject({ code: 0 });
+          expect(await cg('apply', 'configs', '--in-parts')).toMatchObject({ code: 0, err: like(/Changed/) });
           const paths = requestPaths(directory);
           const rejected = paths.filter((path) => path.startsWith(`${rejectedApplication}/`));
           const { code, out } = await cg(...importArgs, '--verify', real.url);

@@ -42,7 +42,7 @@ export async function serveRecording(recording: SpringRecording): Promise<{ read
     const sources = Object.entries(recording.sources).map(([name, source]) => ({ name, source }));
     const positions = recording.environments[path]?.split(' ');
     if (positions) return jsonText({ propertySources: positions.map((position) => sources[Number(position)]) });
-    return recording.resources[path.replace('application/default/', '')];
+    return recording.resources[path.replace(/^application\/default\/(?:main\/|(?=[^/]+$))/, '')];
   };
   const server = createServer(({ url = '', headers }, response) => {
     const body = bodyOf(decodeURIComponent(url.replace(/^\/|\?.*/g, '')));

@@ -75,6 +75,10 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
       err: like(/vault-docker.properties:1: db.password .*cannot decrypt it.*\nNo secret was created/),
     });
     expect((await world.asAdmin('get', `/v1/projects/${project.id}/secrets`)).body.items).toEqual([]);
+    expect(await shell.cg('apply', 'configs', 'vault')).toMatchObject({
+      code: 1,
+      err: like(/its secret is missing. .*cg secret set vault.db.password/),
+    });
   });
 
   it('compares the folder, with credentials in the URL, and does not count secrets as verified', async () => {

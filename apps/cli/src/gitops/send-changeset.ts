@@ -1,4 +1,4 @@
-import { tokensOf } from '@config-guardian/values';
+import { referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { InputError } from '../api/api-error';
@@ -10,7 +10,7 @@ import { formatCount } from '../command-line/output';
 import { findSchema } from '../configs/find-schema';
 import { decodeConfigFile, fileFormats } from '../files/file-formats';
 import { yamlFile } from '../files/yaml-file';
-import { missingSecretHints } from '../secrets/missing-secrets';
+import { missingSecretHint, missingSecretHints } from '../secrets/missing-secrets';
 import type { Step } from './plan';
 import type { SchemasFile } from './schemas-file';
 
@@ -98,12 +98,17 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
     const step = steps[Number(index)];
     if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
-    const { path, format, bytes } = step.local;
+    const { path, format, bytes, value } = step.local;
     if (field !== 'content') return `${path}: ${message}`;
     // An error in a text concerns no particular line.
     if (format === 'text') return `${path}: The text ${message}`;
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-    return `${path}:${fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens)}: ${location} ${message}`;
+    const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
+    // In a project without any secret, the server validates a reference as an ordinary object.
+    const secret = message.endsWith('is object') ? referencedSecretName(valueAt(value, tokens)) : undefined;
+    const hint =
+      secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
+    return `${path}:${line}: ${location} ${message}${hint}`;
   });
   return [...lines, ...missingSecretHints(errors, targetFlags), nothingChanged];
 }

@@ -17,7 +17,7 @@ export function missingSecretHints(errors: readonly InputError[], targetFlags: s
   return [...new Set(names)].map((name) => missingSecretHint(name, targetFlags));
 }
 
-const missingSecretHint = (name: string, targetFlags: string): string =>
+export const missingSecretHint = (name: string, targetFlags: string): string =>
   `To create it, run: cg secret set ${quoteForShell(name)}${targetFlags}`;
 
 /** Fails if the project has no secrets at all, because the server would then store a reference as ordinary content. */

@@ -54,11 +54,15 @@ export class ConfigServer {
   /** Returns a text file with its placeholders unresolved, or the status of an error response. */
   async resource(path: string): Promise<string | number> {
     const encodedPath = path.split('/').map(encodeURIComponent).join('/');
-    const { status, text } = await this.#get(
-      `/application/default/${encodedPath}?useDefaultLabel=true&resolvePlaceholders=false`,
-      'text/plain',
-    );
-    return status === 200 ? text : status;
+    // Even with useDefaultLabel, the server takes the first folder of a path for a label.
+    const targets = path.includes('/')
+      ? [`main/${encodedPath}?`, `master/${encodedPath}?`]
+      : [`${encodedPath}?useDefaultLabel=true&`];
+    for (const target of targets) {
+      const { status, text } = await this.#get(`/application/default/${target}resolvePlaceholders=false`, 'text/plain');
+      if (status !== 404) return status === 200 ? text : status;
+    }
+    return 404;
   }
 
   async #get(path: string, type: string): Promise<ApiResponse> {
