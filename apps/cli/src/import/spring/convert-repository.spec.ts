@@ -115,6 +115,7 @@ describe('the conversion of a Spring config repository', () => {
     ['a.yml', 'spring.config.import: other.yml\n', 'a.yml:1: Config Guardian does not load'],
     ['a.yml', 'maxSize: 1\n---\nmax-size: 2\n', 'a: Has both maxSize and max-size'],
     ['a.yml', `${on('p')}x: 1\n${on('q')}x: 2\n`, 'must list q after p'],
+    ['a.YML', 'x: 1\n', 'only lowercase extensions'],
     ['folder/a.yml', 'x: 1\n', 'pass --search-paths'],
   ])('warns about %s with %j', (path, text, warning) => {
     expect(convert({ [path]: text }).report).toMatch(new RegExp(`^warning .*${warning}`, 'm'));
