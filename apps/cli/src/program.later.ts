@@ -21,6 +21,8 @@ import { watchCommand } from './configs/watch-configs.command';
 import { applyCommand } from './gitops/apply-directory.command';
 import { diffCommand } from './gitops/diff-directory.command';
 import { pullCommand } from './gitops/pull-directory.command';
+import { importCommand } from './import/import.command';
+import { exportCommand } from './projects/export-project.command';
 import { projectCommand } from './projects/projects.command';
 import {
   approveCommand,
@@ -59,6 +61,7 @@ const commandsByHeading: Readonly<Record<string, readonly (() => Command)[]>> = 
   'Change requests:': [requestsCommand, approveCommand, rejectCommand, publishCommand, withdrawCommand],
   'Rollouts:': [rolloutCommand, safeguardsCommand],
   'GitOps:': [pullCommand, diffCommand, applyCommand],
+  'Migration:': [importCommand, exportCommand],
   'Environments:': [environmentsCommand, promoteCommand],
   'Administration:': [
     projectCommand,

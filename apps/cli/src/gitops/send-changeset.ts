@@ -1,4 +1,4 @@
-import { jsonText, tokensOf } from '@config-guardian/values';
+import { referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { InputError } from '../api/api-error';
@@ -10,7 +10,7 @@ import { formatCount } from '../command-line/output';
 import { findSchema } from '../configs/find-schema';
 import { decodeConfigFile, fileFormats } from '../files/file-formats';
 import { yamlFile } from '../files/yaml-file';
-import { missingSecretHints } from '../secrets/missing-secrets';
+import { missingSecretHint, missingSecretHints } from '../secrets/missing-secrets';
 import type { Step } from './plan';
 import type { SchemasFile } from './schemas-file';
 
@@ -22,8 +22,7 @@ export interface Changeset {
 type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] &
   Partial<Pick<ApiSchemas['DryRunItemDto'], 'errors' | 'affectedRequests' | 'expiryWarnings'>>;
 
-/** The server's limits for one changeset (docs/guides/changesets.md). */
-const limits = { items: 200, bytes: 4_500_000 };
+export const nothingChanged = 'Nothing was changed.';
 
 export async function toChangesetItems(
   api: Api,
@@ -49,13 +48,6 @@ export async function toChangesetItems(
     if (stored) items.push({ ...change, operation: 'update', expectedVersion: stored.version });
     else items.push({ ...change, operation: 'create', schemaId });
   }
-  const bytes = items.reduce((sum, item) => sum + Buffer.byteLength(jsonText(item)), 0);
-  if (items.length > limits.items || bytes > limits.bytes)
-    abortCommand(
-      'failed',
-      `Cannot apply ${items.length} configs (${bytes} bytes) atomically: the limit is ${limits.items} configs and ` +
-        `${limits.bytes} bytes. Nothing was sent. Apply them in batches: cg apply DIR KEY...`,
-    );
   return items;
 }
 
@@ -106,12 +98,17 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
     const step = steps[Number(index)];
     if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
-    const { path, format, bytes } = step.local;
+    const { path, format, bytes, value } = step.local;
     if (field !== 'content') return `${path}: ${message}`;
     // An error in a text concerns no particular line.
     if (format === 'text') return `${path}: The text ${message}`;
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-    return `${path}:${fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens)}: ${location} ${message}`;
+    const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
+    // In a project without any secret, the server validates a reference as an ordinary object.
+    const secret = message.endsWith('is object') ? referencedSecretName(valueAt(value, tokens)) : undefined;
+    const hint =
+      secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
+    return `${path}:${line}: ${location} ${message}${hint}`;
   });
-  return [...lines, ...missingSecretHints(errors, targetFlags), 'Nothing was changed.'];
+  return [...lines, ...missingSecretHints(errors, targetFlags), nothingChanged];
 }

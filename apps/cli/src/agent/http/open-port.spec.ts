@@ -3,7 +3,7 @@ import type { RawResponse } from '../../../../../test/support/raw-http';
 import { sendRaw } from '../../../../../test/support/raw-http';
 import { rejectWebPages } from './browser-guard';
 import { checkAgent } from './check-agent.later';
-import type { OpenPort } from './open-port.later';
+import type { OpenPort } from './listener';
 import { openPort } from './open-port.later';
 
 const checkoutJson = '{"id":12345678901234567890,"rate":1.0,"text":"é \\u2028"}';
@@ -116,7 +116,7 @@ describe('agent HTTP server', () => {
   it.each([
     ['GET', '/configs/chekcout', 404, 'config-not-found', 'Config "chekcout" was not found.'],
     ['GET', '/configs/100%', 400, 'malformed-request', 'Invalid path 100%: encode a percent sign in the path as %25.'],
-    ['GET', '/config', 404, 'route-not-found', 'The agent serves /configs, /configs/KEY, /health and '],
+    ['GET', '/config', 404, 'route-not-found', 'The agent serves /configs, /configs/KEY, /health'],
     ['GET', '/', 404, 'route-not-found', 'Path not found.'],
     ['DELETE', '/configs/checkout', 405, 'method-not-allowed', 'This path only allows GET, HEAD.'],
     ['POST', '/health', 405, 'method-not-allowed', 'This path only allows GET, HEAD.'],

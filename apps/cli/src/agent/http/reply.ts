@@ -22,20 +22,91 @@ export const commonHeaders: Readonly<Record<string, string>> = {
   'X-Content-Type-Options': 'nosniff',
 };
 
-export async function sendReply(
-  { method, headers: requestHeaders }: IncomingMessage,
-  response: ServerResponse,
-  { status = 200, type = 'application/json', headers, etag, body }: Reply,
-): Promise<void> {
-  response.setHeaders(new Map(Object.entries({ ...commonHeaders, ...headers, ...(etag && { ETag: etag }) })));
-  if (etag !== undefined && matchesEtag(etag, requestHeaders['if-none-match']))
-    return void response.writeHead(304).end();
-  response.setHeader('Content-Type', type);
+export async function sendReply(request: IncomingMessage, response: ServerResponse, reply: Reply): Promise<void> {
+  const { status = 200, type = 'application/json', etag, body } = reply;
+  if (etag !== undefined && matchesEtag(etag, request.headers['if-none-match']))
+    return void response.writeHead(304, headersOf(reply)).end();
   if (typeof body === 'string')
-    return void response.writeHead(status, { 'Content-Length': Buffer.byteLength(body) }).end(body);
-  response.writeHead(status);
-  if (method === 'HEAD') return void response.end();
+    return void response.writeHead(status, headersWithLength(reply, Buffer.byteLength(body))).end(body);
+  response.writeHead(status, [...headersOf(reply), 'Content-Type', type]);
+  if (request.method === 'HEAD') return void response.end();
   return pipeline(Readable.from(toChunks(body)), response);
+}
+
+const commonHeaderList = Object.entries(commonHeaders).flat();
+
+const headersOf = ({ headers, etag }: Reply): string[] => [
+  ...(headers ? Object.entries({ ...commonHeaders, ...headers }).flat() : commonHeaderList),
+  ...(etag === undefined ? [] : ['ETag', etag]),
+];
+
+const headersWithLength = (reply: Reply, bytes: number): string[] =>
+  headersOf(reply).concat('Content-Type', reply.type ?? 'application/json', 'Content-Length', String(bytes));
+
+/** Node.js stores the response head in `_header` between `writeHead` and sending it. */
+type ResponseInternals = ServerResponse & { _header?: string | null };
+
+/** Up to this size, the head and the body are sent as one string. */
+const maxInlineBodyBytes = 4_096;
+
+/** A response that is ready to be sent any number of times. */
+export class PreparedReply {
+  readonly byteLength: number;
+  readonly #status: number;
+  readonly #headers: string[];
+  /** A string holds one byte in each character. */
+  readonly #body: Buffer | string;
+  #head: string | undefined;
+  #headSecond = 0;
+
+  constructor(reply: Reply & { readonly body: string }) {
+    const body = Buffer.from(reply.body);
+    this.byteLength = body.length;
+    this.#status = reply.status ?? 200;
+    this.#headers = headersWithLength(reply, body.length);
+    this.#body = body.length > maxInlineBodyBytes ? body : body.toString('latin1');
+  }
+
+  /**
+   * `writeHead` validates and formats every header each time. On persistent connections, its result differs only in the
+   * Date header, so it is reused within a second.
+   */
+  send(response: ResponseInternals): void {
+    const isPersistent = response.shouldKeepAlive && response.req.httpVersion === '1.1' && response._header === null;
+    const second = Math.floor(Date.now() / 1_000);
+    if (isPersistent && this.#head && second === this.#headSecond) response._header = this.#head;
+    else {
+      response.writeHead(this.#status, this.#headers);
+      if (isPersistent) [this.#head, this.#headSecond] = [response._header ?? undefined, second];
+    }
+    response.end(this.#body, 'latin1');
+  }
+}
+
+const maxCachedBytes = 16 * 1024 * 1024;
+/** An estimate of the memory of an entry, apart from its target and body. */
+const entryBytes = 1_024;
+
+/** Prepared replies by request target, for one revision of the values. It starts over when it is full. */
+export class ReplyCache {
+  readonly #replies = new Map<string, PreparedReply>();
+  #revision = 0;
+  #bytes = 0;
+
+  get(target: string, revision: number): PreparedReply | undefined {
+    return revision === this.#revision ? this.#replies.get(target) : undefined;
+  }
+
+  set(target: string, revision: number, reply: PreparedReply): void {
+    const bytes = entryBytes + target.length + reply.byteLength;
+    if (bytes > maxCachedBytes) return;
+    if (revision !== this.#revision || this.#bytes + bytes > maxCachedBytes) {
+      this.#replies.clear();
+      [this.#revision, this.#bytes] = [revision, 0];
+    }
+    this.#replies.set(target, reply);
+    this.#bytes += bytes;
+  }
 }
 
 /** Computes an ETag that changes whenever one of the strings does. */

@@ -3,10 +3,12 @@ import type { Reply } from './reply';
 /** The problem codes of the agent's HTTP server. They have the same meaning as those of a Config Guardian node. */
 export type ProblemCode =
   | 'config-not-found'
+  | 'config-not-renderable'
   | 'config-not-text'
   | 'forbidden'
   | 'headers-too-large'
   | 'internal-error'
+  | 'label-not-found'
   | 'malformed-json'
   | 'malformed-request'
   | 'method-not-allowed'
@@ -14,7 +16,9 @@ export type ProblemCode =
   | 'payload-too-large'
   | 'request-timeout'
   | 'route-not-found'
-  | 'secrets-key-missing';
+  | 'secrets-key-missing'
+  // Only on the Consul port, whose errors are plain text without a code.
+  | 'upstream-failed';
 
 /** An error that is sent to the client as an HTTP response. */
 export class RequestError extends Error {
