@@ -54,7 +54,7 @@ export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCas
     'read: all configs, gzip': publicRoute(read, { 'accept-encoding': 'gzip' }),
     'spring: properties': publicRoute((n) => `/spring/${largeProjectKey(n)}/default`, basicAuth),
     'spring: properties at a label': publicRoute((n) => `/spring/${largeProjectKey(n)}/default/main`, basicAuth),
-    'spring: a missing text': publicRoute('/spring/orders/default/main/logback.xml', basicAuth),
+    'spring: a text': publicRoute('/spring/orders/default/main/logback.xml', basicAuth),
     'watch: start over': publicRoute(`/v1/watch/${apiKey}`, { 'last-event-id': '0' }),
     'watch: start over, one key': publicRoute(`/v1/watch?keys=${largeProjectKey(1)}`, {
       'last-event-id': '0',

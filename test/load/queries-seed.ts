@@ -149,7 +149,7 @@ export async function seedDatabase(
         schemaId: `schema-${n}`,
         name: `Schema ${n}`,
         description: null,
-        content: '{"type":"object"}',
+        content: '{"type":["object","string"]}',
         draft: '2020-12',
         schemaUri: null,
         references: [],
@@ -206,6 +206,7 @@ export async function seedDatabase(
   const created = { operation: 'create' as const, expectedVersion: null, ...fields };
   const items = [
     { ...created, projectId, key },
+    { ...created, projectId, key: 'logback.xml', content: '"<root level=\'${level:INFO}\'/>"' },
     { ...created, projectId: environmentId, key: 'own' },
   ];
   const changeset = { changesetId, title: 'Together', note: null, reverts: null, items };

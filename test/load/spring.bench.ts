@@ -83,7 +83,11 @@ async function measure(node: Server, others: readonly Server[]): Promise<void> {
   const properties = await readProperties(node);
   for (const other of others) deepStrictEqual(await readProperties(other), properties);
   print(`All servers return the same ${properties.size} properties. Warming up with ${generator}.`);
-  for (const { load } of others) await closedLoop(load, connections, Number(options['warm-up']));
+  const warmUpSeconds = Number(options['warm-up']);
+  for (const { name, load } of others) {
+    const { perSecond } = await closedLoop(load, connections, warmUpSeconds);
+    print(`${name}: warmed up with ${(perSecond * warmUpSeconds).toFixed(0)} requests`);
+  }
   await closedLoop(node.load, connections, Number(options.seconds));
   for (let round = 1; round <= Number(options.rounds); round++) {
     for (const { load, rounds } of [node, ...others])

@@ -42,7 +42,13 @@ const compiled = new Map<string, ValidateFunction>();
 
 const paths = Object.keys(document.paths).map((path) => ({
   path,
-  pattern: new RegExp(`^${path.replace(/[.*+?^$()|[\]\\]/g, '\\$&').replace(/\{[^}]+\}/g, '[^/]+')}$`),
+  // OpenAPI cannot express that `{path}` may contain slashes.
+  pattern: new RegExp(
+    `^${path
+      .replace(/[.*+?^$()|[\]\\]/g, '\\$&')
+      .replace('{path}', '.+')
+      .replace(/\{[^}]+\}/g, '[^/]+')}$`,
+  ),
   parameterCount: (path.match(/\{/g) ?? []).length,
 }));
 

@@ -22,7 +22,7 @@ export function expectProblem(response: Response, status: number, code: string):
   for (const field of ['title', 'detail', 'instance']) expect(body[field]).toEqual(expect.stringMatching(/./));
   expect(body.instance).not.toContain('?');
   if (status === 429 || status === 503) expect(Number(headers['retry-after'])).toBeGreaterThanOrEqual(1);
-  if (status === 401) expect(headers['www-authenticate']).toMatch(/^(Bearer|ApiKey)$/);
+  if (status === 401) expect(headers['www-authenticate']).toMatch(/^(Bearer|ApiKey|Basic realm="Config Guardian")$/);
   if (status === 405) expect(headers['allow']).toMatch(/[A-Z]/);
   return body as Problem;
 }

@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { freePort } from '../../support/free-port';
 import { withoutTools } from '../../support/skip-reasons';
@@ -39,7 +39,7 @@ const securityConfigurations = [
 /** Starts Spring Cloud Config Server on a free loopback port. Its version is in `spring-config-server/pom.xml`. */
 export async function startSpringConfigServer(options: SpringConfigServerOptions): Promise<SpringConfigServer> {
   const { directory, backend, encryptKey, basicAuth, jvmFlags = fastJvmStart } = options;
-  const classPath = await installJava('spring-config-server', join(__dirname, 'spring-config-server'));
+  const classPath = await installJava('spring-config-server', resolve('test/interop/tools/spring-config-server'));
   const port = await freePort();
   const location = pathToFileURL(directory).href;
   const properties = {

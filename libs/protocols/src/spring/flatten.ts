@@ -19,7 +19,7 @@ export function flattenProperties(content: JsonValue, budget = new SizeBudget())
     } else if (isJsonArray(value) && value.length > 0) {
       for (const [index, item] of value.entries()) visit(`${name}[${index}]`, item);
     } else {
-      budget.spend(name.length);
+      budget.addProperty(name);
       properties.set(name, value === null || isJsonArray(value) ? '' : value);
     }
   };

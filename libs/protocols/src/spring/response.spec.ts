@@ -86,6 +86,11 @@ describe('a source', () => {
     expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '16 million'));
   });
 
+  it('is rejected if it has too many properties', () => {
+    const orders = Array(50_001).fill(0);
+    expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '50,000'));
+  });
+
   it('is rejected if it includes too many profiles', () => {
     const orders = { 'spring.profiles.include': Array.from({ length: 32 }, (_, n) => n) };
     expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '32 profiles'));

@@ -1,6 +1,8 @@
 import { SpringError } from './spring-error';
 
 const maxCharacters = 16_000_000;
+/** A response is built without yielding, so other requests wait for it. */
+const maxProperties = 50_000;
 
 /**
  * Limits the work of one step of a response. A small config can expand to gigabytes, through long names that each
@@ -8,6 +10,16 @@ const maxCharacters = 16_000_000;
  */
 export class SizeBudget {
   #spent = 0;
+  #properties = 0;
+
+  addProperty(name: string): void {
+    this.spend(name.length);
+    if (++this.#properties <= maxProperties) return;
+    throw new SpringError(
+      'config-not-renderable',
+      'The configs have more than 50,000 properties. Move large lists to a config that is not a Spring property source.',
+    );
+  }
 
   spend(characters: number): void {
     if ((this.#spent += characters) <= maxCharacters) return;

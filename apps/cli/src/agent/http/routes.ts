@@ -28,7 +28,7 @@ export function findRoute(path: string): Route {
   throw new RequestError(
     404,
     'route-not-found',
-    `Path not found. The agent serves /configs, /configs/KEY, /health, /spring/NAME/PROFILES and ${flagsPath}/FLAG.`,
+    `Path not found. The agent serves /configs, /configs/KEY, /health and ${flagsPath}/FLAG, and Spring's protocol under /spring.`,
   );
 }
 
