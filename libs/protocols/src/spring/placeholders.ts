@@ -4,6 +4,8 @@ import { SizeBudget } from './size-budget';
 import { SpringError } from './spring-error';
 
 const maxDepth = 64;
+/** Matching a pair of braces costs far more than copying a character. */
+const charactersPerBracePair = 50;
 
 /** Spring's stand-in for an escaped `${`. It also turns this sequence into `${` where a file contains it literally. */
 const maskedStart = '$_{';
@@ -30,6 +32,7 @@ class PlaceholderResolver {
     this.#budget.spend(text.length);
     if (!text.includes('${')) return text;
     const closingBraces = matchBraces(text);
+    this.#budget.spend(closingBraces.size * charactersPerBracePair);
     let result = '';
     let copiedTo = 0;
     for (let start = text.indexOf('${'); start >= 0; start = text.indexOf('${', Math.max(start + 2, copiedTo))) {

@@ -180,7 +180,7 @@ describe('placeholders', () => {
   });
 
   it('are rejected if they are nested too deeply', () => {
-    expect(() => resolve('${'.repeat(5_000) + '}'.repeat(5_000))).toThrow(failure('config-not-renderable', 'nested'));
+    expect(() => resolve('${'.repeat(100) + '}'.repeat(100))).toThrow(failure('config-not-renderable', 'nested'));
   });
 
   it('that double at each level are rejected, or resolved quickly if they are empty', () => {
