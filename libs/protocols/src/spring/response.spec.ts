@@ -86,6 +86,11 @@ describe('a source', () => {
     expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '16 million'));
   });
 
+  it('is rejected if it has too many properties', () => {
+    const orders = Array(50_001).fill(0);
+    expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '50,000'));
+  });
+
   it('is rejected if it includes too many profiles', () => {
     const orders = { 'spring.profiles.include': Array.from({ length: 32 }, (_, n) => n) };
     expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '32 profiles'));
@@ -175,7 +180,7 @@ describe('placeholders', () => {
   });
 
   it('are rejected if they are nested too deeply', () => {
-    expect(() => resolve('${'.repeat(5_000) + '}'.repeat(5_000))).toThrow(failure('config-not-renderable', 'nested'));
+    expect(() => resolve('${'.repeat(100) + '}'.repeat(100))).toThrow(failure('config-not-renderable', 'nested'));
   });
 
   it('that double at each level are rejected, or resolved quickly if they are empty', () => {
