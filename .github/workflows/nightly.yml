@@ -30,6 +30,7 @@ jobs:
             drills,
             drills-good,
             formats,
+            interop,
             coverage,
           ]
         node: ['20.19', '24']

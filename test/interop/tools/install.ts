@@ -33,9 +33,10 @@ export async function install(name: string, script: string, sources?: string): P
 }
 
 /** Downloads the dependencies in `pom.xml`, compiles the Java files next to it, and returns the class path. */
-export async function installJava(name: string, sources: string): Promise<string> {
+export async function installJava(name: string, sources: string, ...mavenFlags: readonly string[]): Promise<string> {
+  const maven = 'MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -q -B dependency:copy-dependencies -DoutputDirectory=jars';
   const script = [
-    'MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -q -B dependency:copy-dependencies -DoutputDirectory=jars',
+    [maven, ...mavenFlags].join(' '),
     "javac -J-XX:TieredStopAtLevel=1 -parameters -cp 'jars/*' -d classes *.java",
   ];
   const folder = await install(name, script.join('; '), sources);

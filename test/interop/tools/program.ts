@@ -61,10 +61,10 @@ export class Program {
     await this.until(`it prints ${text}`, () => this.output.includes(text));
   }
 
-  async stop(): Promise<void> {
+  async stop(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     if (this.pid !== undefined && running.has(this)) {
       try {
-        process.kill(-this.pid, 'SIGKILL');
+        process.kill(-this.pid, signal);
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
       }

@@ -1,0 +1,93 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { RolloutDto } from '../../../apps/server/src/rollouts/rollouts.dto';
+import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
+import { eventually } from '../../support/eventually';
+import { freePort } from '../../support/free-port';
+import { NodeProcess } from '../../support/node-process';
+import { Program, tryGet } from './program';
+
+export type Configs = Readonly<Record<string, unknown>>;
+
+const cg = join(process.cwd(), 'dist', 'apps', 'cli', 'cg.js');
+
+/** A node with one project, for the real clients to read. */
+export class ServedProject {
+  /** A temporary directory, which `close` removes. */
+  readonly directory = mkdtempSync(join(tmpdir(), 'interop-'));
+  readonly #admin = new Administrator(() => [this.url]);
+  readonly #keys = new Set<string>();
+  #node: NodeProcess | undefined;
+  #projectId = '';
+  #schemaId = '';
+  url = '';
+  apiKey = '';
+
+  async start(): Promise<void> {
+    const variables = { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword };
+    this.#node = await NodeProcess.onTestServer(join(this.directory, 'node'), variables);
+    this.url = this.#node.url;
+    await this.#node.start();
+    await this.#admin.logIn();
+    const project = await this.#admin.do('POST', '/v1/projects', { name: 'shop' });
+    const schema = await this.#admin.do('POST', '/v1/schemas', {
+      name: 'any',
+      content: { type: ['object', 'string'] },
+    });
+    this.#projectId = String(project['id']);
+    this.#schemaId = String(schema['id']);
+    this.apiKey = String(project['apiKey']);
+    writeFileSync(join(this.directory, 'api-key'), this.apiKey);
+  }
+
+  /** Stops the node, and every other program that is still running. */
+  async close(): Promise<void> {
+    await Program.stopAll();
+    await this.#node?.stop();
+    rmSync(this.directory, { recursive: true, force: true });
+  }
+
+  /** Creates or updates the configs in one changeset. */
+  async set(configs: Configs): Promise<void> {
+    await this.#admin.do('POST', '/v1/changesets', { title: 'Change', items: await this.#itemsOf(configs) });
+  }
+
+  async get(key: string): Promise<{ readonly version: number; readonly content: unknown }> {
+    return (await this.#admin.do('GET', `/v1/projects/${this.#projectId}/configs/${key}`)) as never;
+  }
+
+  /** Rolls the configs out to all instances in one stage, and returns the rollout once it has ended. */
+  async rollOut(configs: Configs): Promise<RolloutDto> {
+    const request = { title: 'Rollout', items: await this.#itemsOf(configs), stages: [{ percent: 100, seconds: 5 }] };
+    const { id, hash } = await this.#admin.do('POST', '/v1/requests', request);
+    await this.#admin.do('POST', '/v1/rollouts', { requestId: id, hash });
+    return eventually('the rollout ends', async (seen) => {
+      const rollout = seen(await this.#admin.do('GET', `/v1/rollouts/${String(id)}`)) as unknown as RolloutDto;
+      return rollout.endedAt !== null && rollout;
+    });
+  }
+
+  agentCommand(...args: readonly string[]): readonly string[] {
+    const source = ['--url', this.url, '--api-key-file', join(this.directory, 'api-key')];
+    return [process.execPath, cg, 'agent', ...source, '--app', 'orders', '--spread', '0s', ...args];
+  }
+
+  /** Starts an agent, waits until it has the configs, and returns the URL of its `--listen` port. */
+  async startAgent(...args: readonly string[]): Promise<string> {
+    const address = `127.0.0.1:${await freePort()}`;
+    const agent = new Program(process.execPath, this.agentCommand('--listen', address, ...args).slice(1));
+    await agent.until('the agent has the configs', () => tryGet(`http://${address}/health`));
+    return `http://${address}`;
+  }
+
+  async #itemsOf(configs: Configs): Promise<readonly object[]> {
+    const items = Object.entries(configs).map(async ([key, content]) => {
+      const item = { projectId: this.#projectId, key, content };
+      if (this.#keys.has(key)) return { ...item, operation: 'update', expectedVersion: (await this.get(key)).version };
+      this.#keys.add(key);
+      return { ...item, operation: 'create', schemaId: this.#schemaId };
+    });
+    return Promise.all(items);
+  }
+}
