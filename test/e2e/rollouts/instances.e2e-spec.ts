@@ -244,6 +244,17 @@ describeUnless(withoutProc, 'the agent', () => {
     expect([await agent.stop(), reloads()?.at(-1), isMarked()]).toEqual([0, '10', false]);
   });
 
+  it('without files, reloads a service that reads its port: at the start, for a candidate, and when it stops', async () => {
+    const address = `127.0.0.1:${await freePort()}`;
+    const options = ['--listen', address, '--reload', `curl -fsS http://${address}/configs/menu >> reloads`];
+    const args = ['agent', ...options, ...(await healthOption(() => true))];
+    const agent = Supervisor.start(shell, args, ['env', '-u', 'CG_AGENT_WRITE']);
+    await waitUntilApplied();
+    await waitForHolder(await suite.roll(20, oneHour), 'healthy');
+    expect(reloads()).toEqual(['10', '20']);
+    expect([await agent.stop(), reloads()]).toEqual([0, ['10', '20', '10']]);
+  });
+
   it('rejects the candidate that it starts with if the service never comes up', async () => {
     await suite.rollouts.connect({ instance: 'other' });
     const id = await suite.roll(200, oneHour);

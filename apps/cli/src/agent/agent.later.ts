@@ -166,10 +166,13 @@ class Agent {
   async #watch(signal: AbortSignal): Promise<void> {
     this.#consulPort?.notifyChange();
     this.#unwrittenKeys = new Set(this.#projects.keys());
-    if (this.#files.hasPendingReload) this.#reloads.schedule();
+    // Without files, nothing records which values a service that outlived the previous agent has.
+    if (this.#files.hasPendingReload || (this.#reloadsAfterEveryChange && !this.#service)) this.#reloads.schedule();
     const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
     void this.#health?.run(signal);
     await Promise.all([this.#syncLoop(), this.#reloads.run(signal)]).finally(() => clearInterval(checkTimer));
+    if (this.#reloadsAfterEveryChange)
+      this.#mayRunStaleCandidate = this.#projects.candidatesInUse.length > 0 || !this.#reloads.isDone();
     // Closing removes the candidates immediately, so the files can be restored while the last reports are sent.
     await Promise.all([this.#projects.close(), this.#restoreFiles()]);
   }
@@ -280,8 +283,8 @@ class Agent {
     // The service may have read any field from the agent's ports when it started.
     if (result.hasChanged || (hasUpdates && (this.settings.port ?? this.settings.consul)))
       this.#service?.markOutdated();
-    if (result.hasChanged || (hasUpdates && this.settings.restart && this.#service?.isOutdated()))
-      this.#reloads.schedule();
+    const needsReload = this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
+    if (result.hasChanged || (hasUpdates && needsReload)) this.#reloads.schedule();
     if (problems.length === 0 && !result.hasKeptNewerFile) {
       this.#unreportedWrites = [...this.#unreportedWrites, { positions, reload: this.#reloads.latestSequence }];
       this.#reportApplied();
@@ -295,6 +298,12 @@ class Agent {
       this.#mayRunStaleCandidate = false;
     }
     this.#reportApplied();
+  }
+
+  /** Without files, `--signal` and `--reload` are for a service that reads from the agent's ports. */
+  get #reloadsAfterEveryChange(): boolean {
+    const { files, folder, signals, commands } = this.settings;
+    return files.length === 0 && folder === undefined && signals.length + commands.length > 0;
   }
 
   get #isStopping(): boolean {

@@ -79,8 +79,8 @@ function validateCombination(settings: AgentSettings): void {
     );
   // Allow --restart with --once, so that one config file can serve both an init run and the main run.
   if (restart && !service && !once) abortCommand('failed', '--restart requires a command after --.');
-  if (signals.length + commands.length > 0 && !writesFiles)
-    abortCommand('failed', '--signal and --reload run when a file changes, so they require --write KEY=PATH.');
+  if (signals.length + commands.length > 0 && !writesFiles && !port && !consul)
+    abortCommand('failed', '--signal and --reload require --write KEY=PATH, --listen ADDRESS or --consul ADDRESS.');
   if (settings.validateCommands.length > 0 && !writesFiles)
     abortCommand('failed', '--validate checks the files after a change, so it requires --write KEY=PATH.');
   if (!writesFiles && !service && !port && !consul)

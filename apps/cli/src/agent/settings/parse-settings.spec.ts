@@ -141,7 +141,7 @@ projects:
     ],
     [
       { write: undefined, reload: ['x'] },
-      '--signal and --reload run when a file changes, so they require --write KEY=PATH.',
+      '--signal and --reload require --write KEY=PATH, --listen ADDRESS or --consul ADDRESS.',
     ],
     [{ listen: '8016' }, '--listen must look like 127.0.0.1:8016, [::1]:8016 or unix:/run/cg/agent.sock, not "8016".'],
     [
