@@ -71,7 +71,7 @@ describeUnless(withoutConsul, 'clients of Consul KV', () => {
     const port = await freePort();
     const file = join(project.directory, `agent-${port}.yaml`);
     writeFileSync(file, JSON.stringify({ consul: `127.0.0.1:${port}`, consulKeys }));
-    const url = await project.startAgent('--config', file, '--instance', `agent-${port}`, ...args);
+    const { url } = await project.startAgent('--config', file, '--instance', `agent-${port}`, ...args);
     return { url, consulUrl: `http://127.0.0.1:${port}` };
   }
 
@@ -214,7 +214,7 @@ describeUnless(withoutConsul, 'clients of Consul KV', () => {
       expect(await firstReport(await goClient.start('consul-upstream', url))).toEqual({
         port: 8443,
         acquired: [true, false, true],
-        writeError: expect.stringMatching(/403.*cg set/s),
+        writeError: expect.stringMatching(/403.*cg edit checkout/),
       });
     });
 

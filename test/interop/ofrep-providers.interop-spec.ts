@@ -22,7 +22,8 @@ describe("OpenFeature's OFREP providers", () => {
   for (const [language, client] of Object.entries({ Python: pythonClient, Java: javaOfrepClient, Go: goClient })) {
     itUnless(client.skipReason, `${language} evaluates flags of each type, and sees a change`, async () => {
       await project.set({ checkout });
-      const program = await client.start('ofrep', await project.startAgent('--instance', language));
+      const { url } = await project.startAgent('--instance', language);
+      const program = await client.start('ofrep', url);
       expect(await firstReport(program)).toEqual(flags);
 
       await project.set({ checkout: { ...checkout, currency: 'CHF' } });

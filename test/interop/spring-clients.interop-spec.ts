@@ -5,6 +5,7 @@ import { describeUnless, itUnless, withoutTools } from '../support/skip-reasons'
 import { firstReport, npmClient, pythonClient, untilReported } from './clients/clients';
 import { SpringBootService, springVersions } from './clients/spring-boot-service';
 import type { ServiceOptions } from './clients/spring-boot-service';
+import type { Program } from './tools/program';
 import { ServedProject } from './tools/served-project';
 import { startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 
@@ -82,7 +83,7 @@ describeUnless(withoutJava ?? withoutTools('curl'), 'clients of Spring Cloud Con
         const real = await client.start('spring', realUrl);
         const ours = [
           await client.start('spring', `${project.url}/spring`, project.apiKey),
-          await client.start('spring', `${await project.startAgent('--instance', name)}/spring`),
+          await client.start('spring', `${(await project.startAgent('--instance', name)).url}/spring`),
         ];
         const expected = (await firstReport(real)) as { readonly shop: object };
         expect(expected.shop).toMatchObject({ ...values, 'pool-size': poolSize });
@@ -138,7 +139,7 @@ describeUnless(withoutJava ?? withoutTools('curl'), 'clients of Spring Cloud Con
 
     it.each([
       ['a wrong API key', { 'spring.cloud.config.password': 'wrong' }, /401.*API key/],
-      ['an unknown label', { 'spring.cloud.config.label': 'release-7' }, /release-7/],
+      ['an unknown label', { 'spring.cloud.config.label': 'release-7' }, /None of labels \[release-7\] found/],
     ])('fails fast with %s', async (_name, properties, reason) => {
       const { program } = await SpringBootService.launch(optionsForNode(properties));
       expect(await program.exited).toBe(1);
@@ -148,21 +149,24 @@ describeUnless(withoutJava ?? withoutTools('curl'), 'clients of Spring Cloud Con
 
     describe('behind the agent', () => {
       let service: SpringBootService;
+      let agent: Program;
 
       beforeAll(async () => {
-        const address = `127.0.0.1:${await freePort()}`;
-        const url = `http://${address}/spring`;
-        service = await SpringBootService.start({
-          ...optionsFor(url, logbackAt(url)),
-          supervisor: (serviceUrl) => [
-            ...project.agentCommand('--instance', `boot-${version.boot}`, '--listen', address),
-            ...['--reload', `curl -fsS -X POST ${serviceUrl}/actuator/refresh`],
-            ...['--health', `${serviceUrl}/health`, '--health-timeout', '30s', '--'],
-          ],
-        });
+        const port = await freePort();
+        const reload = ['--reload', `curl -fsS -X POST http://127.0.0.1:${port}/actuator/refresh`];
+        const health = ['--health', `http://127.0.0.1:${port}/health`, '--health-timeout', '30s'];
+        const started = await project.startAgent('--instance', `boot-${version.boot}`, ...reload, ...health);
+        const url = `${started.url}/spring`;
+        agent = started.program;
+        service = await SpringBootService.start({ ...optionsFor(url, logbackAt(url)), port });
+        // The agent retries its initial reload until the service is up. A later retry could hide a missing reload.
+        await agent.untilPrinted('/actuator/refresh: exit code 0');
       });
-      // The agent must say goodbye, or the next rollout would wait for this instance.
-      afterAll(() => service.program.stop('SIGTERM'));
+      afterAll(async () => {
+        // The agent must disconnect cleanly, or the next rollout would wait for this instance.
+        await agent.stop('SIGTERM');
+        await service.program.stop();
+      });
 
       it('binds the same values as from the real server, and logs as logback.xml says', async () => {
         expect(await service.shop()).toEqual({ ...expected, poolSize });

@@ -20,8 +20,7 @@ export interface ServiceOptions {
   readonly properties: Properties;
   /** The service's own `application-docker.properties`. */
   readonly dockerProperties?: Properties;
-  /** Returns the command of a supervisor, to which the service's command is appended. */
-  readonly supervisor?: (serviceUrl: string) => readonly string[];
+  readonly port?: number;
 }
 
 /** The service in `spring-boot/`. It is named `orders`, and has the profiles `docker` and `eu`. */
@@ -35,7 +34,7 @@ export class SpringBootService {
     const { boot, cloud } = options.version;
     const sources = join(__dirname, 'spring-boot');
     const classPath = await installJava('spring-boot', sources, `-Dboot=${boot}`, `-Dcloud=${cloud}`);
-    const port = await freePort();
+    const port = options.port ?? (await freePort());
     const cwd = mkdtempSync(join(options.parent, 'orders-'));
     const write = (name: string, properties: Properties): void => {
       const lines = Object.entries(properties).map(([key, value]) => `${key}=${value}\n`);
@@ -54,10 +53,8 @@ export class SpringBootService {
       'management.endpoint.health.show-details': 'always',
       ...options.properties,
     });
-    const url = `http://127.0.0.1:${port}`;
-    const java = ['java', ...fastJvmStart, '-cp', classPath, 'interop.Orders'];
-    const [command = '', ...args] = [...(options.supervisor?.(url) ?? []), ...java];
-    return new SpringBootService(url, new Program(command, args, { cwd }));
+    const program = new Program('java', [...fastJvmStart, '-cp', classPath, 'interop.Orders'], { cwd });
+    return new SpringBootService(`http://127.0.0.1:${port}`, program);
   }
 
   static async start(options: ServiceOptions): Promise<SpringBootService> {

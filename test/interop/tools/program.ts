@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
+import { Reaper } from '../../cluster/processes/reaper';
 import { eventually } from '../../support/eventually';
 
 export interface ProgramOptions {
@@ -9,7 +10,7 @@ export interface ProgramOptions {
 }
 
 const running = new Set<Program>();
-process.once('exit', () => void Program.stopAll());
+let reaper: Reaper | undefined;
 
 /** A running program and its output. It leads a process group, so that stopping it also stops its children. */
 export class Program {
@@ -35,6 +36,7 @@ export class Program {
       });
     });
     running.add(this);
+    (reaper ??= new Reaper()).watch(this.#child);
   }
 
   static async stopAll(): Promise<void> {

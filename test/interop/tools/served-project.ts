@@ -68,17 +68,14 @@ export class ServedProject {
     });
   }
 
-  agentCommand(...args: readonly string[]): readonly string[] {
-    const source = ['--url', this.url, '--api-key-file', join(this.directory, 'api-key')];
-    return [process.execPath, cg, 'agent', ...source, '--app', 'orders', '--spread', '0s', ...args];
-  }
-
-  /** Starts an agent, waits until it has the configs, and returns the URL of its `--listen` port. */
-  async startAgent(...args: readonly string[]): Promise<string> {
+  /** Starts an agent, and waits until it has the configs. The URL is that of its `--listen` port. */
+  async startAgent(...args: readonly string[]): Promise<{ readonly url: string; readonly program: Program }> {
     const address = `127.0.0.1:${await freePort()}`;
-    const agent = new Program(process.execPath, this.agentCommand('--listen', address, ...args).slice(1));
-    await agent.until('the agent has the configs', () => tryGet(`http://${address}/health`));
-    return `http://${address}`;
+    const source = ['--url', this.url, '--api-key-file', join(this.directory, 'api-key')];
+    const options = ['--app', 'orders', '--spread', '0s', '--listen', address];
+    const program = new Program(process.execPath, [cg, 'agent', ...source, ...options, ...args]);
+    await program.until('the agent has the configs', () => tryGet(`http://${address}/health`));
+    return { url: `http://${address}`, program };
   }
 
   async #itemsOf(configs: Configs): Promise<readonly object[]> {
