@@ -33,7 +33,9 @@ const reportWith = (currency: string): object => ({
   missing: null,
 });
 
-function leavesOf(key: string, value: unknown): (readonly [string, string])[] {
+type Entry = readonly [key: string, value: string];
+
+function leavesOf(key: string, value: unknown): readonly Entry[] {
   if (typeof value !== 'object') return [[key, String(value as string | number | boolean)]];
   return Object.entries(value as object).flatMap(([name, child]) => leavesOf(`${key}/${name}`, child));
 }
@@ -51,10 +53,10 @@ describeUnless(withoutConsul, 'clients of Consul KV', () => {
   async function setInConsul(configs: Configs): Promise<void> {
     const entries = consulKeys
       .filter(({ config }) => config in configs)
-      .flatMap(({ path, config, form }) =>
+      .flatMap(({ path, config, form }): readonly Entry[] =>
         form === 'leaves' ? leavesOf(path.slice(0, -1), configs[config]) : [[path, JSON.stringify(configs[config])]],
       );
-    const operations = entries.map(([Key, value = '']) => ({
+    const operations = entries.map(([Key, value]) => ({
       KV: { Verb: 'set', Key, Value: Buffer.from(value).toString('base64') },
     }));
     await put(`${urls.Consul}/v1/txn`, operations);
