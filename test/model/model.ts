@@ -118,11 +118,17 @@ export class Config {
   get contentsInUse(): MaybeContent[] {
     let { content } = this;
     const byExpiry = this.owned.toSorted((one, other) => one.request.until! - other.request.until!);
-    const expired = byExpiry.map(({ originals }) => (content = withCells(content, originals)));
-    return [this.content, ...expired, this.permanent, this.candidate];
+    const expired = byExpiry.map(
+      (owned) => (content = withCells(content, pick(this.afterExpiryOf(owned), Object.keys(owned.originals)))),
+    );
+    return [this.content, ...expired, this.candidate];
   }
   get base(): Config | undefined {
     return this.project.base?.configs.find(({ key }) => key === this.key);
+  }
+
+  afterExpiryOf({ originals, baseVersion, promotedVersion }: Owned): MaybeContent {
+    return this.restore(originals, promotedVersion === this.baseVersion ? this.baseVersion : baseVersion);
   }
 
   /** Restores old values. One that came from the base project follows the promotions since `baseVersion`. */
@@ -229,7 +235,11 @@ export class Model {
   /** The schema `bounded` limits `/limit` to this. The schema `open` accepts anything. */
   maxLimit = 2;
 
-  constructor(public now: number) {}
+  constructor(
+    public now: number,
+    /** The secret that configs use through a template instead of a reference. */
+    readonly templatedSecret?: string,
+  ) {}
 
   get projects(): Project[] {
     return this.allProjects.filter(({ isDeleted }) => !isDeleted);
@@ -369,7 +379,14 @@ export class Model {
   }
 
   deleteSecret(project: Project, name: string): void {
-    const contents = project.configs.flatMap(({ contentsInUse }) => contentsInUse);
+    const contents = project.configs.flatMap(({ contentsInUse, content, owned }) => [
+      ...contentsInUse,
+      ...owned.map(({ originals }) => withCells(content, originals)),
+    ]);
+    // A pending change request holds on to the secrets of its templates, but not to those that it refers to directly.
+    for (const { stage, items } of name === this.templatedSecret ? this.requests : [])
+      for (const { config, after, patch } of stage === 'pending' ? items : [])
+        if (config.project === project) contents.push(patch ?? after);
     if (contents.some((content) => content?.['/password'] === name)) refuse('the secret is in use');
     if (!project.secrets.delete(name)) refuse('no such secret');
   }

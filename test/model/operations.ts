@@ -306,10 +306,11 @@ export const operations: Readonly<Record<string, Operation>> = {
       const { intent } = anIntent(scenario);
       const { name } = scenario.schemas.get(after['schema'])!;
       const schema = after['schema'] === 'open' ? {} : boundedSchema(scenario.model.maxLimit);
+      const hasTemplates = after['/password'] === scenario.model.templatedSecret || undefined;
       const file = {
         format: 1,
         schemas: { [name]: schema },
-        configs: { [config.key]: { schema: name, content: toDocument(after, scenario.referTo) } },
+        configs: { [config.key]: { schema: name, hasTemplates, content: toDocument(after, scenario.referTo) } },
       };
       const path = `${scenario.pathOf(config.project)}/import?onConflict=replace${intent.isEmergency ? '&emergency=Outage' : ''}`;
       // An import leaves out unchanged configs, so it may have no changeset to authorize.

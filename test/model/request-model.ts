@@ -356,10 +356,11 @@ export class ChangeRequest {
     return this.model.configs.flatMap((config) =>
       config.owned
         .filter(({ request }) => request === this)
-        .map(({ originals, baseVersion, promotedVersion }) => {
+        .map((owned) => {
+          const { originals, baseVersion, promotedVersion } = owned;
           const reverses = this.change?.writes.find((written) => written.config === config);
           const undoesPromotion = promotedVersion === config.baseVersion;
-          const restored = config.restore(originals, undoesPromotion ? config.baseVersion : baseVersion);
+          const restored = config.afterExpiryOf(owned);
           // A scheduled change may be guarded by a list position before the model can take the order from the node.
           const after = tagsOf(originals).some((tag) => originals[tag]) ? withTagsByAge(restored) : restored;
           return { config, after, reverses, ends: this, baseVersion: undoesPromotion ? baseVersion : undefined };

@@ -43,8 +43,8 @@ export class Scenario {
   readonly hasRollouts: boolean;
   /** Every fifth sequence also has the operations that are rare in practice. */
   readonly hasRareOperations: boolean;
-  /** Every second sequence refers to one of the secrets through a template, which must make no difference. */
-  readonly referTo: (secret: string) => object;
+  readonly referTo = (secret: string): object =>
+    secret === this.model.templatedSecret ? { $template: `{{secret ${secret}}}` } : { $secret: secret };
   readonly instances = new Instances(this);
   readonly steps: string[] = [];
   readonly projects = new Map<Project, { id: string; apiKey: string }>();
@@ -57,13 +57,11 @@ export class Scenario {
     readonly node: ControlledNode,
     seed: number,
   ) {
-    this.model = new Model(node.now);
+    this.model = new Model(node.now, seed % 2 === 0 ? 'two' : undefined);
     this.startedAt = node.now;
     this.random = new Random(seed);
     this.hasRollouts = seed % 3 === 0;
     this.hasRareOperations = seed % 5 === 0;
-    this.referTo = (name) =>
-      seed % 2 === 0 && name === 'two' ? { $template: `{{secret ${name}}}` } : { $secret: name };
     this.focus = this.random.pick([0.5, 0.95])!;
     this.scheduledShare = this.random.pick([0.1, 0.35, 0.8])!;
   }
