@@ -36,6 +36,7 @@ import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
 import { secretSteps, templateSteps } from './golden-secret-steps';
+import { retentionSteps } from './golden-retention-steps';
 import { rolloutSteps } from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
@@ -375,4 +376,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...sharedRequestSteps,
   ...rolloutSteps,
   ...templateSteps,
+  ...retentionSteps,
 ];

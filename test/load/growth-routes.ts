@@ -88,6 +88,7 @@ export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCas
     rollouts: routeAt('/v1/rollouts', 'every rollout event, for the latest of each change request'),
     rollout: routeAt(`/v1/rollouts/${seeded.rolloutId}`),
     safeguards: routeAt(`/v1/projects/${project}/safeguards`),
+    retention: routeAt(`/v1/projects/${project}/retention`),
     protection: routeAt(`/v1/projects/${project}/protection`),
     secrets: routeAt(`/v1/projects/${project}/secrets`, 'every config of the project, for its references'),
     environments: routeAt(`/v1/projects/${project}/environments`),

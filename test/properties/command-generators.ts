@@ -51,6 +51,7 @@ import { generatorFor } from './proposal-generator';
 import type { ProposalGenerator, Proposal } from './proposal-generator';
 import { text } from './random-strings';
 import { frequentRemovalGenerators, removalGenerators } from './removal-generators';
+import { retentionGenerators } from './retention-generators';
 import { frequentRolloutGenerators, rolloutGenerators } from './rollout-generators';
 import { secretReferenceFields, secretGenerators } from './secret-generators';
 import { frequentTokenGenerators, tokenGenerators } from './token-generators';
@@ -331,6 +332,7 @@ export const generators: readonly ProposalGenerator[] = [
   ...accountGenerators,
   ...changeRequestGenerators,
   ...rolloutGenerators,
+  ...retentionGenerators,
   ...secretGenerators,
   ...clusterGenerators,
   ...removalGenerators,

@@ -15,6 +15,8 @@ import { databaseRows, normalizeRows, stateRows } from '../support/state-rows';
 import { historyOf } from './invariants';
 import { Pick } from './pick';
 import { bursts, emptyTally, RandomRun } from './random-run';
+import { redactedRow } from '../support/redactions';
+import type { ContentRemovalEntity } from '../../apps/server/src/retention/retention.entity';
 
 const numRuns = cases(12);
 const registry = createRegistry();
@@ -71,12 +73,15 @@ function historyRows(node: ProposingNode): Readonly<Record<string, readonly stri
   const tables = registry.tables.filter(({ kind }) => kind === 'history').map(({ name }) => name);
   const oldest = node.machine.position.index - windowLength;
   const isKept = (table: string, row: { readonly index: number }) => table !== 'command_outcomes' || row.index > oldest;
+  const removals = historyOf<ContentRemovalEntity>(node, 'content_removals');
+  const revisions = historyOf<Record<string, unknown>>(node, 'config_revisions');
   return Object.fromEntries(
     tables.map((table) => [
       table,
       normalizeRows(
         historyOf<{ index: number }>(node, table)
           .filter((row) => isKept(table, row))
+          .map((row) => redactedRow(table, row, removals, revisions))
           .map((row) => (tablesWithNotes.has(table) ? { note: null, ...row } : row)),
       ),
     ]),

@@ -62,6 +62,8 @@ export const commandsWithoutEvents: readonly string[] = [
   'protection.set',
   'protection.lift',
   'safeguards.set',
+  'retention.set',
+  'retention.prune',
   'secret.delete',
   'secret.reseal',
   // Permissions are looked up on demand.
@@ -125,6 +127,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'config.update': ['config.updated'],
   'config.rollback': ['config.rolled-back'],
   'config.delete': ['config.deleted'],
+  'config.erase': ['config.versions-erased'],
   // The configs that reference the secret change together.
   'secret.put': (_result, { changes }) => [
     'secret.put',

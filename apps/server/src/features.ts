@@ -10,6 +10,7 @@ import { CommandRegistry } from './consensus/command.registry';
 import type { Feature } from './consensus/command.registry';
 import { environmentsFeature } from './environments/environments.feature';
 import { projectsFeature } from './projects/projects.feature';
+import { retentionFeature } from './retention/retention.feature';
 import { rolesFeature } from './roles/roles.feature';
 import { rolloutsFeature } from './rollouts/rollouts.feature';
 import { schemasFeature } from './schemas/schemas.feature';
@@ -38,6 +39,7 @@ const features: readonly Feature[] = [
   environmentsFeature,
   changeRequestsFeature,
   rolloutsFeature,
+  retentionFeature,
   webhooksFeature,
   clusterFeature,
 ];

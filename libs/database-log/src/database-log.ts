@@ -58,6 +58,8 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   /** The indexes passed to `release`, with the time of each call. The state tables include everything up to them. */
   #releasedIndexes: { readonly index: number; readonly at: number }[] = [];
   #trimmedAt = 0;
+  #trimmedIndex = 0;
+  #lastReleasedIndex = 0;
 
   constructor(private readonly config: DatabaseLogConfig) {
     const { options, timing, identity } = config;
@@ -168,6 +170,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   }
 
   release(index: number): void {
+    this.#lastReleasedIndex = index;
     const last = this.#releasedIndexes.at(-1);
     const now = performance.now();
     if (last !== undefined && now - last.at < trimIntervalMs) return;
@@ -234,6 +237,10 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   /** Deletes entries that every live replica has applied and that have been in the state tables for `retentionMs`. */
   async #trim(now: number): Promise<void> {
     this.#trimmedAt = now;
+    // `release` skips indexes that follow each other closely. The last one must not wait for another write, because
+    // its entries may hold values that were erased.
+    if (this.#lastReleasedIndex > (this.#releasedIndexes.at(-1)?.index ?? this.#trimmedIndex))
+      this.release(this.#lastReleasedIndex);
     const trimmable = this.#releasedIndexes.filter(({ at }) => now - at >= this.config.timing.retentionMs);
     const session = this.#connections.get('live');
     if (this.#replicas.leads) void session?.query(removeReplicas, [textArray([])]).catch(noop);
@@ -243,7 +250,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     );
     if (!this.#replicas.leads || session === undefined || index === 0) return;
     this.#releasedIndexes = this.#releasedIndexes.slice(trimmable.length);
-    await session.query(trimEntries, [index]).catch(noop);
+    await session.query(trimEntries, [index]).then(() => (this.#trimmedIndex = index), noop);
   }
 
   #describeProblem(): string {

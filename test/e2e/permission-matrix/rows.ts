@@ -287,6 +287,17 @@ const apiTokenRows: Readonly<Record<string, Row>> = {
   ...pick(users, 'getMe'),
 };
 
+const retention: Readonly<Record<string, Row>> = {
+  getRetention: row(may.systemAdmin),
+  setRetention: row(may.systemAdmin, () => ({ body: { versions: null, days: null } })),
+  eraseVersions: row(may.systemAdmin, async (fixture) => {
+    const { key } = await aConfig(fixture);
+    const path = `/v1/projects/${fixture.project.id}/configs/${key}`;
+    await fixture.world.asAdmin('put', path).send({ content: { port: 2 }, expectedVersion: 1 }).expect(200);
+    return { parameters: { key }, body: { versions: [1] } };
+  }),
+};
+
 function pick(from: Readonly<Record<string, Row>>, ...names: readonly string[]): Readonly<Record<string, Row>> {
   return Object.fromEntries(names.map((name) => [name, from[name] as Row]));
 }
@@ -300,6 +311,7 @@ export const rows: Readonly<Record<string, Row>> = {
   ...webhookRows,
   ...changeRequestRows,
   ...rolloutRows,
+  ...retention,
   ...cluster,
   ...others,
   ...Object.fromEntries(

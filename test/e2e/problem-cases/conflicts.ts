@@ -7,6 +7,9 @@ const required = cases(428, 'version-required');
 const uri = 'https://schemas.example.com/taken';
 
 const duplicates: readonly Case[] = [
+  conflict('an erasure of the current version', 'version-in-use', (shop) =>
+    shop.asAdmin('post', shop.configPath('/erasures'), { versions: [1] }),
+  ),
   conflict('a duplicate email address', 'email-taken', (shop) =>
     shop.asAdmin('post', '/v1/users', { email: shop.viewer.email.toUpperCase(), password: 'x'.repeat(8) }),
   ),

@@ -143,6 +143,7 @@ export const contentFreeOperations: readonly string[] = `
   listWebhooks createWebhook getWebhook updateWebhook deleteWebhook restoreWebhook rotateWebhookSecret testWebhook
   listWebhookDeliveries getWebhookDelivery redeliverWebhook
   getProtection setProtection liftProtection getSafeguards setSafeguards
+  getRetention setRetention eraseVersions
   pauseRollout resumeRollout haltRollout finishRollout reportHealth
   listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances
   listProjects createProject getProject updateProject restoreProject getProjectPermissions

@@ -7,6 +7,8 @@ import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
 import { ShownChangeDto } from '../configs/config-revisions.dto';
 import { UndoDto } from '../undo/undo.dto';
+import { ContentRemovedProperty } from '../configs/config-revisions.dto';
+import type { RemovalReason } from '../database/columns';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const actorIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
@@ -38,6 +40,9 @@ export class ActivityQuery extends PageQuery {
 }
 
 export class ActivityItemDto extends ChangesetItemDto {
+  @ContentRemovedProperty('`changes` is then empty.')
+  readonly contentRemoved?: RemovalReason;
+
   @ApiProperty({ type: [ShownChangeDto], maxItems: 5, description: 'The first few changed values.' })
   readonly changes: readonly ShownChangeDto[];
 }

@@ -28,6 +28,8 @@ import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto
 import { loadAppliedChanges } from './applied-changes';
 import type { AppliedChange } from './applied-changes';
 import { findNewestChanges } from './newest-changes';
+import { includesVersion, removalMarkOf, removedRangesOf } from '../configs/removed-versions.rules';
+import type { StateView } from '../consensus/state/state';
 
 /** Limits how many config contents are held in memory at a time. */
 const batchLimits = { items: 25, size: 25 } as const;
@@ -96,7 +98,7 @@ export class ActivityService {
     const dtos: ActivityDto[] = [];
     const slicer = new TimeSlicer();
     for (const batch of inBatches(changes, batchLimits, ({ previewItems }) => previewItems.length)) {
-      const versions = await this.versions.readAll(
+      const versions = await this.versions.readIncludingRemoved(
         batch.flatMap(({ previewItems }) =>
           previewItems.flatMap((item) => [item, { ...item, version: item.previousVersion }]),
         ),
@@ -125,7 +127,11 @@ export class ActivityService {
     const { state } = this.consensus;
     const projectIds = [...new Set(visibleItems.map(({ projectId }) => projectId))];
     const { id: changesetId = null, title = null, revertedBy = null } = changeset ?? {};
-    const canUndo = visibleItems.length === items.length && !isUndone && !change.isSecretRotation;
+    const canUndo =
+      visibleItems.length === items.length &&
+      !isUndone &&
+      !change.isSecretRotation &&
+      !items.some((item) => needsRemovedContent(state, item));
     const differences = await this.#diffItems(previewItems, versions);
     return {
       index,
@@ -158,6 +164,11 @@ export class ActivityService {
     let hasMore = false;
     for (const item of items) {
       const [before, after] = [versions({ ...item, version: item.previousVersion }), versions(item)];
+      const mark = removalMarkOf(after, before);
+      if (mark.contentRemoved) {
+        dtos.push({ ...item, changes: [], ...mark });
+        continue;
+      }
       const contents = { before: before?.content ?? null, after: after?.content ?? null };
       const diff = await this.configHistory.previewDiff({ ...contents, limit: remaining });
       remaining -= diff.changes.length;
@@ -181,4 +192,9 @@ const toVisibleChange =
 function parseCursorIndex(cursor: string): number {
   const index = Number(decodeCursor(cursor, 1)[0]);
   return Number.isSafeInteger(index) && index >= 0 ? index : rejectCursor();
+}
+
+function needsRemovedContent(state: StateView, item: AppliedItem): boolean {
+  const removed = removedRangesOf(state, item);
+  return includesVersion(removed, item.version) || includesVersion(removed, item.previousVersion ?? 0);
 }

@@ -9,6 +9,8 @@ import { stateHash } from '../consensus/state-hash';
 import type { TableDefinition } from '../consensus/state/table-definition';
 import type { BackupFooter, BackupHeader } from './backup-format';
 import { tablesInBackup } from './backup-format';
+import { holdSnapshotIfPruning, requireNoRemovalAfter } from './stable-history';
+import type { HeldSnapshot } from './stable-history';
 
 export interface BackupOrigin {
   readonly clusterId: string;
@@ -29,8 +31,10 @@ export async function* writeBackup(
   { spool, ...origin }: BackupOrigin,
 ): AsyncGenerator<string> {
   const directory = await mkdtemp(join(spool, 'backup-'));
+  let held: HeldSnapshot | undefined;
   try {
-    const position = await takeSnapshot(dataSource, tablesInBackup(tables), 0, directory);
+    held = await holdSnapshotIfPruning(dataSource);
+    const position = await takeSnapshot(dataSource, tablesInBackup(tables), 0, directory, held?.id);
     const writer = new ChecksumWriter();
     const header: BackupHeader = {
       kind: 'config-guardian-backup',
@@ -47,13 +51,15 @@ export async function* writeBackup(
     }
     const range = { after: 0, upTo: position.index };
     for (let cursor: string | null = null; ;) {
-      const { lines, next } = await readHistory(dataSource, tablesInBackup(tables), range, cursor);
+      const { lines, next } = await readHistory(dataSource, tablesInBackup(tables), range, cursor, held?.runner);
       if (lines !== '') yield writer.rows(lines, lines.split('\n').length - 1);
       if (next === null) break;
       cursor = next;
     }
+    if (!held) await requireNoRemovalAfter(dataSource, position.index);
     yield writer.footer();
   } finally {
+    await held?.release();
     await rm(directory, { recursive: true, force: true });
   }
 }

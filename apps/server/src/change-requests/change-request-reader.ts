@@ -44,8 +44,10 @@ import { RequestEventEntity } from './core/request-event.entity';
 import { RequestItemEntity } from './core/request-item.entity';
 import { temporaryValuesOf } from './core/temporary-values.rules';
 import { rewordEventNote, filterEventNote, withVisibleProblem } from './event-notes';
+import { removalMarkOf } from '../configs/removed-versions.rules';
+import type { Removable } from '../configs/removed-versions.rules';
 
-interface ItemView {
+interface ItemView extends Removable {
   readonly projectId: string;
   readonly key: string;
   readonly operation: RequestItemEntity['operation'];
@@ -151,13 +153,16 @@ export class ChangeRequestReader {
         pending && patch && outdatedReasons[position] === undefined && current
           ? await this.#preview(item, pending, current)
           : undefined;
-      const { expectedVersion, content } = preview ?? item;
+      const { expectedVersion } = preview ?? item;
+      const replaced = replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
+      const before = preview ? current : replaced;
+      const mark = removalMarkOf(item, preview ? undefined : replaced);
+      const content = mark.contentRemoved ? null : (preview ?? item).content;
       // A client that sends the patch again must not revert the lines that others have edited in the meantime.
       const shownPatch = preview && isTextGuard(item.guards) ? replacementPatch(preview.content) : patch;
-      const before = preview
-        ? current
-        : replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
-      const changes = await this.configHistory.diffContents(before?.content ?? null, content, budget.remaining);
+      const changes = mark.contentRemoved
+        ? new JsonText('[]')
+        : await this.configHistory.diffContents(before?.content ?? null, content, budget.remaining);
       budget.spend([changes, new JsonText(content ?? 'null'), new JsonText(shownPatch ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
       // A secret rotation does not make the item outdated.
@@ -172,13 +177,14 @@ export class ChangeRequestReader {
         operation,
         expectedVersion,
         currentVersion,
-        previousSchema: before && before.content !== null ? namedSchema(state, before) : null,
+        previousSchema: before && (preview ?? replaced?.operation !== 'delete') ? namedSchema(state, before) : null,
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
         content: new JsonText(content ?? 'null'),
-        ...(shownPatch && { patch: new JsonText(shownPatch) }),
+        ...(shownPatch && !mark.contentRemoved && { patch: new JsonText(shownPatch) }),
         changes,
         errors: dryRun?.item.errors.filter((error) => !isSatisfiedBy(state, pending, projectId, error)) ?? [],
         ...(owned && { owned }),
+        ...mark,
       });
       await setImmediate();
     }
@@ -274,7 +280,9 @@ async function withPublishedContents(
   return items.map((item, position) => {
     const revision = revisions.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
     const expectedVersion = applied[position]?.previousVersion;
-    return item.patch && revision && expectedVersion ? { ...item, expectedVersion, content: revision.content } : item;
+    return item.patch && revision && expectedVersion
+      ? { ...item, expectedVersion, content: revision.content, ...removalMarkOf(revision) }
+      : item;
   });
 }
 
@@ -306,7 +314,7 @@ async function loadEmergencyItems(
   const items = revisions.map(({ version, ...row }, position) => {
     const { key, operation, content, schemaId, targetVersion, baseVersion = null } = row;
     const fields = { index, place: position, projectId: row.projectId, key, operation, content, schemaId };
-    return { ...fields, expectedVersion: version - 1, targetVersion, baseVersion };
+    return { ...fields, expectedVersion: version - 1, targetVersion, baseVersion, ...removalMarkOf(row) };
   });
   const revisionKeys = items.map((item) => ({
     projectId: item.projectId,

@@ -14,6 +14,8 @@ import { AnyJson } from '../schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schemas/named-schema';
 import { requestEventTypes } from './core/request-event.entity';
 import type { RequestEventType } from './core/request-event.entity';
+import { ContentRemovedProperty } from '../configs/config-revisions.dto';
+import type { RemovalReason } from '../database/columns';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const userIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
@@ -219,6 +221,9 @@ export class OwnedValuesDto {
 }
 
 export class RequestItemDto {
+  @ContentRemovedProperty('`changes` is then empty, `content` is null and `patch` is omitted.')
+  readonly contentRemoved?: RemovalReason;
+
   @ApiProperty(projectIdExample)
   readonly projectId: string;
 

@@ -82,7 +82,7 @@ const writeProblems: readonly ProblemCode[] = [
     'too-many-requests',
     'project-not-found',
   ] as const),
-  ...(['not-an-environment', 'config-not-found', 'schema-not-found', 'revision-not-found'] as const),
+  ...(['not-an-environment', 'config-not-found', 'schema-not-found', 'revision-not-found', 'version-gone'] as const),
   ...(['version-required', 'version-conflict', 'key-taken', 'content-invalid', 'validation-cut-off'] as const),
   ...(['secrets-key-missing', 'too-many-secrets'] as const),
 ];

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { setImmediate } from 'node:timers/promises';
 import type { EntityManager } from 'typeorm';
 import { In } from 'typeorm';
-import type { JsonText } from '@config-guardian/values';
+import { JsonText } from '@config-guardian/values';
 import type { Caller } from '../common/caller';
 import type { Deadline } from '../common/deadline';
 import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
@@ -29,6 +29,8 @@ import type { ListChangesetsQuery } from './changesets.dto';
 import { loadUndoStatus } from './undo-status';
 import { projectsVisibleTo } from './visible-projects';
 import type { VisibleProjects } from './visible-projects';
+import { removalMarkOf } from '../configs/removed-versions.rules';
+import type { Removable } from '../configs/removed-versions.rules';
 
 type StoredChangeset<Item = AppliedItem> = Omit<ChangesetEntity, 'reverts' | 'undoesIndex' | 'completesUndo'> & {
   readonly items: readonly Item[];
@@ -66,7 +68,7 @@ export function toChangesetResponse(
 }
 
 /** An item with its diff. */
-interface ItemWithDiff extends AppliedItem {
+interface ItemWithDiff extends AppliedItem, Removable {
   readonly previousSchema: NamedSchemaDto | null;
   readonly schema: NamedSchemaDto | null;
   readonly changes: JsonText;
@@ -141,16 +143,15 @@ export class ChangesetHistory {
     const items: ItemWithDiff[] = [];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     for (const { before, after, baseBefore: _baseBefore, ...item } of changeset.items) {
-      const changes = await this.configHistory.diffContents(
-        before?.content ?? null,
-        after?.content ?? null,
-        budget.remaining,
-      );
+      const mark = removalMarkOf(after, before);
+      const changes = mark.contentRemoved
+        ? new JsonText('[]')
+        : await this.configHistory.diffContents(before?.content ?? null, after?.content ?? null, budget.remaining);
       budget.spend(changes);
       const { state } = this.consensus;
       const previousSchema = before && namedSchema(state, before);
       const schema = after && after.operation !== 'delete' ? namedSchema(state, after) : null;
-      items.push({ ...item, previousSchema, schema, changes });
+      items.push({ ...item, previousSchema, schema, changes, ...mark });
       // Small contents are diffed on the main thread, so yield to other requests between items.
       await setImmediate();
     }

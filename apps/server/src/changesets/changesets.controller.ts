@@ -33,6 +33,7 @@ const writeProblems: readonly ProblemCode[] = [
   'config-not-found',
   'schema-not-found',
   'revision-not-found',
+  'version-gone',
   'version-required',
   'version-conflict',
   'key-taken',

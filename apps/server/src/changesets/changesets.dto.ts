@@ -32,6 +32,8 @@ import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schem
 import { exampleSchemaId } from '../schemas/schemas.dto';
 import { maxPatchOperations } from './patch-content';
 import { ExpiryWarningDto } from './expiry-warning.dto';
+import { ContentRemovedProperty } from '../configs/config-revisions.dto';
+import type { RemovalReason } from '../database/columns';
 
 const operations: readonly RevisionOperation[] = ['create', 'update', 'rollback', 'delete'];
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
@@ -289,6 +291,9 @@ const changesProperty = {
 };
 
 class ChangedItemDto extends ChangesetItemDto {
+  @ContentRemovedProperty('`changes` is then empty.')
+  readonly contentRemoved?: RemovalReason;
+
   @ApiProperty(previousSchemaProperty)
   readonly previousSchema: NamedSchemaDto | null;
 

@@ -17,13 +17,14 @@ const firstRevivingVersion = 3;
 /** Bounds the history that one dry run reads. */
 const maxVersionsBack = 1_000;
 
-/** Selects the writes that ended temporary values of a config: takeovers, expiries and undos. */
+/** Selects the writes that ended temporary values of a config: takeovers, expiries and undos whose contents are kept. */
 const endsSql = `SELECT revision.version, revision.mod_index AS index, ended.id AS "requestId", ended.title,
     ended.index AS "publishedIndex", ended.is_takeover AS "isTakeover"
   FROM config_revisions AS revision, LATERAL (
     SELECT published.id, published.title, published.index, true AS is_takeover
       FROM takeovers JOIN changesets AS published ON published.id = takeovers.request_id
       WHERE takeovers.index = revision.mod_index AND takeovers.project_id = $1 AND takeovers.key = $2
+        AND takeovers.content_removed IS NULL
     UNION ALL
     SELECT published.id, published.title, published.index, false
       FROM changesets AS undo JOIN changesets AS published ON published.index = undo.undoes_index
@@ -32,6 +33,8 @@ const endsSql = `SELECT revision.version, revision.mod_index AS index, ended.id 
         OR EXISTS (SELECT FROM closed_requests WHERE id = published.id AND until IS NOT NULL))
   ) AS ended
   WHERE revision.project_id = $1 AND revision.key = $2 AND revision.version > $3
+    AND NOT EXISTS (SELECT FROM config_revisions WHERE project_id = $1 AND key = $2
+      AND version IN (revision.version - 1, revision.version) AND content_removed IS NOT NULL)
   ORDER BY revision.version DESC LIMIT 100`;
 const sameContentSql = `SELECT version, mod_index AS index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version >= $3 AND content = $4 ORDER BY version DESC LIMIT 1`;

@@ -10,6 +10,7 @@ import { lastVersionOf } from './changeset.rules';
 import type { PartlyUndoneDto } from './changesets.dto';
 import type { DryRunItem } from './dry-run-item';
 import { UndoPlans } from './undo-plans';
+import { Rejected } from '../common/problems/rejected';
 
 /** Selects the approved changeset that created a config version. */
 const approvedChangesetSql = `SELECT c.id FROM config_revisions r JOIN changesets c ON c.index = r.mod_index
@@ -66,7 +67,14 @@ export class PartialUndos {
         this.consensus.state.of(projects).get(projectId) &&
         !written.some((item) => item.projectId === projectId && item.key === key),
     );
-    const remainingConfigs = (await this.plans.plan({ index, changesetId, items: others }, context)).items.length;
+    const remainingConfigs = await this.plans.plan({ index, changesetId, items: others }, context).then(
+      (plan) => plan.items.length,
+      (error: unknown) => {
+        if (!(error instanceof Rejected) || error.code !== 'version-gone') throw error;
+        // Without the old contents, the change is assumed to remain in every other config that it wrote.
+        return others.filter(({ version, previousVersion }) => version !== previousVersion).length;
+      },
+    );
     if (remainingConfigs === 0) return undefined;
     const remainder = remainingConfigs === 1 ? '1 other config' : `${remainingConfigs} other configs`;
     const message = `This undoes only part of the approved change "${title}", which stays in ${remainder}. No reviewer has approved that combination.`;

@@ -26,6 +26,7 @@ import { isUnchangedSince } from './changeset.rules';
 import { ContentWorker } from './content-worker';
 import { tryEach } from './item-errors';
 import { projectsVisibleTo } from './visible-projects';
+import { requireNotRemoved } from '../configs/removed-versions.rules';
 
 /** A past change with its revisions. */
 export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
@@ -187,9 +188,13 @@ export class UndoPlans {
   ) {
     const { state, now } = this.consensus;
     const { projectId, key } = item;
+    requireNotRemoved(item.before);
+    requireNotRemoved(item.after);
     const { content = null, schemaId = null } = item.before ?? {};
     const [before, after] = [{ content, schemaId, baseVersion: item.baseBefore }, stateAfter(item)];
     const takeovers = allTakeovers.filter((row) => row.projectId === projectId && row.key === key);
+    if (takeovers.some(({ contentRemoved }) => contentRemoved))
+      reject('version-gone', `This change replaced a temporary value of ${key}, whose original was pruned or erased.`);
     const isRunning = ({ requestId }: TakeoverEntity): boolean =>
       Date.parse(state.of(changeRequests).get(requestId)?.until ?? '') > now;
     const running = takeovers

@@ -5,8 +5,12 @@ export const joinAdjacentRevisions = `LEFT JOIN config_revisions AS before
   LEFT JOIN config_revisions AS next
     ON next.project_id = revision.project_id AND next.key = revision.key AND next.version = revision.version + 1`;
 
-/** True if the version after `revision` equals the version before it. A deleted or missing config has NULL content. */
+/**
+ * True if the version after `revision` is known to equal the version before it. A deleted or missing config has NULL
+ * content, and so has a version that was pruned or erased.
+ */
 export const isRestoredSql = `next.version IS NOT NULL
+      AND coalesce(before.content_removed, revision.content_removed, next.content_removed) IS NULL
       AND next.content IS NOT DISTINCT FROM before.content AND (next.content IS NULL OR next.schema_id = before.schema_id)
       AND (revision.content IS DISTINCT FROM before.content OR revision.schema_id <> before.schema_id)`;
 

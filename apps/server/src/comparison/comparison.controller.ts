@@ -22,7 +22,7 @@ export class ComparisonController {
     summary: 'Compare projects, environments or points in time',
     description: 'Returns the differences for each config, sorted by key. Requires a role in both projects.',
   })
-  @Reads(PageOf(ComparedConfigDto), { list: true, problems: ['project-not-found'] })
+  @Reads(PageOf(ComparedConfigDto), { list: true, problems: ['version-gone', 'project-not-found'] })
   compare(@Query() query: CompareQuery, @Ctx() context: RequestContext) {
     return this.comparison.compare(query, context);
   }

@@ -20,6 +20,7 @@ import { toPage } from '../common/http/page';
 import { ConfigRevisionEntity } from './config-revision.entity';
 import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
 import { lastChangeIndexOf } from './config.rules';
+import { requireNotRemoved } from './removed-versions.rules';
 
 /**
  * Larger contents are not diffed in a list, because a page has up to 200 versions and all of their contents are held
@@ -32,7 +33,7 @@ const maxDiffTextBytesPerPage = 24 * 1024 ** 2;
 const contentsSql = `SELECT version, content FROM (
     SELECT version, content, octet_length(content) AS bytes,
       sum(octet_length(content)) OVER (ORDER BY version DESC) AS total_bytes
-    FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4
+    FROM config_revisions WHERE project_id = $1 AND key = $2 AND version BETWEEN $3 AND $4 AND content_removed IS NULL
   ) AS revision
   WHERE content IS NULL OR bytes <= ${maxDiffContentBytes} OR CASE WHEN total_bytes <= ${maxDiffTextBytesPerPage}
     THEN left(content, 14) LIKE ANY (ARRAY ['"%', '{"$template":"']) AND strpos(content, chr(92) || 'n') > 0 END`;
@@ -88,7 +89,7 @@ export class ConfigHistory implements OnModuleDestroy {
   }
 
   /**
-   * Loads the contents of these versions and the one before them, skipping any that are too large to diff in a list.
+   * Loads the contents of these versions and the one before them, skipping any that are removed or too large for a list.
    */
   async #loadContents(
     projectId: string,
@@ -188,6 +189,7 @@ export class ConfigHistory implements OnModuleDestroy {
     const revision = await this.#query(projectId, key, context, (revisions) =>
       revisions.findOneBy({ projectId, key, version }),
     );
+    requireNotRemoved(revision);
     return revision ?? reject('revision-not-found', `Config ${key} has no version ${version}.`);
   }
 
@@ -201,16 +203,19 @@ export class ConfigHistory implements OnModuleDestroy {
     return this.history.at(index, deadline, (transaction) => query(transaction.getRepository(ConfigRevisionEntity)));
   }
 
-  #toDto({ baseVersion, hasTemplates, ...revision }: ConfigRevisionEntity, context: RequestContext) {
+  #toDto(
+    { baseVersion, hasTemplates, contentRemoved, content, ...revision }: ConfigRevisionEntity,
+    context: RequestContext,
+  ) {
     const { state } = this.consensus;
-    const { projectId, schemaId, createdBy, content } = revision;
+    const { projectId, schemaId, createdBy } = revision;
     return {
       ...revision,
       schemaName: schemaName(state, schemaId),
       createdByName: actorName(state, context, createdBy, [projectId]),
       ...(typeof baseVersion === 'number' && { baseVersion }),
       ...(hasTemplates && { hasTemplates }),
-      content: toResponseContent(content),
+      ...(contentRemoved ? { contentRemoved } : { content: toResponseContent(content) }),
     };
   }
 }

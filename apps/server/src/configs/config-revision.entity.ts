@@ -1,5 +1,6 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import { safeInteger, timestamp } from '../database/columns';
+import { contentRemoved, safeInteger, timestamp } from '../database/columns';
+import type { RemovalReason } from '../database/columns';
 
 export type RevisionOperation = 'create' | 'update' | 'rollback' | 'delete';
 
@@ -67,4 +68,7 @@ export class ConfigRevisionEntity {
     comment: 'True if each $template in the content is a template; null if it is plain data.',
   })
   readonly hasTemplates?: boolean | null;
+
+  @Column(contentRemoved)
+  readonly contentRemoved?: RemovalReason | null;
 }

@@ -49,7 +49,7 @@ export class ConfigRevisionsController {
     summary: 'Get a revision of a config',
     description: 'Works even if the config was deleted. Requires the `viewer` role.',
   })
-  @Reads(RevisionDto, { problems: ['project-not-found', 'config-not-found', 'revision-not-found'] })
+  @Reads(RevisionDto, { problems: ['project-not-found', 'config-not-found', 'revision-not-found', 'version-gone'] })
   get(
     @Param('projectId') projectId: string,
     @Param('key') key: string,
@@ -69,7 +69,10 @@ export class ConfigRevisionsController {
       'many changes (10,000, or more than MAX_RESPONSE_BYTES) is reported as a single replacement. Deletions ' +
       'have no content and cannot be compared. Requires the `viewer` role.',
   })
-  @Reads(DiffDto, { list: true, problems: ['project-not-found', 'config-not-found', 'revision-not-found'] })
+  @Reads(DiffDto, {
+    list: true,
+    problems: ['project-not-found', 'config-not-found', 'revision-not-found', 'version-gone'],
+  })
   diff(
     @Param('projectId') projectId: string,
     @Param('key') key: string,
@@ -99,6 +102,7 @@ export class ConfigRevisionsController {
       'project-not-found',
       'config-not-found',
       'revision-not-found',
+      'version-gone',
       'schema-not-found',
       'version-required',
       'version-conflict',

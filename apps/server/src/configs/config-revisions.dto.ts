@@ -19,6 +19,7 @@ import {
   keyProperty,
   versionProperty,
 } from './configs.dto';
+import type { RemovalReason } from '../database/columns';
 
 export class RollbackDto extends ChangeIntentDto {
   @ApiProperty({
@@ -219,7 +220,16 @@ export class RevisionsQuery extends VersionsQuery {
   readonly changes?: BooleanString;
 }
 
+export const ContentRemovedProperty = (effect: string): PropertyDecorator =>
+  ApiPropertyOptional({
+    enum: ['pruned', 'erased'],
+    description: `Present if a content that this item needs was pruned or erased. ${effect}`,
+  });
+
 export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {
+  @ContentRemovedProperty('`content` and `changes` are then omitted, as are the `changes` of the next version.')
+  readonly contentRemoved?: RemovalReason;
+
   @AnyJson({ ...revisionContentProperty, omittedBy: 'content' })
   readonly content?: JsonValue;
 

@@ -5,8 +5,10 @@ import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { configs } from './configs.table';
+import { requireNotRemoved } from './removed-versions.rules';
+import type { Removable } from './removed-versions.rules';
 
-export interface ConfigVersion {
+export interface ConfigVersion extends Removable {
   /** Canonical JSON, or null for a deletion. */
   readonly content: string | null;
   readonly schemaId: string;
@@ -24,7 +26,8 @@ export type ProjectVersionLookup = (key: string, version: number | null) => Conf
 
 const mapKey = ({ projectId, key, version }: VersionRef): string => `${version} ${key} ${projectId}`;
 
-const revisionsSql = `SELECT project_id AS "projectId", key, version, content, schema_id AS "schemaId" FROM config_revisions
+const revisionsSql = `SELECT project_id AS "projectId", key, version, content, schema_id AS "schemaId",
+  content_removed AS "contentRemoved" FROM config_revisions
   JOIN unnest($1::text[], $2::text[], $3::integer[]) AS requested(project_id, key, version) USING (project_id, key, version)`;
 
 /** Reads config versions: current ones from memory, and older ones from PostgreSQL. */
@@ -44,7 +47,18 @@ export class ConfigVersions {
     return (key, version) => versions({ projectId, key, version });
   }
 
+  /** The lookup rejects a version whose content was pruned or erased. */
   async readAll(requested: readonly VersionRef[]): Promise<VersionLookup> {
+    const lookUp = await this.readIncludingRemoved(requested);
+    return (ref) => {
+      const found = lookUp(ref);
+      if (found?.contentRemoved) requireNotRemoved({ ...found, key: ref.key, version: ref.version ?? 0 });
+      return found;
+    };
+  }
+
+  /** The caller must check `contentRemoved`. */
+  async readIncludingRemoved(requested: readonly VersionRef[]): Promise<VersionLookup> {
     const versionsByKey = new Map<string, ConfigVersion>();
     const historicalRefs = requested.filter((ref) => {
       if (ref.version === null) return false;

@@ -18,6 +18,13 @@ export const configDeleted = defineEvent('config.deleted')<{
   readonly version: number;
 }>();
 
+/** Listeners that keep old contents must drop those of these versions. */
+export const versionsErased = defineEvent('config.versions-erased')<{
+  readonly projectId: string;
+  readonly key: string;
+  readonly versions: readonly number[];
+}>();
+
 export type ConfigEvent =
   | ReturnType<typeof configCreated>
   | ReturnType<typeof configUpdated>

@@ -20,6 +20,7 @@ import type { BaseVersionField } from './config-base.rules';
 import type { ConfigRevisionEntity } from './config-revision.entity';
 import type { ConfigEntity } from './config.entity';
 import { configRevisions, configs, configTombstones } from './configs.table';
+import { requireKeptSources } from './removed-versions.rules';
 
 /** A config without its content. Command results use this type, because they must not include the content. */
 export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'> & { readonly hasTemplates?: true };
@@ -120,6 +121,8 @@ export function appendRevision(
     before: baseBefore,
     after: change.baseVersion === undefined ? baseBefore : change.baseVersion,
   };
+  const newBaseVersion = baseVersions.after === baseBefore ? null : baseVersions.after;
+  requireKeptSources(state, config, { targetVersion, baseVersion: newBaseVersion });
   const write = {
     projectId,
     key,

@@ -47,7 +47,7 @@ export class ConfigsController {
       'canonical JSON of contents; a long search is not a snapshot and sees each config as it is when reached. ' +
       'Use `deleted=true` to list deleted configs instead. Requires the `viewer` role.',
   })
-  @Reads(PageOf(ConfigItemDto), { list: true, problems: ['project-not-found'] })
+  @Reads(PageOf(ConfigItemDto), { list: true, problems: ['version-gone', 'project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() query: ListConfigsQuery, @Ctx() context: RequestContext) {
     const { at, deleted } = query;
     if (deleted) return this.deletedConfigs.list(projectId, query, context);
@@ -93,7 +93,7 @@ export class ConfigsController {
     summary: 'Get a config',
     description: 'Returns the current config or, with `at`, its state at a point in time. Requires the `viewer` role.',
   })
-  @Reads(ConfigDto, { list: true, tagged: true, problems: ['project-not-found', 'config-not-found'] })
+  @Reads(ConfigDto, { list: true, tagged: true, problems: ['version-gone', 'project-not-found', 'config-not-found'] })
   get(
     @Param('projectId') projectId: string,
     @Param('key') key: string,

@@ -13,13 +13,15 @@ import {
   configProjectRef,
   configSchemaRef,
   configRevisions,
+  removedVersions,
+  removedVersionsProjectRef,
   configs,
   configTombstones,
   tombstoneProjectRef,
 } from './configs.table';
 
 export const configsFeature: Feature = {
-  tables: [configs, configTombstones, configRevisions, configBases],
+  tables: [configs, configTombstones, configRevisions, configBases, removedVersions],
   commands: [
     createConfig,
     updateConfig,
@@ -36,7 +38,7 @@ export const configsFeature: Feature = {
     withNote(hardDeleteSchema),
     withNote(deleteSchema),
   ],
-  references: [configProjectRef, configSchemaRef, tombstoneProjectRef, configBaseProjectRef],
+  references: [removedVersionsProjectRef, configProjectRef, configSchemaRef, tombstoneProjectRef, configBaseProjectRef],
   subjects: { config: (_state, key) => key },
   tags: {
     Configs: 'Create, validate, compare and roll back versioned configs.',

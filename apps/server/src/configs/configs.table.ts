@@ -8,6 +8,7 @@ import { ConfigBaseEntity } from './config-base.entity';
 import { ConfigRevisionEntity } from './config-revision.entity';
 import { ConfigTombstoneEntity } from './config-tombstone.entity';
 import { ConfigEntity } from './config.entity';
+import { RemovedVersionsEntity } from './removed-versions.entity';
 
 export const configs = defineTable<ConfigEntity>()({
   name: 'configs',
@@ -29,6 +30,14 @@ export const configBases = defineTable<ConfigBaseEntity>()({
   name: 'config_bases',
   entity: ConfigBaseEntity,
   originalColumns: ['projectId', 'key', 'baseVersion', 'modIndex'],
+  key: ['projectId', 'key'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const removedVersions = defineTable<RemovedVersionsEntity>()({
+  name: 'removed_versions',
+  entity: RemovedVersionsEntity,
+  originalColumns: ['projectId', 'key', 'ranges', 'modIndex'],
   key: ['projectId', 'key'],
   indexes: { byProject: ['projectId'] },
 });
@@ -62,6 +71,13 @@ export const tombstoneProjectRef: ReferenceDefinition<ConfigTombstoneEntity, Pro
 
 export const configBaseProjectRef: ReferenceDefinition<ConfigBaseEntity, ProjectEntity> = {
   from: configBases,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+export const removedVersionsProjectRef: ReferenceDefinition<RemovedVersionsEntity, ProjectEntity> = {
+  from: removedVersions,
   index: 'byProject',
   to: projects,
   onDelete: 'cascade',

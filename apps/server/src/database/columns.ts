@@ -15,3 +15,13 @@ export const timestamp = {
   precision: 3,
   transformer: { from: (value: Date | null) => value?.toISOString() ?? null, to: (value: string | null) => value },
 } as const satisfies ColumnOptions;
+
+/** Why the values in a history row are gone: the retention policy pruned them, or an administrator erased them. */
+export type RemovalReason = 'pruned' | 'erased';
+
+export const contentRemoved = {
+  name: 'content_removed',
+  type: 'text',
+  nullable: true,
+  comment: 'pruned or erased, if the values in this row were removed.',
+} as const;

@@ -31,7 +31,7 @@ export class RestorationsController {
       'configs would be recreated. Requires the `viewer` role.',
   })
   @Reads(RestorationDto, {
-    problems: [...bodyProblems, 'project-not-found', 'config-not-found', 'cluster-upgrading'],
+    problems: ['version-gone', ...bodyProblems, 'project-not-found', 'config-not-found', 'cluster-upgrading'],
   })
   propose(@Param('projectId') projectId: string, @Body() dto: RestoreDto, @Ctx() context: RequestContext) {
     return this.restorations.propose(projectId, dto, context);

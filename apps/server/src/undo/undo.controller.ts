@@ -45,7 +45,7 @@ export class UndoController {
       'changeset or a change request. Values that were modified later stay as they are, and are listed in ' +
       '`leftAlone`. Requires a role in an affected project.',
   })
-  @Reads(ProposedUndoDto, { problems: ['changeset-not-found', 'cluster-upgrading'] })
+  @Reads(ProposedUndoDto, { problems: ['changeset-not-found', 'version-gone', 'cluster-upgrading'] })
   async proposeUndo(
     @Param('index', LogIndexPipe) index: number,
     @OptionalBody(ProposeUndoDto) dto: object,

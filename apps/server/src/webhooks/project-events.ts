@@ -54,7 +54,7 @@ const eventTypeByRequestEvent: Readonly<Partial<Record<RequestEventType, EventTy
 
 /**
  * Returns one row per log entry that changed configs in the project. Versions with the same content and schema as their
- * predecessor are omitted unless $4 is true.
+ * predecessor are omitted unless $4 is true, or a content was removed and cannot be compared.
  */
 const configChangesSql = `
   SELECT r.mod_index, min(r.created_at) AS at, min(r.created_by) AS actor_id, json_agg(
@@ -64,7 +64,8 @@ const configChangesSql = `
   LEFT JOIN config_revisions prev
     ON prev.project_id = r.project_id AND prev.key = r.key AND prev.version = r.version - 1
   WHERE r.project_id = $1 AND r.mod_index > $2 AND r.mod_index <= $3
-    AND ($4 OR prev.version IS NULL OR prev.schema_id <> r.schema_id OR prev.content IS DISTINCT FROM r.content)
+    AND ($4 OR prev.version IS NULL OR prev.schema_id <> r.schema_id OR prev.content IS DISTINCT FROM r.content
+      OR r.content_removed IS NOT NULL)
   GROUP BY r.mod_index ORDER BY r.mod_index LIMIT ${batchSize}`;
 
 /**

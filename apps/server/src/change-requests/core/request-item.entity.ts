@@ -1,7 +1,9 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
-import { safeInteger } from '../../database/columns';
+import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
+import { contentRemoved, safeInteger } from '../../database/columns';
+import type { RemovalReason } from '../../database/columns';
 
 @Entity({ name: 'request_items', comment: 'The config changes that change requests propose; append-only.' })
+@Index('request_items_with_content', ['projectId', 'key', 'expectedVersion'], { where: 'content_removed IS NULL' })
 export class RequestItemEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index at which the change request was opened or edited.' })
   readonly index: number;
@@ -59,4 +61,7 @@ export class RequestItemEntity {
     comment: 'True if each $template in the content is a template; null if it is plain data.',
   })
   readonly hasTemplates?: boolean | null;
+
+  @Column(contentRemoved)
+  readonly contentRemoved?: RemovalReason | null;
 }

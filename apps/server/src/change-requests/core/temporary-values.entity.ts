@@ -1,5 +1,6 @@
 import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
-import { safeInteger } from '../../database/columns';
+import { contentRemoved, safeInteger } from '../../database/columns';
+import type { RemovalReason } from '../../database/columns';
 import { ProjectEntity } from '../../projects/project.entity';
 import { ChangeRequestEntity } from './change-request.entity';
 
@@ -78,4 +79,7 @@ export class TakeoverEntity extends OriginalValues {
 
   @PrimaryColumn({ ...safeInteger })
   readonly index: number;
+
+  @Column(contentRemoved)
+  readonly contentRemoved?: RemovalReason | null;
 }

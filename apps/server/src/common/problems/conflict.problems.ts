@@ -10,6 +10,13 @@ export const conflictProblems = {
       'schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource ' +
       'again, merge your change and retry.',
   },
+  'version-in-use': {
+    status: 409,
+    title: 'Version is in use',
+    explanation:
+      'Nothing was erased, because a version is the current one, or because an environment, a change request, a ' +
+      'rollout, a temporary change or the undo window depends on it. "errors" says how to release each version.',
+  },
   'import-differs': {
     status: 409,
     title: 'Import conflicts with existing data',

@@ -163,6 +163,14 @@ export const requestProblems = {
     title: 'Revision not found',
     explanation: 'The config has no such version, or that version is a deletion and has no content.',
   },
+  'version-gone': {
+    status: 410,
+    title: 'Version content is gone',
+    explanation:
+      "The request needs the content of a version that was pruned by the project's retention policy, or erased by a " +
+      'system administrator. Its author, time and note are still in the list of revisions. Use a version whose ' +
+      'content is kept.',
+  },
   'webhook-not-found': {
     status: 404,
     title: 'Webhook not found',

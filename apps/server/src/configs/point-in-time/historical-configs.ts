@@ -59,7 +59,7 @@ const revisionsAtIndexSql = `
   SELECT requested.key, revision.*, creation.* FROM unnest($2::text[], $3::integer[], $4::boolean[]) AS requested(key, lower_bound, needs_creator),
   LATERAL (
     SELECT operation, version, schema_id AS "schemaId", schema_version AS "schemaVersion", base_version AS "baseVersion",
-        mod_index AS "modIndex", created_at AS "updatedAt", created_by AS "updatedBy", octet_length(content) AS bytes,
+        mod_index AS "modIndex", created_at AS "updatedAt", created_by AS "updatedBy", coalesce(octet_length(content), 0) AS bytes,
         has_templates AS "hasTemplates"
       FROM config_revisions
       WHERE project_id = $1 AND key = requested.key AND version >= lower_bound AND version < lower_bound + ${scanWindow} AND mod_index <= $5

@@ -22,7 +22,7 @@ export class ForeignWriteError extends Error {
 const largeBatchBytes = 4 * 1024 ** 2;
 const partBytes = 1024 ** 2;
 
-/** Yields deletions first, then writes. Multiple changes to a current row collapse into the last one. */
+/** Yields deletions, then writes, then redactions. Multiple changes to a current row collapse into the last one. */
 function* rowStatements(groups: readonly PendingGroup[], isLarge: boolean): Generator<BulkStatement> {
   const latestChanges = new Map<PersisterTable, Map<string, PendingRow>>();
   const history = new Map<PersisterTable, object[]>();
@@ -41,6 +41,7 @@ function* rowStatements(groups: readonly PendingGroup[], isLarge: boolean): Gene
   }
   for (const [table, rows] of [...upserts, ...history])
     for (const part of isLarge ? splitRows(table, rows) : [rows]) yield table.write(part);
+  for (const [{ redactionOf }, rows] of history) if (redactionOf) yield* rows.map(redactionOf);
 }
 
 function* splitRows(table: PersisterTable, rows: readonly object[]): Generator<readonly object[]> {

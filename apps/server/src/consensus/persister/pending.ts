@@ -16,7 +16,10 @@ export class PendingRows {
 
   constructor(dataSource: DataSource, tables: readonly TableDefinition<object, string>[]) {
     this.#tables = new Map(
-      tables.map(({ name, kind, entity }) => [name, new PersisterTable(layoutOf(dataSource, entity), kind)]),
+      tables.map(({ name, kind, entity, redactionOf }) => [
+        name,
+        new PersisterTable(layoutOf(dataSource, entity), kind, redactionOf),
+      ]),
     );
   }
 

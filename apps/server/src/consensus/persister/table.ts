@@ -19,6 +19,7 @@ export class PersisterTable {
   constructor(
     readonly layout: TableLayout,
     readonly kind: 'current' | 'history',
+    readonly redactionOf?: (row: object) => BulkStatement,
   ) {
     const { key } = layout;
     const columns = [...layout.columns].sort((a, b) => Number(mayBeLong(a)) - Number(mayBeLong(b)));

@@ -39,8 +39,8 @@ export interface InstallOptions {
 
 /**
  * Replaces the contents of the database with the snapshot in `directory`, in one synchronously committed transaction,
- * and returns the snapshot's state machine. Existing history is kept. History is immutable, so it is harmless if the
- * snapshot repeats some of it. Nothing else may write to the database in the meantime.
+ * and returns the snapshot's state machine. Existing history is kept, and the snapshot's redactions are applied to it.
+ * It is harmless if the snapshot repeats some of it. Nothing else may write to the database in the meantime.
  */
 export async function installSnapshot(
   dataSource: DataSource,
@@ -62,7 +62,8 @@ export async function installSnapshot(
       if (isReplaced) await session.query(`DELETE FROM ${quote(name)}`);
     }
     const machine = new StateMachine(registry, windowLength === undefined ? {} : { windowLength });
-    const header = await loadSnapshotFiles(dataSource, session, registry, directory, machine);
+    const batches = new RowBatches(dataSource, registry, session, !newOwner && previousIndex !== 0);
+    const header = await loadSnapshotFiles(batches, directory, machine);
     verifySnapshot(header, snapshot.index, machine);
     machine.restore(header, snapshot.membership);
     const isMetaUpdated = newOwner
@@ -80,13 +81,10 @@ export async function installSnapshot(
 }
 
 async function loadSnapshotFiles(
-  dataSource: DataSource,
-  session: DatabaseSession,
-  registry: CommandRegistry,
+  batches: RowBatches,
   directory: string,
   machine: StateMachine,
 ): Promise<SnapshotHeader> {
-  const batches = new RowBatches(dataSource, registry, session);
   let header: SnapshotHeader | undefined;
   for await (const line of readFileLines(join(directory, currentFile))) {
     if (!header) {
@@ -126,9 +124,14 @@ class RowBatches {
     dataSource: DataSource,
     registry: CommandRegistry,
     private readonly session: DatabaseSession,
+    /** The snapshot's own rows arrive redacted, so only older history needs the redactions. */
+    private readonly hasOlderHistory: boolean,
   ) {
     this.#tables = new Map(
-      registry.tables.map(({ name, kind, entity }) => [name, new PersisterTable(layoutOf(dataSource, entity), kind)]),
+      registry.tables.map(({ name, kind, entity, redactionOf }) => [
+        name,
+        new PersisterTable(layoutOf(dataSource, entity), kind, redactionOf),
+      ]),
     );
   }
 
@@ -149,5 +152,7 @@ class RowBatches {
     this.#chars = 0;
     const { text, values } = table.kind === 'history' ? table.writeMissing(rows) : table.write(rows);
     await this.session.query(text, values);
+    if (!table.redactionOf || !this.hasOlderHistory) return;
+    for (const redaction of rows.map(table.redactionOf)) await this.session.query(redaction.text, redaction.values);
   }
 }

@@ -1,4 +1,4 @@
-import type { DataSource } from 'typeorm';
+import type { DataSource, QueryRunner } from 'typeorm';
 import { layoutOf, quote, rowReader, selectList } from '../../database/table-layout';
 import type { LayoutColumn, TableLayout } from '../../database/table-layout';
 import type { TableDefinition } from '../state/table-definition';
@@ -29,8 +29,8 @@ interface Cursor {
 }
 
 /**
- * Returns the append-only tables. Their rows in an index range never change, so they can be read without a long
- * transaction.
+ * Returns the append-only tables. Their rows in an index range change only by redaction, so a snapshot can read them
+ * without a long transaction: its receiver would apply the same redactions later.
  */
 export const historyTables = (
   tables: readonly TableDefinition<object, string>[],
@@ -43,6 +43,7 @@ export async function readHistory(
   tables: readonly TableDefinition<object, string>[],
   range: IndexRange,
   cursor: string | null,
+  runner?: QueryRunner,
 ): Promise<HistoryPart> {
   const orderedTables = historyTables(tables);
   const { table: name, key } =
@@ -52,7 +53,7 @@ export async function readHistory(
   if (!table) return { lines: '', next: null };
   const layout = layoutOf(dataSource, table.entity);
   const select = <Row>(selectColumns: string, count: number): Promise<Row[]> =>
-    dataSource.query<Row[]>(...buildPageQuery(layout, selectColumns, range, key, count));
+    dataSource.query<Row[]>(...buildPageQuery(layout, selectColumns, range, key, count), runner);
   const sizes = await select<{ size: number }>(sizeOf(layout), maxRows);
   const rowCount = countThatFits(sizes);
   const records = await select<Record<string, unknown>>(selectList(layout), rowCount);

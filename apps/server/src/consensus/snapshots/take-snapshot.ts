@@ -13,18 +13,20 @@ export const currentFile = 'current';
 
 /**
  * Writes the current tables and the exactly-once window from the database to a file. One transaction keeps the tables
- * consistent. It ends right after the last row, because a long transaction slows down every update.
+ * consistent. It ends right after the last row, because a long transaction slows down every update. With
+ * `exportedSnapshot`, it sees the same data as the transaction that exported it.
  */
 export async function takeSnapshot(
   dataSource: DataSource,
   tables: readonly TableDefinition<object, string>[],
   windowLength: number,
   directory: string,
+  exportedSnapshot?: string,
 ): Promise<StatePosition> {
   const file = await open(join(directory, currentFile), 'w');
   const diskSpace = new DiskSpaceGuard(directory);
   try {
-    const position = await writeLines(dataSource, tables, windowLength, async (text) => {
+    const position = await writeLines(dataSource, tables, windowLength, exportedSnapshot, async (text) => {
       await diskSpace.reserve(text.length);
       await file.write(text);
     });
@@ -39,11 +41,13 @@ async function writeLines(
   dataSource: DataSource,
   tables: readonly TableDefinition<object, string>[],
   windowLength: number,
+  exportedSnapshot: string | undefined,
   write: (text: string) => Promise<void>,
 ): Promise<StatePosition> {
   const session = await DatabaseSession.open(dataSource, 'config-guardian snapshot');
   try {
     await session.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY');
+    if (exportedSnapshot) await session.query(`SET TRANSACTION SNAPSHOT '${exportedSnapshot}'`);
     const meta = await readMeta(session, dataSource);
     if (!meta) throw new Error('the database has no state yet');
     const position = positionOf(meta);

@@ -9,8 +9,8 @@ export interface VersionedRow extends ObjectLiteral {
 
 /**
  * A table of the replicated state. Rows are plain objects in the shape of a TypeORM entity, so columns are declared
- * only once. `current` tables are held in memory and included in the state hash. `history` tables are append-only,
- * stored only in PostgreSQL, and never read by `apply`.
+ * only once. `current` tables are held in memory and included in the state hash. `history` tables are append-only
+ * (but see `redactionOf`), stored only in PostgreSQL, and never read by `apply`.
  */
 export interface TableDefinition<Row extends object = object, Indexes extends string = string> {
   readonly name: string;
@@ -25,6 +25,17 @@ export interface TableDefinition<Row extends object = object, Indexes extends st
   readonly isHashed: boolean;
   /** The table supports soft deletion, so its rows may be listed in `deletions`. */
   readonly isRestorable?: true;
+  /**
+   * For a history table whose rows order the removal of values from older history rows. The statement runs in the
+   * transaction that inserts the row, whether the row comes from the log or from a snapshot. It must be idempotent, and
+   * must not read current tables, which may be ahead of the row.
+   */
+  redactionOf?(row: Row): Redaction;
+}
+
+export interface Redaction {
+  readonly text: string;
+  readonly values: readonly string[];
 }
 
 /** The columns in which most tables record when and by whom a row was created and last updated. */
@@ -68,6 +79,7 @@ export function defineHistory<Row extends object>(definition: {
   name: string;
   entity: EntityClass<Row>;
   key: readonly (keyof Row & string)[];
+  redactionOf?(row: Row): Redaction;
 }): TableDefinition<Row, never> {
   return { kind: 'history', unique: {}, indexes: {}, isHashed: false, ...definition };
 }

@@ -1,6 +1,6 @@
 import type { ConfigEntity } from '../../configs/config.entity';
 import type { LogEntryChanges, ConfigChange } from '../../configs/config.events';
-import { onConfigChanges } from '../../configs/config.events';
+import { onConfigChanges, versionsErased } from '../../configs/config.events';
 import type { DomainEvents } from '../../consensus/domain-events';
 import { projectDeleted, projectRestored } from '../../projects/project.events';
 import { Fifo } from './fifo';
@@ -46,7 +46,7 @@ const sizeOf = ({ key, content, resolved }: BufferedChange): number =>
 
 /**
  * A ring buffer of recent config changes, indexed by project and log index. Each project has a floor: changes at or
- * below it are unavailable, because they were evicted or were part of a loaded snapshot.
+ * below it are unavailable, because they were evicted, erased or part of a loaded snapshot.
  */
 export class ChangeRing {
   readonly #projects = new Map<string, Fifo<RingEntry>>();
@@ -72,6 +72,7 @@ export class ChangeRing {
     });
     events.on(projectDeleted, ({ payload: { projectId } }) => ring.#forget(projectId));
     events.on(projectRestored, ({ index, payload: { projectId } }) => ring.#floors.set(projectId, index));
+    events.on(versionsErased, ({ payload: { projectId, key, versions } }) => ring.#erase(projectId, key, versions));
     events.onReplaced((appliedIndex) => ring.restart(appliedIndex));
     return ring;
   }
@@ -128,6 +129,25 @@ export class ChangeRing {
     this.#floors.delete(projectId);
   }
 
+  /** Drops the contents, and raises the floor so that a stream that has not sent them yet gets a resync instead. */
+  #erase(projectId: string, key: string, versions: readonly number[]): void {
+    const [queue, erased] = [this.#projects.get(projectId), new Set(versions)];
+    for (let position = 0; position < (queue?.length ?? 0); position++) {
+      const { index = 0, changes = [] } = queue?.at(position) ?? {};
+      for (const [place, change] of changes.entries()) {
+        if (change.key !== key || !erased.has(change.version)) continue;
+        const emptied = { key, version: change.version, content: null };
+        changes[place] = emptied;
+        this.#bytes += sizeOf(emptied) - sizeOf(change);
+        this.#raiseFloor(projectId, index);
+      }
+    }
+  }
+
+  #raiseFloor(projectId: string, index: number): void {
+    this.#floors.set(projectId, Math.max(index, this.floorOf(projectId)));
+  }
+
   #dropOldest(): void {
     const oldest = this.#allEntries.shift();
     if (!oldest) return;
@@ -137,7 +157,7 @@ export class ChangeRing {
     }
     const queue = this.#projects.get(oldest.projectId);
     if (!queue) return;
-    this.#floors.set(oldest.projectId, oldest.index);
+    this.#raiseFloor(oldest.projectId, oldest.index);
     queue.shift();
     if (queue.length === 0) this.#projects.delete(oldest.projectId);
   }

@@ -1,0 +1,69 @@
+import { undoableChanges } from '../../change-requests/core/change-request.table';
+import { lastVersionOf } from '../../changesets/changeset.rules';
+import { versionsErased } from '../../configs/config.events';
+import { configSubject } from '../../configs/config.rules';
+import { reject } from '../../common/problems/rejected';
+import { defineCommand } from '../../consensus/command';
+import type { StateView } from '../../consensus/state/state';
+import { requireProject } from '../../projects/project.rules';
+import { systemAdmin } from '../../users/users.permissions';
+import {
+  dependenciesInState,
+  historyRetention,
+  isCheckOutdated,
+  removeContents,
+  undoWindowOf,
+} from '../retention.rules';
+import type { CheckedRemoval, ConfigName, Dependency } from '../retention.rules';
+import { toRanges } from '../version-ranges';
+
+export interface EraseVersions extends CheckedRemoval {
+  readonly versions: readonly number[];
+  /** The dependencies on these versions that the proposer found. With any, the erasure is audited as rejected. */
+  readonly dependencies: readonly Dependency[];
+}
+
+export function requireVersions(state: StateView, config: ConfigName, versions: readonly number[]): void {
+  requireProject(state, config.projectId);
+  const lastVersion = lastVersionOf(state, config);
+  if (lastVersion === 0) reject('config-not-found');
+  const unknown = versions.find((version) => version > lastVersion);
+  if (unknown !== undefined) reject('revision-not-found', `Config ${config.key} has no version ${unknown}.`);
+}
+
+function requireUnused(versions: readonly number[], dependencies: readonly Dependency[]): void {
+  const errors = versions.flatMap((version, position) => {
+    const byKind = new Map(dependencies.filter((each) => each.version === version).map((each) => [each.kind, each]));
+    return Array.from(byKind.values(), ({ kind, message }) => ({
+      pointer: `/versions/${position}`,
+      keyword: kind,
+      message: `version ${version} ${message}`,
+    }));
+  });
+  if (errors[0]) reject('version-in-use', { detail: `Nothing was erased: ${errors[0].message}.`, errors });
+}
+
+export const eraseVersions = defineCommand<EraseVersions, null>({
+  type: 'config.erase',
+  version: 1,
+  ...historyRetention,
+  requires: systemAdmin,
+  apply(state, payload, { index, at }) {
+    const { projectId, key, versions } = payload;
+    requireVersions(state, payload, versions);
+    requireUnused(versions, [...payload.dependencies, ...dependenciesInState(state, payload, at)]);
+    if (isCheckOutdated(state, payload)) reject('schema-changed');
+    removeContents(state, payload, toRanges(versions), 'erased', index);
+    // The row outlives its undo window, and holds an unsalted hash of the replaced content.
+    const undoable = state.of(undoableChanges).find('config', projectId, key);
+    if (undoable && !undoWindowOf(state, payload, at)) state.of(undoableChanges).delete(undoable.until, projectId, key);
+    state.emit(versionsErased({ projectId, key, versions }));
+    return null;
+  },
+  audit: (payload) => ({
+    subject: configSubject(payload),
+    summary: `erase versions of config ${payload.key}: ${toRanges(payload.versions)
+      .map(([first, last]) => (first === last ? first : `${first}-${last}`))
+      .join(', ')}`,
+  }),
+});

@@ -1,0 +1,101 @@
+import type { EntityManager } from 'typeorm';
+import type { ConfigName } from './retention.rules';
+
+/** Shorter strings would match unrelated values. */
+const minValueLength = 8;
+/** These limits bound the text that one erasure scans. */
+const maxValues = 50;
+const maxRowsPerTable = 1_000;
+
+/** A row with the same content as an erased version, or with one of its values. */
+export interface Copy {
+  readonly projectId: string;
+  readonly match: 'content' | 'value';
+}
+
+export interface ContentCopies {
+  readonly versions: readonly (Copy & { readonly version: number })[];
+  readonly items: readonly (Copy & { readonly index: number; readonly requestId: string })[];
+  /** The values that were searched for, as they appear in JSON. */
+  readonly values: readonly string[];
+  readonly isComplete: boolean;
+}
+
+const erasedContents = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)';
+
+/**
+ * Selects the strings, and the lines of texts, that the versions have and the current version lacks. A leaked value is
+ * among them once it has been replaced. PostgreSQL does the work, so that large contents do not block the event loop.
+ */
+const valuesSql = String.raw`WITH lines AS (
+    SELECT is_current, btrim(line) AS line FROM (
+      SELECT content, false AS is_current FROM (${erasedContents}) AS erased
+      UNION ALL SELECT content, true FROM configs WHERE project_id = $1 AND key = $2
+    ) AS source,
+    regexp_matches(content, '"((?:[^"\]|\.)*)"(:?)', 'g') AS string,
+    unnest(string_to_array(string[1], '
+')) AS line WHERE string[2] = ''
+  )
+  SELECT line FROM lines WHERE length(line) >= ${minValueLength} GROUP BY line HAVING NOT bool_or(is_current)
+  LIMIT ${maxValues + 1}`;
+
+const matchOf = (text: string): string => `CASE WHEN content IN (${erasedContents}) THEN 'content'
+  WHEN EXISTS (SELECT FROM unnest($5::text[]) AS value WHERE strpos(${text}, value) > 0) THEN 'value' END AS match`;
+
+/** If a key has too many rows, those that were written closest to the erased versions are searched. */
+const nearest = (index: string): string => `ORDER BY abs(${index} - (
+    SELECT min(mod_index) FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)
+  )) LIMIT ${maxRowsPerTable}`;
+
+const versionsSql = `SELECT project_id AS "projectId", version, ${matchOf('content')} FROM (
+    SELECT project_id, version, content FROM config_revisions
+    WHERE project_id = ANY ($4) AND key = $2 AND content IS NOT NULL AND NOT (project_id = $1 AND version = ANY ($3))
+    ${nearest('mod_index')}
+  ) AS revision`;
+
+/** Opening a change request can withdraw another one at the same log index. */
+const requestIdOfItem = `(SELECT request_id FROM request_events WHERE index = item.index AND type IN ('opened', 'edited') LIMIT 1)`;
+
+const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem} AS "requestId", ${matchOf('concat(content, patch, guards)')}
+  FROM (
+    SELECT project_id, index, content, patch, guards FROM request_items
+    WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL ${nearest('index')}
+  ) AS item`;
+
+/** Selects the items that were written against one of the versions, or that restored or produced it. */
+const derivedItemsSql = `SELECT index FROM request_items AS item
+  WHERE project_id = $1 AND key = $2 AND content_removed IS NULL AND (
+    expected_version = ANY ($3) OR expected_version + 1 = ANY ($3) OR target_version = ANY ($3)
+    OR patch IS NOT NULL AND EXISTS (
+      SELECT FROM changesets JOIN changeset_items AS published USING (index)
+      WHERE changesets.id = ${requestIdOfItem} AND published.project_id = $1 AND published.key = $2 AND published.version = ANY ($3)))`;
+
+export async function findDerivedItems(
+  transaction: EntityManager,
+  { projectId, key }: ConfigName,
+  versions: readonly number[],
+): Promise<readonly number[]> {
+  const rows = await transaction.query<{ index: string }[]>(derivedItemsSql, [projectId, key, versions]);
+  return rows.map(({ index }) => Number(index));
+}
+
+/** Searches the same key in these projects. It must run before the erasure, because no hash of a content is kept. */
+export async function findCopies(
+  transaction: EntityManager,
+  { projectId, key }: ConfigName,
+  versions: readonly number[],
+  projectIds: readonly string[],
+): Promise<ContentCopies> {
+  const lines = await transaction.query<{ line: string }[]>(valuesSql, [projectId, key, versions]);
+  const values = lines.slice(0, maxValues).map(({ line }) => line);
+  const parameters = [projectId, key, versions, projectIds, values];
+  type Searched<Row> = (Row | { readonly match: null })[];
+  const revisions = await transaction.query<Searched<Copy & { version: number }>>(versionsSql, parameters);
+  const items = await transaction.query<Searched<Copy & { index: string; requestId: string }>>(itemsSql, parameters);
+  return {
+    versions: revisions.filter((row) => row.match !== null),
+    items: items.filter((row) => row.match !== null).map((row) => ({ ...row, index: Number(row.index) })),
+    values,
+    isComplete: lines.length <= maxValues && Math.max(revisions.length, items.length) < maxRowsPerTable,
+  };
+}

@@ -1,0 +1,115 @@
+import { Injectable } from '@nestjs/common';
+import { temporaryValues } from '../change-requests/core/change-request.table';
+import type { RequestContext } from '../common/http/request-context';
+import { Rejected } from '../common/problems/rejected';
+import { configs } from '../configs/configs.table';
+import { includesVersion, removedRangesOf } from '../configs/removed-versions.rules';
+import { ConsensusService } from '../consensus/consensus.service';
+import { History } from '../consensus/history';
+import { environmentOf } from '../projects/environment.rules';
+import { findProjectLabel } from '../projects/project.rules';
+import { eraseVersions, requireVersions } from './commands/erase-versions.command';
+import { findCopies, findDerivedItems } from './content-copies';
+import type { ContentCopies, Copy } from './content-copies';
+import type { EraseDto, ErasureDto, RemainingCopyDto } from './retention.dto';
+import { activeRequestsOf, environmentIdsOf } from './retention.rules';
+import type { ConfigName } from './retention.rules';
+import { searchDependencies } from './version-dependencies';
+
+@Injectable()
+export class ErasuresService {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+  ) {}
+
+  /** Returns once the contents are gone from this node's database. */
+  async erase(
+    config: ConfigName,
+    { versions, dryRun = false }: EraseDto,
+    context: RequestContext,
+  ): Promise<ErasureDto> {
+    this.consensus.requireSupported(eraseVersions);
+    for (;;) {
+      const { payload, response } = await this.#plan(config, versions, context);
+      try {
+        if (dryRun) {
+          const outcome = this.consensus.dryRun(eraseVersions, payload, context);
+          if (outcome.status === 'rejected') throw new Rejected(outcome.code, outcome.detail);
+        } else {
+          const { index } = await this.consensus.execute(eraseVersions, payload, context);
+          await this.consensus.waitForFlush(context.deadline, index);
+        }
+        return { ...response, dryRun };
+      } catch (error) {
+        // A change request changed during the search.
+        if (!(error instanceof Rejected) || error.code !== 'schema-changed' || context.deadline.isExpired) throw error;
+      }
+    }
+  }
+
+  async #plan(config: ConfigName, versions: readonly number[], { deadline }: RequestContext) {
+    const { projectId, key } = config;
+    const { state, now, appliedIndex: checkedIndex } = this.consensus;
+    requireVersions(state, config, versions);
+    const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
+    const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
+    const findDependencies = searchDependencies(state, config, new Date(now).toISOString());
+    const itemsInUse = new Set(activeRequestsOf(state, projectId).map(({ contentIndex }) => contentIndex));
+    const removed = removedRangesOf(state, config);
+    const { dependencies, derivedItems, copies } = await this.history.at(
+      checkedIndex,
+      deadline,
+      async (transaction) => ({
+        dependencies: (await findDependencies(transaction)).filter(({ version }) => versions.includes(version)),
+        derivedItems: await findDerivedItems(transaction, config, versions),
+        copies: await findCopies(transaction, config, versions, projectIds),
+      }),
+    );
+    const matchingItems = copies.items.filter((item) => item.projectId === projectId).map(({ index }) => index);
+    const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
+      (index) => index <= checkedIndex && !itemsInUse.has(index),
+    );
+    const items = copies.items.filter((item) => item.projectId !== projectId || !itemIndexes.includes(item.index));
+    const onePerKind = new Map(dependencies.map((each) => [`${each.version} ${each.kind}`, each]));
+    return {
+      payload: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },
+      response: {
+        versions: [...new Set(versions)].sort((a, b) => a - b),
+        remainingCopies: this.#describeCopies(key, projectIds, { ...copies, items }),
+        isSearchComplete: copies.isComplete && !versions.some((version) => includesVersion(removed, version)),
+      },
+    };
+  }
+
+  #describeCopies(key: string, projectIds: readonly string[], copies: ContentCopies): readonly RemainingCopyDto[] {
+    const { state } = this.consensus;
+    const describe = ({ projectId, match }: Copy) => {
+      const { projectName = null, environment = null } = findProjectLabel(state, projectId) ?? {};
+      return { projectId, projectName, environment, match };
+    };
+    const expiries = projectIds
+      .flatMap((projectId) => [...state.withDeleted(temporaryValues).list('byConfig', [projectId, key])])
+      .filter(({ inverse }) => copies.values.some((value) => inverse?.includes(value)))
+      .map(({ projectId, requestId }) => ({ projectId, requestId, match: 'value' as const }));
+    const requests = new Map(
+      [...expiries, ...copies.items].map((copy) => [`${copy.projectId} ${copy.requestId}`, copy]),
+    );
+    return [
+      ...copies.versions
+        .toSorted((a, b) => projectIds.indexOf(a.projectId) - projectIds.indexOf(b.projectId) || a.version - b.version)
+        .map((copy) => ({
+          ...describe(copy),
+          version: copy.version,
+          isCurrent: state.withDeleted(configs).get(copy.projectId, key)?.version === copy.version,
+          requestId: null,
+        })),
+      ...Array.from(requests.values(), (copy) => ({
+        ...describe(copy),
+        version: null,
+        isCurrent: false,
+        requestId: copy.requestId,
+      })),
+    ];
+  }
+}

@@ -1,0 +1,132 @@
+import type { ChangeRequestEntity } from '../change-requests/core/change-request.entity';
+import {
+  changeRequestProjects,
+  changeRequests,
+  temporaryValues,
+  undoableChanges,
+} from '../change-requests/core/change-request.table';
+import { lastVersionOf } from '../changesets/changeset.rules';
+import { configBases, configs, removedVersions } from '../configs/configs.table';
+import { removedRangesOf } from '../configs/removed-versions.rules';
+import type { VersionRange } from '../configs/removed-versions.rules';
+import type { VersionChain } from '../consensus/command';
+import type { StateView } from '../consensus/state/state';
+import type { WritableState } from '../consensus/state/transaction';
+import type { RemovalReason } from '../database/columns';
+import { parseProjectName } from '../projects/environment.rules';
+import { environments, projects } from '../projects/projects.table';
+import { contentRemovals } from './retention.table';
+import { mergeRanges } from './version-ranges';
+
+export const historyRetention = { since: 4 } as const satisfies VersionChain;
+
+export interface ConfigName {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** A reason to keep the content of a version. */
+export interface Dependency {
+  readonly version: number;
+  readonly kind: 'current' | 'environment' | 'request' | 'rollout' | 'expiry' | 'undo-window';
+  /** Completes "Version N ...", and says how to release the version. */
+  readonly message: string;
+}
+
+/** What the proposer found in the history, which `apply` cannot read. */
+export interface CheckedRemoval extends ConfigName {
+  /** The log indexes of the change request items that hold copies of the contents, and are no longer in use. */
+  readonly itemIndexes: readonly number[];
+  /** The log index at which the proposer checked the dependencies of change requests. */
+  readonly checkedIndex: number;
+}
+
+/** Includes deleted environments, because they can be restored. */
+export const environmentIdsOf = (state: StateView, projectId: string): readonly string[] =>
+  Array.from(state.withDeleted(environments).list('byParent', [projectId]), (environment) => environment.projectId);
+
+/** Returns the change requests that may depend on a config of the project, including those of its environments. */
+export function activeRequestsOf(state: StateView, projectId: string): readonly ChangeRequestEntity[] {
+  const table = state.withDeleted(changeRequests);
+  const requests = [projectId, ...environmentIdsOf(state, projectId)].flatMap((id) => [
+    ...table.list('byProject', [id]),
+    ...[...state.withDeleted(changeRequestProjects).list('byProject', [id])].flatMap(
+      ({ requestId }) => table.get(requestId) ?? [],
+    ),
+  ]);
+  return [...new Set(requests)];
+}
+
+export const expiryDependency = (version: number, requestId: string): Dependency => ({
+  version,
+  kind: 'expiry',
+  message: `is needed when the temporary change ${requestId} expires; expire it now, or wait until it has expired`,
+});
+
+export const undoDependency = (version: number, until: string): Dependency => ({
+  version,
+  kind: 'undo-window',
+  message: `is needed to undo the last change until ${until}; wait until then, or publish another change to the config`,
+});
+
+/** Returns the version that the last change of the config created, while that change can be undone without approval. */
+export function undoWindowOf(
+  state: StateView,
+  config: ConfigName,
+  at: string,
+): { readonly version: number; readonly until: string } | undefined {
+  const undoable = state.of(undoableChanges).find('config', config.projectId, config.key);
+  if (!undoable || undoable.until <= at || undoable.version !== lastVersionOf(state, config)) return undefined;
+  const version = state.of(configs).get(config.projectId, config.key)?.sameSince ?? undoable.version;
+  return { version, until: undoable.until };
+}
+
+/** Lists the dependencies that the state shows. `VersionDependencies` adds those that only the history shows. */
+export function dependenciesInState(state: StateView, config: ConfigName, at: string): readonly Dependency[] {
+  const { projectId, key } = config;
+  const found: Dependency[] = [];
+  const current = state.of(configs).get(projectId, key);
+  if (current) {
+    const message = 'is the current version; write a version without the value, or delete the config';
+    found.push({ version: current.version, kind: 'current', message });
+  }
+  for (const id of environmentIdsOf(state, projectId)) {
+    const base = state.withDeleted(configBases).get(id, key);
+    if (base) found.push({ version: base.baseVersion, kind: 'environment', message: describeBase(state, id) });
+    for (const row of state.withDeleted(temporaryValues).list('byConfig', [id, key]))
+      for (const version of [row.baseVersion, row.promotedVersion])
+        if (version !== null) found.push(expiryDependency(version, row.requestId));
+  }
+  for (const { version, requestId } of state.withDeleted(temporaryValues).list('byConfig', [projectId, key]))
+    found.push(expiryDependency(version - 1, requestId), expiryDependency(version, requestId));
+  const undo = undoWindowOf(state, config, at);
+  if (undo) found.push(undoDependency(undo.version - 1, undo.until), undoDependency(undo.version, undo.until));
+  return found;
+}
+
+function describeBase(state: StateView, environmentId: string): string {
+  const project = state.of(projects).get(environmentId);
+  return project
+    ? `is the base of the environment ${parseProjectName(project).name}; promote a newer version to it`
+    : `is the base of the deleted environment ${environmentId}; restore it and promote a newer version, or wait until it is purged`;
+}
+
+/** Returns whether a change request may have gained a dependency since the proposer checked. */
+export const isCheckOutdated = (state: StateView, { projectId, checkedIndex }: CheckedRemoval): boolean =>
+  activeRequestsOf(state, projectId).some(({ modIndex }) => modIndex > checkedIndex);
+
+/** Records the removal. Each node clears the contents when it writes these rows to its database. */
+export function removeContents(
+  state: WritableState,
+  { projectId, key, itemIndexes }: CheckedRemoval,
+  ranges: readonly VersionRange[],
+  reason: RemovalReason,
+  index: number,
+): void {
+  const merged = mergeRanges([...removedRangesOf(state, { projectId, key }), ...ranges]);
+  state.of(removedVersions).put({ projectId, key, ranges: JSON.stringify(merged), modIndex: index });
+  for (const [position, [firstVersion, lastVersion]] of ranges.entries()) {
+    const items = JSON.stringify(position === 0 ? itemIndexes : []);
+    state.append(contentRemovals, { index, firstVersion, lastVersion, projectId, key, reason, itemIndexes: items });
+  }
+}

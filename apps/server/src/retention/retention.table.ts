@@ -1,0 +1,56 @@
+import type { ReferenceDefinition } from '../consensus/state/table-definition';
+import { defineHistory, defineTable } from '../consensus/state/table-definition';
+import type { ProjectEntity } from '../projects/project.entity';
+import { projects } from '../projects/projects.table';
+import { ContentRemovalEntity, RetentionPolicyEntity } from './retention.entity';
+
+export const retentionPolicies = defineTable<RetentionPolicyEntity>()({
+  name: 'retention_policies',
+  entity: RetentionPolicyEntity,
+  originalColumns: ['projectId', 'versions', 'days', 'modIndex'],
+  key: ['projectId'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const retentionProjectRef: ReferenceDefinition<RetentionPolicyEntity, ProjectEntity> = {
+  from: retentionPolicies,
+  index: 'byProject',
+  to: projects,
+  onDelete: 'cascade',
+};
+
+/** `erased` replaces `pruned` but not the reverse, so the result does not depend on the order of the removals. */
+const ofConfig = `project_id = $1 AND key = $2 AND (content_removed IS NULL OR content_removed = 'pruned' AND $5 = 'erased')`;
+const indexOfVersion = (version: string): string =>
+  `(SELECT mod_index FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ${version})`;
+
+/**
+ * Clears every history column that holds values of the versions:
+ *
+ * - The hash of a closed change request is unsalted, so it could confirm a guess.
+ * - A takeover is used only to undo its write. Temporary changes pass original values on to each other, so an erased
+ *   value can be in any later takeover.
+ */
+const redactionSql = `WITH revisions AS (
+    UPDATE config_revisions SET content = NULL, content_removed = $5::text
+    WHERE ${ofConfig} AND version BETWEEN $3::integer AND $4::integer AND operation <> 'delete'
+  ), items AS (
+    UPDATE request_items SET content = NULL, patch = NULL, guards = NULL, content_removed = $5
+    WHERE ${ofConfig} AND index = ANY ($6::bigint[])
+  ), hashes AS (
+    UPDATE closed_requests SET hash = repeat('0', 64) WHERE content_index = ANY ($6)
+      AND opened_index = ANY (ARRAY(SELECT opened_index FROM request_events WHERE index = ANY ($6)))
+  )
+  UPDATE takeovers SET inverse = NULL, content_removed = $5
+  WHERE ${ofConfig} AND index >= ${indexOfVersion('$3')} AND index < $7::bigint
+    AND ($5 = 'erased' OR index <= ${indexOfVersion('$4 + 1')})`;
+
+export const contentRemovals = defineHistory<ContentRemovalEntity>({
+  name: 'content_removals',
+  entity: ContentRemovalEntity,
+  key: ['index', 'firstVersion'],
+  redactionOf: ({ projectId, key, firstVersion, lastVersion, reason, itemIndexes, index }) => ({
+    text: redactionSql,
+    values: [projectId, key, firstVersion, lastVersion, reason, `{${itemIndexes.slice(1, -1)}}`, index].map(String),
+  }),
+});

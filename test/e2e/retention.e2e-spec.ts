@@ -1,0 +1,298 @@
+import { writeBackup } from '../../apps/server/src/backup/write-backup';
+import { NodeDatabase } from '../../apps/server/src/database/node-database';
+import { createRegistry } from '../../apps/server/src/features';
+import { HistoryPruner } from '../../apps/server/src/retention/history-pruner';
+import { ChangeRequests } from '../support/change-requests';
+import { EventStream } from '../support/event-stream';
+import { eventually } from '../support/eventually';
+import { queryOnce, temporaryDirectory } from '../support/postgres-directory';
+import { expectProblem } from '../support/problem';
+import { longStages, Rollouts } from '../support/rollouts';
+import { downloadBackup, tablesContaining } from '../support/stored-values';
+import { replace, ValueChanges } from '../support/value-changes';
+import { aWorld, unique } from '../support/world';
+import type { TestSchema, World } from '../support/world';
+
+const engines = {
+  raft: {},
+  database: { CONSENSUS: 'database', JWT_SECRETS: `test:${'x'.repeat(32)}` },
+};
+
+describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (engine) => {
+  let world: World;
+  let requests: ChangeRequests;
+  let schema: TestSchema;
+  let menu: ValueChanges;
+
+  beforeAll(async () => {
+    world = await aWorld(engines[engine]);
+    schema = await world.aSchema({});
+    requests = new ChangeRequests(world, schema);
+  });
+  afterAll(() => world.close());
+  beforeEach(async () => {
+    menu = new ValueChanges(world, await world.aProject());
+    await menu.create({ n: 1 }, schema.id);
+  });
+  afterEach(() => {
+    expect(world.fatal).toEqual([]);
+  });
+
+  const projectPath = ({ project } = menu): string => `/v1/projects/${project.id}`;
+  const get = async (path: string) => (await world.asAdmin('get', path).expect(200)).body;
+  const post = (path: string, body: object = {}) => world.asAdmin('post', path).send(body);
+  const setPolicy = (policy: object, config = menu) => world.asAdmin('put', `${projectPath(config)}/retention`).send(policy);
+  const erase = (versions: readonly number[], fields: object = {}, config = menu) => post(`${config.path}/erasures`, { versions, ...fields });
+  const inAnHour = (): string => new Date(Date.now() + 60 * 60_000).toISOString();
+  const promote = (environment: ValueChanges) => post(`${projectPath(environment)}/promotions`).expect(200);
+  const withdraw = (id: string) => post(`/v1/requests/${id}/withdraw`).expect(200);
+  const tablesWith = (value: string) => tablesContaining((text) => queryOnce(world.databaseUrl, text), value);
+  const revisions = async (config = menu): Promise<{ version: number; modIndex: number; contentRemoved?: string }[]> =>
+    (await get(`${config.path}/revisions?limit=200&changes=true`)).items.toReversed();
+  const keptVersions = async (config = menu) =>
+    (await revisions(config)).flatMap(({ version, contentRemoved }) => (contentRemoved ? [] : version));
+
+  async function write(...contents: readonly object[]): Promise<void> {
+    for (const content of contents) expect((await menu.put(content, { note: 'Because.' })).status).toBe(200);
+  }
+
+  async function prune(versions: number, days = 0): Promise<void> {
+    await setPolicy({ versions, days }).expect(200);
+    await world.app.get(HistoryPruner).prune();
+  }
+
+  async function anEnvironment(): Promise<ValueChanges> {
+    const { body } = await post(`${projectPath()}/environments`, { name: 'staging' }).expect(201);
+    const environment = new ValueChanges(world, body);
+    await promote(environment);
+    return environment;
+  }
+
+  async function expectRefusal(version: number, keyword: string): Promise<void> {
+    const response = await erase([version]);
+    expectProblem(response, 409, 'version-in-use');
+    expect(response.body.errors).toContainEqual({ pointer: '/versions/0', keyword, message: expect.stringContaining('; ') });
+  }
+
+  it('is off by default, prunes in the background without audit records, and can be turned off', async () => {
+    await write({ n: 2 }, { n: 3 }, { n: 4 });
+    expect(await get(`${projectPath()}/retention`)).toEqual({ versions: null, days: null });
+    for (const invalid of [{}, { versions: 0, days: 0 }, { versions: 2 }, { versions: null, days: 1 }])
+      expectProblem(await setPolicy(invalid), 400, 'validation-failed');
+    await setPolicy({ versions: 2, days: 0 }).expect(200);
+    await eventually(async () => (await keptVersions()).length === 2);
+    const [, second, third, fourth] = await revisions();
+    expect(second).toMatchObject({ contentRemoved: 'pruned', note: 'Because.', createdBy: world.admin.userId });
+    expect([second, third].flatMap((item) => Object.keys(item ?? {}))).not.toContain('changes');
+    expect(second).not.toHaveProperty('content');
+    expect(fourth).toMatchObject({ content: { n: 4 }, changes: [{ before: 3, after: 4 }] });
+    expect((await get('/v1/audit?limit=1')).items).toMatchObject([{ summary: 'set retention: versions 2, days 0' }]);
+
+    await setPolicy({ versions: null, days: null }).expect(200);
+    await write({ n: 5 });
+    await world.app.get(HistoryPruner).prune();
+    expect(await keptVersions()).toEqual([3, 4, 5]);
+  });
+
+  it('keeps what was current within the days, and the last content of a deleted config', async () => {
+    await write({ n: 2 }, { n: 3 }, { n: 4 });
+    await world.asAdmin('delete', `${menu.path}?expectedVersion=4`).expect(204);
+    await prune(1, 1);
+    expect(await keptVersions()).toEqual([1, 2, 3, 4, 5]);
+    // Version 1 was replaced long ago. Version 2 is as old, but was current until today.
+    await queryOnce(
+      world.databaseUrl,
+      `UPDATE config_revisions SET created_at = created_at - interval '2 days' WHERE project_id = '${menu.project.id}' AND version <= 2`,
+    );
+    await prune(1, 1);
+    expect(await keptVersions()).toEqual([2, 3, 4, 5]);
+    await prune(1);
+    expect(await keptVersions()).toEqual([4, 5]);
+    await erase([4]).expect(200);
+    expect(await keptVersions()).toEqual([5]);
+  });
+
+  it('answers 410 wherever a pruned content is needed, and marks it in lists', async () => {
+    const { body: changeset } = await menu.patch([replace('/n', 2)]).expect(201);
+    await write({ n: 3 }, { n: 4 }, { n: 5 });
+    await prune(2);
+    const at = changeset.index;
+    for (const send of [
+      () => world.asAdmin('get', `${menu.path}/revisions/2`),
+      () => world.asAdmin('get', `${menu.path}/diff?from=3&to=4`),
+      () => world.asAdmin('get', `${menu.path}?at=${at}`),
+      () => world.asAdmin('get', `${projectPath()}/configs?at=${at}&include=content`),
+      () => world.asAdmin('get', `/v1/compare?left=${menu.project.id}@${at}&right=${menu.project.id}`),
+      () => post(`${menu.path}/rollback`, { targetVersion: 2, expectedVersion: 5 }),
+      () => post(`${projectPath()}/restorations`, { at: String(at) }),
+      () => post(`/v1/activity/${at}/undo`),
+      () => post(`/v1/changesets/${changeset.id}/revert`),
+    ])
+      expectProblem(await send(), 410, 'version-gone');
+    expect((await get(`${projectPath()}/configs?at=${at}`)).items).toMatchObject([{ version: 2 }]);
+    expect((await get(`/v1/changesets/${changeset.id}`)).items).toMatchObject([{ contentRemoved: 'pruned', changes: [] }]);
+    const gone = { isUndone: false, undo: null, items: [{ contentRemoved: 'pruned', changes: [] }] };
+    expect(await menu.activity()).toMatchObject([{ items: [{ changes: [{ after: 5 }] }] }, gone, gone, gone, gone]);
+    expect((await menu.undo(await menu.lastIndex())).status).toBe(201);
+    expect(await menu.content()).toEqual({ n: 4 });
+  });
+
+  it('keeps the base of an environment, and never bases one on a pruned version', async () => {
+    const staging = await anEnvironment();
+    await staging.put({ n: 1, own: true });
+    await write({ n: 2 }, { n: 3 });
+    await prune(1);
+    expect(await keptVersions()).toEqual([1, 3]);
+    await expectRefusal(1, 'environment');
+    await expectRefusal(3, 'current');
+    await promote(staging);
+    expect(await staging.content()).toEqual({ n: 3, own: true });
+    await prune(1);
+    expect(await keptVersions()).toEqual([3]);
+    expectProblem(await post(`${staging.path}/rollback`, { targetVersion: 2, expectedVersion: 3 }), 410, 'version-gone');
+  });
+
+  it('keeps what an open change request and a temporary change need', async () => {
+    const item = { projectId: menu.project.id, key: menu.key, operation: 'update', content: { n: 1, m: 1 }, expectedVersion: 1 } as const;
+    const { body: open } = await requests.open(world.admin, [item]).expect(201);
+    await write({ n: 2 }, { n: 3 });
+    const temporary = await menu.open([replace('/n', 99)], { until: inAnHour() });
+    expect((await requests.decide(temporary, 'publish', world.admin)).status).toBe(200);
+    await write({ n: 99, a: 1 }, { n: 99, a: 2 });
+    await prune(1);
+    expect(await keptVersions()).toEqual([1, 3, 4, 6]);
+    await expectRefusal(1, 'request');
+    await expectRefusal(3, 'expiry');
+    await menu.expire(temporary).expect(200);
+    for (const step of ['update', 'publish'] as const)
+      expect((await requests.decide(open.id, step, world.admin)).status).toBe(200);
+    expect(await menu.content()).toEqual({ n: 3, a: 2, m: 1 });
+    await prune(1);
+    expect(await keptVersions()).toEqual([8]);
+    expect(await menu.request(open.id)).toMatchObject({
+      title: open.title,
+      items: [{ contentRemoved: 'pruned', content: null, changes: [] }],
+    });
+    const sql = `SELECT FROM request_items WHERE project_id = '${menu.project.id}' AND content IS NOT NULL`;
+    expect(await queryOnce(world.databaseUrl, sql)).toEqual([]);
+  });
+
+  it('keeps the undo window, also the base that undoing a promotion restores', async () => {
+    const staging = await anEnvironment();
+    await write({ n: 2 }, { n: 3 });
+    for (const { project } of [menu, staging]) await requests.protect(project).expect(200);
+    const emergency = { emergency: 'Down.' };
+    await post(`${projectPath(staging)}/promotions`, emergency).expect(200);
+    expect((await menu.put({ n: 4 }, emergency)).status).toBe(200);
+    await prune(1);
+    expect(await keptVersions()).toEqual([1, 3, 4]);
+    await expectRefusal(1, 'undo-window');
+    await expectRefusal(3, 'undo-window');
+    expect((await staging.undo(await staging.lastIndex())).status).toBe(201);
+    expect(await staging.content()).toEqual({ n: 1 });
+  });
+
+  it('names a rollout that needs the version', async () => {
+    const rollouts = new Rollouts(world, menu.project);
+    await rollouts.connect({ instance: 'pod', keys: menu.key });
+    const id = await menu.open([replace('/n', 2)], { stages: longStages });
+    expect((await rollouts.start(id)).status).toBe(201);
+    await expectRefusal(1, 'rollout');
+    await rollouts.control(id, 'halt');
+    await rollouts.close();
+  });
+
+  it('erases a value from every response, table and new backup, and names the copies that remain', async () => {
+    const leaked = unique('hunter2-leaked');
+    const since = String((await revisions())[0]?.modIndex);
+    const added = await menu.open([{ op: 'add', path: '/password', value: leaked }]);
+    await requests.decide(added, 'publish', world.admin);
+    const staging = await anEnvironment();
+    const withdrawn = await menu.open([replace('/n', 7)]);
+    await withdraw(withdrawn);
+    const temporary = await menu.open([replace('/password', 'only for an hour')], { until: inAnHour() });
+    await requests.decide(temporary, 'publish', world.admin);
+    // This takes the value over, which stores the original.
+    await write({ n: 1, password: 'a safe password' });
+    await write({ n: 5, text: `first line\nurl = ${leaked}\n` }, { n: 6 });
+    const pending = await menu.open([{ op: 'add', path: '/old', value: leaked }]);
+    await promote(staging);
+    const hashes: string[] = [(await menu.request(added)).hash, (await menu.request(withdrawn)).hash];
+    expect(await tablesWith(leaked)).toEqual(expect.arrayContaining(['config_revisions', 'request_items', 'takeovers']));
+
+    const { body: preview } = await erase([2], { dryRun: true }).expect(200);
+    expect(await keptVersions()).toHaveLength(6);
+    expect(preview).toMatchObject({
+      isSearchComplete: true,
+      remainingCopies: [
+        { environment: null, version: 5, match: 'value', isCurrent: false },
+        { environment: 'staging', version: 1, match: 'content' },
+        { requestId: pending, match: 'value' },
+      ],
+    });
+    await withdraw(pending);
+    expect((await erase([5, 2]).expect(200)).body).toMatchObject({ versions: [2, 5], remainingCopies: [{ environment: 'staging' }] });
+    expect((await erase([1], {}, staging).expect(200)).body.remainingCopies).toEqual([]);
+
+    const paths = [
+      ...[menu, staging].flatMap((config) => [
+        `${config.path}/revisions?changes=true`,
+        `${projectPath(config)}/export`,
+        `/v1/activity?projectId=${config.project.id}`,
+      ]),
+      ...[added, withdrawn, temporary, pending].map((id) => `/v1/requests/${id}`),
+      ...[added, temporary].map((id) => `/v1/changesets/${id}`),
+      `/v1/requests?projectId=${menu.project.id}`,
+      '/v1/audit?limit=100',
+    ];
+    const texts = [];
+    for (const path of paths) texts.push(JSON.stringify(await get(path)));
+    for (const { version, modIndex } of await revisions())
+      for (const send of [
+        () => world.asAdmin('get', `${menu.path}/revisions/${version}`),
+        () => world.asAdmin('get', `${menu.path}?at=${modIndex}`),
+        () => post(`/v1/activity/${modIndex}/undo`),
+      ]) {
+        const { status, text } = await send();
+        expect([200, 410]).toContain(status);
+        texts.push(text);
+      }
+    const stream = await EventStream.open(`${world.url}/v1/watch/${menu.project.apiKey}`, { lastEventId: since });
+    await stream.until('an event', () => stream.events.length > 0);
+    stream.close();
+    expect(stream.events[0]?.event).toBe('resync');
+    texts.push(JSON.stringify(stream.events), (await downloadBackup(world.url, `Bearer ${world.admin.accessToken}`)).text);
+    for (const value of [leaked, ...hashes]) {
+      expect(texts.filter((text) => text.includes(value))).toEqual([]);
+      // The shared log is trimmed about a minute later, which the cluster tests wait for.
+      expect((await tablesWith(value)).filter((table) => table !== 'log_entries')).toEqual([]);
+    }
+    expect((await get(`/v1/audit?projectId=${menu.project.id}&limit=1`)).items).toMatchObject([
+      { summary: 'erase versions of config menu: 2, 5' },
+    ]);
+    expect(await get('/v1/audit/verify')).toMatchObject({ valid: true });
+  });
+
+  it('erases all versions or none', async () => {
+    await write({ n: 2 });
+    expectProblem(await erase([1, 2]), 409, 'version-in-use');
+    expectProblem(await erase([1, 3]), 404, 'revision-not-found');
+    expect(await keptVersions()).toEqual([1, 2]);
+  });
+
+  it('keeps a backup consistent while pruning goes on', async () => {
+    await write({ n: 'in the backup' });
+    await prune(1);
+    const spool = temporaryDirectory();
+    const origin = { clusterId: 'c', nodeId: 'n', release: '0', takenAt: '', spool: spool.path };
+    const backup = writeBackup(world.app.get(NodeDatabase).dataSource, createRegistry().tables, origin);
+    await backup.next();
+    await write({ n: 3 });
+    await prune(1);
+    expect(await keptVersions()).toEqual([3]);
+    let text = '';
+    for await (const part of backup) text += part;
+    spool.remove();
+    expect(text.split('\n').filter((line) => line.includes('config_revisions') && line.includes('in the backup'))).toHaveLength(1);
+  });
+});

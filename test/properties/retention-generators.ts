@@ -1,0 +1,30 @@
+import { configs } from '../../apps/server/src/configs/configs.table';
+import { eraseVersions } from '../../apps/server/src/retention/commands/erase-versions.command';
+import { pruneVersions } from '../../apps/server/src/retention/commands/prune-versions.command';
+import { setRetention } from '../../apps/server/src/retention/commands/set-retention.command';
+import type { GeneratorContext } from './generator-context';
+import { generatorFor } from './proposal-generator';
+import type { ProposalGenerator } from './proposal-generator';
+
+/** Prefers a config that has old versions. */
+function aRemoval(context: GeneratorContext) {
+  const { state, pick } = context;
+  const updated = [...state.of(configs).all()].filter(({ version }) => version > 1);
+  const { projectId, key, version = 2 } = updated.length > 0 && pick.chance(0.8) ? pick.of(updated) : { ...context.pickConfig(), version: undefined };
+  return { version: 1 + pick.below(version), checked: { projectId, key, itemIndexes: [], checkedIndex: context.checkedIndex() } };
+}
+
+export const retentionGenerators: readonly ProposalGenerator[] = [
+  generatorFor(setRetention, (context) => ({
+    projectId: aRemoval(context).checked.projectId,
+    policy: context.orNull(() => ({ versions: 1 + context.pick.below(2), days: context.pick.below(2) })),
+  })),
+  generatorFor(pruneVersions, (context) => {
+    const { version, checked } = aRemoval(context);
+    return { ...checked, range: [1 + context.pick.below(version), version] as const };
+  }),
+  generatorFor(eraseVersions, (context) => {
+    const { version, checked } = aRemoval(context);
+    return { ...checked, versions: [version], dependencies: [] };
+  }),
+];
