@@ -47,7 +47,7 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
   const promote = (environment: ValueChanges) => post(`${projectPath(environment)}/promotions`).expect(200);
   const withdraw = (id: string) => post(`/v1/requests/${id}/withdraw`).expect(200);
   const tablesWith = (value: string) => tablesContaining((text) => queryOnce(world.databaseUrl, text), value);
-  const revisions = async (config = menu): Promise<{ version: number; modIndex: number; contentRemoved?: string }[]> =>
+  const revisions = async (config = menu): Promise<{ version: number; modIndex: number; createdAt: string; contentRemoved?: string }[]> =>
     (await get(`${config.path}/revisions?limit=200&changes=true`)).items.toReversed();
   const keptVersions = async (config = menu) =>
     (await revisions(config)).flatMap(({ version, contentRemoved }) => (contentRemoved ? [] : version));
@@ -116,7 +116,7 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     const { body: changeset } = await menu.patch([replace('/n', 2)]).expect(201);
     await write({ n: 3 }, { n: 4 }, { n: 5 });
     await prune(2);
-    const at = changeset.index;
+    const at = changeset.createdAt;
     for (const send of [
       () => world.asAdmin('get', `${menu.path}/revisions/2`),
       () => world.asAdmin('get', `${menu.path}/diff?from=3&to=4`),
@@ -124,8 +124,8 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
       () => world.asAdmin('get', `${projectPath()}/configs?at=${at}&include=content`),
       () => world.asAdmin('get', `/v1/compare?left=${menu.project.id}@${at}&right=${menu.project.id}`),
       () => post(`${menu.path}/rollback`, { targetVersion: 2, expectedVersion: 5 }),
-      () => post(`${projectPath()}/restorations`, { at: String(at) }),
-      () => post(`/v1/activity/${at}/undo`),
+      () => post(`${projectPath()}/restorations`, { at }),
+      () => post(`/v1/activity/${changeset.index}/undo`),
       () => post(`/v1/changesets/${changeset.id}/revert`),
     ])
       expectProblem(await send(), 410, 'version-gone');
@@ -154,19 +154,18 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
 
   it('keeps what an open change request and a temporary change need', async () => {
     const item = { projectId: menu.project.id, key: menu.key, operation: 'update', content: { n: 1, m: 1 }, expectedVersion: 1 } as const;
-    const { body: open } = await requests.open(world.admin, [item]).expect(201);
+    const { body: open } = await requests.open(world.admin, [item], { publishAt: inAnHour() }).expect(201);
     await write({ n: 2 }, { n: 3 });
     const temporary = await menu.open([replace('/n', 99)], { until: inAnHour() });
-    expect((await requests.decide(temporary, 'publish', world.admin)).status).toBe(200);
     await write({ n: 99, a: 1 }, { n: 99, a: 2 });
     await prune(1);
     expect(await keptVersions()).toEqual([1, 3, 4, 6]);
     await expectRefusal(1, 'request');
     await expectRefusal(3, 'expiry');
     await menu.expire(temporary).expect(200);
-    for (const step of ['update', 'publish'] as const)
-      expect((await requests.decide(open.id, step, world.admin)).status).toBe(200);
-    expect(await menu.content()).toEqual({ n: 3, a: 2, m: 1 });
+    expect((await requests.decide(open.id, 'update', world.admin)).body.items).toMatchObject([{ content: { n: 3, a: 2, m: 1 } }]);
+    await withdraw(open.id);
+    await write({ n: 8 });
     await prune(1);
     expect(await keptVersions()).toEqual([8]);
     expect(await menu.request(open.id)).toMatchObject({
@@ -206,16 +205,14 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     const leaked = unique('hunter2-leaked');
     const since = String((await revisions())[0]?.modIndex);
     const added = await menu.open([{ op: 'add', path: '/password', value: leaked }]);
-    await requests.decide(added, 'publish', world.admin);
     const staging = await anEnvironment();
-    const withdrawn = await menu.open([replace('/n', 7)]);
+    const withdrawn = await menu.open([replace('/n', 7)], { publishAt: inAnHour() });
     await withdraw(withdrawn);
     const temporary = await menu.open([replace('/password', 'only for an hour')], { until: inAnHour() });
-    await requests.decide(temporary, 'publish', world.admin);
     // This takes the value over, which stores the original.
     await write({ n: 1, password: 'a safe password' });
     await write({ n: 5, text: `first line\nurl = ${leaked}\n` }, { n: 6 });
-    const pending = await menu.open([{ op: 'add', path: '/old', value: leaked }]);
+    const pending = await menu.open([{ op: 'add', path: '/old', value: leaked }], { publishAt: inAnHour() });
     await promote(staging);
     const hashes: string[] = [(await menu.request(added)).hash, (await menu.request(withdrawn)).hash];
     expect(await tablesWith(leaked)).toEqual(expect.arrayContaining(['config_revisions', 'request_items', 'takeovers']));
@@ -247,10 +244,10 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     ];
     const texts = [];
     for (const path of paths) texts.push(JSON.stringify(await get(path)));
-    for (const { version, modIndex } of await revisions())
+    for (const { version, modIndex, createdAt } of await revisions())
       for (const send of [
         () => world.asAdmin('get', `${menu.path}/revisions/${version}`),
-        () => world.asAdmin('get', `${menu.path}?at=${modIndex}`),
+        () => world.asAdmin('get', `${menu.path}?at=${createdAt}`),
         () => post(`/v1/activity/${modIndex}/undo`),
       ]) {
         const { status, text } = await send();

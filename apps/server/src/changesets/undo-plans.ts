@@ -259,7 +259,7 @@ export class UndoPlans {
   }
 
   #loadTakeovers(index: number, { deadline }: TimedContext): Promise<readonly TakeoverEntity[]> {
-    return this.history.at(index, deadline, (transaction) =>
+    return this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
       transaction.find(TakeoverEntity, { where: { index }, order: { requestId: 'ASC' } }),
     );
   }

@@ -20,6 +20,7 @@ import { toPage } from '../common/http/page';
 import { ConfigRevisionEntity } from './config-revision.entity';
 import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
 import { lastChangeIndexOf } from './config.rules';
+import { removedVersions } from './configs.table';
 import { requireNotRemoved } from './removed-versions.rules';
 
 /**
@@ -199,7 +200,9 @@ export class ConfigHistory implements OnModuleDestroy {
     { deadline }: RequestContext,
     query: (revisions: Repository<ConfigRevisionEntity>) => Promise<T>,
   ): Promise<T> {
-    const index = lastChangeIndexOf(this.consensus.state, projectId, key);
+    const { state } = this.consensus;
+    const lastRemovalIndex = state.of(removedVersions).get(projectId, key)?.modIndex ?? 0;
+    const index = Math.max(lastChangeIndexOf(state, projectId, key), lastRemovalIndex);
     return this.history.at(index, deadline, (transaction) => query(transaction.getRepository(ConfigRevisionEntity)));
   }
 

@@ -32,9 +32,8 @@ const valuesSql = String.raw`WITH lines AS (
       SELECT content, false AS is_current FROM (${erasedContents}) AS erased
       UNION ALL SELECT content, true FROM configs WHERE project_id = $1 AND key = $2
     ) AS source,
-    regexp_matches(content, '"((?:[^"\]|\.)*)"(:?)', 'g') AS string,
-    unnest(string_to_array(string[1], '
-')) AS line WHERE string[2] = ''
+    regexp_matches(content, '"((?:[^"\\]|\\.)*)"(:?)', 'g') AS string,
+    unnest(string_to_array(string[1], '\n')) AS line WHERE string[2] = ''
   )
   SELECT line FROM lines WHERE length(line) >= ${minValueLength} GROUP BY line HAVING NOT bool_or(is_current)
   LIMIT ${maxValues + 1}`;

@@ -1,0 +1,119 @@
+import { eventually } from '../support/eventually';
+import { downloadBackup, tablesContaining } from '../support/stored-values';
+import { overflowLog } from './clients/overflow-log';
+import { createProject } from './clients/workload';
+import { withReplicas } from './database-engine/with-replicas';
+import type { ClusterNode } from './processes/cluster-node';
+import { withCluster } from './processes/cluster-of-processes';
+import type { ClusterOfProcesses } from './processes/cluster-of-processes';
+import { storedRows } from './processes/stored-rows';
+
+const leaked = 'hunter2-must-not-survive';
+const snapshotLogLine = 'state replaced by a snapshot from the leader';
+
+const tablesWithLeak = (node: ClusterNode) => tablesContaining((text) => node.query(text), leaked);
+
+async function countRevisions(node: ClusterNode, condition: string): Promise<number> {
+  const [row] = await node.query(`SELECT count(*)::integer AS count FROM config_revisions WHERE ${condition}`);
+  return Number(row?.['count']);
+}
+
+/** Creates a config whose first version has the leaked value, in a project without retention. Returns its erasure. */
+async function aLeak({ admin }: ClusterOfProcesses): Promise<() => Promise<unknown>> {
+  const { projectId, schemaId } = await createProject(admin, 'leak', ['db']);
+  const configs = `/v1/projects/${projectId}/configs`;
+  await admin.do('POST', configs, { key: 'db', schemaId, content: { password: leaked } });
+  await admin.do('PUT', `${configs}/db`, { content: {}, expectedVersion: 1 });
+  return () => admin.do('POST', `${configs}/db/erasures`, { versions: [1] });
+}
+
+async function expectErasedEverywhere(cluster: ClusterOfProcesses): Promise<void> {
+  await cluster.waitForConvergence();
+  for (const node of cluster.nodes) {
+    // With a shared database, this waits until the log is trimmed, although nothing more is written.
+    await eventually(`${node.id} has no copy`, async (seen) => seen(await tablesWithLeak(node)).length === 0);
+    expect((await downloadBackup(node.url, cluster.admin.authorization['authorization'] ?? '')).text).not.toContain(leaked);
+    expect(await cluster.admin.send(node.url, 'GET', '/v1/audit/verify')).toMatchObject({ body: { valid: true } });
+  }
+}
+
+async function expectEqualDatabases(cluster: ClusterOfProcesses): Promise<void> {
+  await cluster.waitForConvergence();
+  const [first, ...others] = await Promise.all(cluster.nodes.map(storedRows));
+  for (const rows of others) expect(rows).toEqual(first);
+}
+
+/** Each config takes one command to prune, so the pass is long enough to be interrupted. */
+async function pruneWithKills(cluster: ClusterOfProcesses): Promise<void> {
+  const { admin } = cluster;
+  const keys = Array.from({ length: 100 }, (_, n) => `key-${n}`);
+  const { projectId, schemaId } = await createProject(admin, 'jobs', keys);
+  for (const version of [1, 2, 3]) {
+    const fields = version === 1 ? { operation: 'create', schemaId } : { operation: 'update', expectedVersion: version - 1 };
+    const items = keys.map((key) => ({ projectId, key, content: { version }, ...fields }));
+    await admin.do('POST', '/v1/changesets', { title: 'Run', items });
+  }
+  const erase = await aLeak(cluster);
+  await admin.do('PUT', `/v1/projects/${projectId}/retention`, { versions: 1, days: 0 });
+  const isPruned = "content_removed = 'pruned'";
+  const prunedAtKills: number[] = [];
+  for (const threshold of [10, 60]) {
+    const leader = await cluster.leader();
+    const pruned = await eventually('pruning makes progress', async () => {
+      const count = await countRevisions(leader, isPruned);
+      return count >= threshold && count;
+    });
+    await leader.kill();
+    prunedAtKills.push(pruned);
+    if (threshold === 10) await erase();
+    await leader.start();
+  }
+  expect(prunedAtKills[0]).toBeLessThan(2 * keys.length);
+  for (const node of cluster.nodes) {
+    await eventually(`${node.id} is pruned`, async () => (await countRevisions(node, isPruned)) === 2 * keys.length);
+    expect(await countRevisions(node, 'content IS NOT NULL')).toBe(keys.length + 1);
+  }
+  await expectErasedEverywhere(cluster);
+}
+
+it('pruning and erasure survive kills of the leader', () =>
+  withCluster({ size: 3 }, async (cluster) => {
+    await pruneWithKills(cluster);
+    await expectEqualDatabases(cluster);
+  }));
+
+it('pruning and erasure survive kills of the lease holder, and leave nothing in the shared log', () =>
+  withReplicas(pruneWithKills));
+
+it('a lagging node and a joining node end up pruned and erased after a snapshot', () =>
+  withCluster({ size: 3, variables: { LOG_LEVEL: 'info' } }, async (cluster) => {
+    const { admin } = cluster;
+    const erase = await aLeak(cluster);
+    const project = await createProject(admin, 'large', ['large']);
+    const path = `/v1/projects/${project.projectId}`;
+    await admin.do('POST', `${path}/configs`, { key: 'large', schemaId: project.schemaId, content: {} });
+    await admin.do('PUT', `${path}/configs/large`, { content: { n: 2 }, expectedVersion: 1 });
+    await cluster.waitForConvergence();
+    const [lagging] = (await cluster.followers()) as [ClusterNode];
+    expect(await tablesWithLeak(lagging)).toEqual(['config_revisions']);
+    await lagging.stop();
+
+    // The removals must be in the part of the log that the lagging node never gets.
+    await erase();
+    await admin.do('PUT', `${path}/retention`, { versions: 1, days: 0 });
+    const leader = await cluster.leader();
+    await eventually('version 1 is pruned', async () => (await countRevisions(leader, "content_removed = 'pruned'")) === 1);
+    await overflowLog(admin, project, 'large', 2);
+    await lagging.start();
+    await cluster.waitForLog(lagging, snapshotLogLine);
+
+    // The new node fetches the history while it is being pruned.
+    const joining = await cluster.join('node-4');
+    await admin.do('PUT', `${path}/retention`, { versions: 1, days: 0 });
+    await joining.start();
+    await cluster.waitForLog(joining, snapshotLogLine);
+    for (const node of cluster.nodes)
+      await eventually(`${node.id} is pruned`, async () => (await countRevisions(node, 'content IS NOT NULL')) === 2);
+    await expectErasedEverywhere(cluster);
+    await expectEqualDatabases(cluster);
+  }));
