@@ -32,7 +32,9 @@ async function expectErasedEverywhere(cluster: ClusterOfProcesses): Promise<void
   for (const node of cluster.nodes) {
     // With a shared database, this waits until the log is trimmed, although nothing more is written.
     await eventually(`${node.id} has no copy`, async (seen) => seen(await tablesWithLeak(node)).length === 0);
-    expect((await downloadBackup(node.url, cluster.admin.authorization['authorization'] ?? '')).text).not.toContain(leaked);
+    expect((await downloadBackup(node.url, cluster.admin.authorization['authorization'] ?? '')).text).not.toContain(
+      leaked,
+    );
     expect(await cluster.admin.send(node.url, 'GET', '/v1/audit/verify')).toMatchObject({ body: { valid: true } });
   }
 }
@@ -49,7 +51,8 @@ async function pruneWithKills(cluster: ClusterOfProcesses): Promise<void> {
   const keys = Array.from({ length: 100 }, (_, n) => `key-${n}`);
   const { projectId, schemaId } = await createProject(admin, 'jobs', keys);
   for (const version of [1, 2, 3]) {
-    const fields = version === 1 ? { operation: 'create', schemaId } : { operation: 'update', expectedVersion: version - 1 };
+    const fields =
+      version === 1 ? { operation: 'create', schemaId } : { operation: 'update', expectedVersion: version - 1 };
     const items = keys.map((key) => ({ projectId, key, content: { version }, ...fields }));
     await admin.do('POST', '/v1/changesets', { title: 'Run', items });
   }
@@ -102,7 +105,10 @@ it('a lagging node and a joining node end up pruned and erased after a snapshot'
     await erase();
     await admin.do('PUT', `${path}/retention`, { versions: 1, days: 0 });
     const leader = await cluster.leader();
-    await eventually('version 1 is pruned', async () => (await countRevisions(leader, "content_removed = 'pruned'")) === 1);
+    await eventually(
+      'version 1 is pruned',
+      async () => (await countRevisions(leader, "content_removed = 'pruned'")) === 1,
+    );
     await overflowLog(admin, project, 'large', 2);
     await lagging.start();
     await cluster.waitForLog(lagging, snapshotLogLine);

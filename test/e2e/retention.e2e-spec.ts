@@ -41,13 +41,17 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
   const projectPath = ({ project } = menu): string => `/v1/projects/${project.id}`;
   const get = async (path: string) => (await world.asAdmin('get', path).expect(200)).body;
   const post = (path: string, body: object = {}) => world.asAdmin('post', path).send(body);
-  const setPolicy = (policy: object, config = menu) => world.asAdmin('put', `${projectPath(config)}/retention`).send(policy);
-  const erase = (versions: readonly number[], fields: object = {}, config = menu) => post(`${config.path}/erasures`, { versions, ...fields });
+  const setPolicy = (policy: object, config = menu) =>
+    world.asAdmin('put', `${projectPath(config)}/retention`).send(policy);
+  const erase = (versions: readonly number[], fields: object = {}, config = menu) =>
+    post(`${config.path}/erasures`, { versions, ...fields });
   const inAnHour = (): string => new Date(Date.now() + 60 * 60_000).toISOString();
   const promote = (environment: ValueChanges) => post(`${projectPath(environment)}/promotions`).expect(200);
   const withdraw = (id: string) => post(`/v1/requests/${id}/withdraw`).expect(200);
   const tablesWith = (value: string) => tablesContaining((text) => queryOnce(world.databaseUrl, text), value);
-  const revisions = async (config = menu): Promise<{ version: number; modIndex: number; createdAt: string; contentRemoved?: string }[]> =>
+  const revisions = async (
+    config = menu,
+  ): Promise<{ version: number; modIndex: number; createdAt: string; contentRemoved?: string }[]> =>
     (await get(`${config.path}/revisions?limit=200&changes=true`)).items.toReversed();
   const keptVersions = async (config = menu) =>
     (await revisions(config)).flatMap(({ version, contentRemoved }) => (contentRemoved ? [] : version));
@@ -71,7 +75,11 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
   async function expectRefusal(version: number, keyword: string): Promise<void> {
     const response = await erase([version]);
     expectProblem(response, 409, 'version-in-use');
-    expect(response.body.errors).toContainEqual({ pointer: '/versions/0', keyword, message: expect.stringContaining('; ') });
+    expect(response.body.errors).toContainEqual({
+      pointer: '/versions/0',
+      keyword,
+      message: expect.stringContaining('; '),
+    });
   }
 
   it('is off by default, prunes in the background without audit records, and can be turned off', async () => {
@@ -108,6 +116,7 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expect(await keptVersions()).toEqual([2, 3, 4, 5]);
     await prune(1);
     expect(await keptVersions()).toEqual([4, 5]);
+    expectProblem(await erase([4, 5]), 404, 'revision-not-found');
     await erase([4]).expect(200);
     expect(await keptVersions()).toEqual([5]);
   });
@@ -130,7 +139,9 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     ])
       expectProblem(await send(), 410, 'version-gone');
     expect((await get(`${projectPath()}/configs?at=${at}`)).items).toMatchObject([{ version: 2 }]);
-    expect((await get(`/v1/changesets/${changeset.id}`)).items).toMatchObject([{ contentRemoved: 'pruned', changes: [] }]);
+    expect((await get(`/v1/changesets/${changeset.id}`)).items).toMatchObject([
+      { contentRemoved: 'pruned', changes: [] },
+    ]);
     const gone = { isUndone: false, undo: null, items: [{ contentRemoved: 'pruned', changes: [] }] };
     expect(await menu.activity()).toMatchObject([{ items: [{ changes: [{ after: 5 }] }] }, gone, gone, gone, gone]);
     expect((await menu.undo(await menu.lastIndex())).status).toBe(201);
@@ -149,11 +160,21 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expect(await staging.content()).toEqual({ n: 3, own: true });
     await prune(1);
     expect(await keptVersions()).toEqual([3]);
-    expectProblem(await post(`${staging.path}/rollback`, { targetVersion: 2, expectedVersion: 3 }), 410, 'version-gone');
+    expectProblem(
+      await post(`${staging.path}/rollback`, { targetVersion: 2, expectedVersion: 3 }),
+      410,
+      'version-gone',
+    );
   });
 
   it('keeps what an open change request and a temporary change need', async () => {
-    const item = { projectId: menu.project.id, key: menu.key, operation: 'update', content: { n: 1, m: 1 }, expectedVersion: 1 } as const;
+    const item = {
+      projectId: menu.project.id,
+      key: menu.key,
+      operation: 'update',
+      content: { n: 1, m: 1 },
+      expectedVersion: 1,
+    } as const;
     const { body: open } = await requests.open(world.admin, [item], { publishAt: inAnHour() }).expect(201);
     await write({ n: 2 }, { n: 3 });
     const temporary = await menu.open([replace('/n', 99)], { until: inAnHour() });
@@ -163,7 +184,9 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     await expectRefusal(1, 'request');
     await expectRefusal(3, 'expiry');
     await menu.expire(temporary).expect(200);
-    expect((await requests.decide(open.id, 'update', world.admin)).body.items).toMatchObject([{ content: { n: 3, a: 2, m: 1 } }]);
+    expect((await requests.decide(open.id, 'update', world.admin)).body.items).toMatchObject([
+      { content: { n: 3, a: 2, m: 1 } },
+    ]);
     await withdraw(open.id);
     await write({ n: 8 });
     await prune(1);
@@ -214,8 +237,11 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     await write({ n: 5, text: `first line\nurl = ${leaked}\n` }, { n: 6 });
     const pending = await menu.open([{ op: 'add', path: '/old', value: leaked }], { publishAt: inAnHour() });
     await promote(staging);
-    const hashes: string[] = [(await menu.request(added)).hash, (await menu.request(withdrawn)).hash];
-    expect(await tablesWith(leaked)).toEqual(expect.arrayContaining(['config_revisions', 'request_items', 'takeovers']));
+    const hashes: string[] = [];
+    for (const id of [added, withdrawn, temporary]) hashes.push((await menu.request(id)).hash);
+    expect(await tablesWith(leaked)).toEqual(
+      expect.arrayContaining(['config_revisions', 'request_items', 'takeovers']),
+    );
 
     const { body: preview } = await erase([2], { dryRun: true }).expect(200);
     expect(await keptVersions()).toHaveLength(6);
@@ -228,7 +254,10 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
       ],
     });
     await withdraw(pending);
-    expect((await erase([5, 2]).expect(200)).body).toMatchObject({ versions: [2, 5], remainingCopies: [{ environment: 'staging' }] });
+    expect((await erase([5, 2]).expect(200)).body).toMatchObject({
+      versions: [2, 5],
+      remainingCopies: [{ environment: 'staging' }],
+    });
     expect((await erase([1], {}, staging).expect(200)).body.remainingCopies).toEqual([]);
 
     const paths = [
@@ -258,13 +287,16 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     await stream.until('an event', () => stream.events.length > 0);
     stream.close();
     expect(stream.events[0]?.event).toBe('resync');
-    texts.push(JSON.stringify(stream.events), (await downloadBackup(world.url, `Bearer ${world.admin.accessToken}`)).text);
+    texts.push(
+      JSON.stringify(stream.events),
+      (await downloadBackup(world.url, `Bearer ${world.admin.accessToken}`)).text,
+    );
     for (const value of [leaked, ...hashes]) {
       expect(texts.filter((text) => text.includes(value))).toEqual([]);
       // The shared log is trimmed about a minute later, which the cluster tests wait for.
       expect((await tablesWith(value)).filter((table) => table !== 'log_entries')).toEqual([]);
     }
-    expect((await get(`/v1/audit?projectId=${menu.project.id}&limit=1`)).items).toMatchObject([
+    expect((await get(`/v1/audit?projectId=${menu.project.id}&configKey=menu&limit=1`)).items).toMatchObject([
       { summary: 'erase versions of config menu: 2, 5' },
     ]);
     expect(await get('/v1/audit/verify')).toMatchObject({ valid: true });
@@ -290,6 +322,8 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     let text = '';
     for await (const part of backup) text += part;
     spool.remove();
-    expect(text.split('\n').filter((line) => line.includes('config_revisions') && line.includes('in the backup'))).toHaveLength(1);
+    expect(
+      text.split('\n').filter((line) => line.includes('config_revisions') && line.includes('in the backup')),
+    ).toHaveLength(1);
   });
 });

@@ -16,13 +16,25 @@ const erase = (name: string, versions: readonly number[], actor = 'root'): Golde
   step(name, eraseVersions, { ...checked, versions, dependencies: [] }, actor);
 
 export const retentionSteps: readonly GoldenStep[] = [
-  step('archive-project', createProject, { projectId, name: projectId, description: null, apiKeyHash: 'key of archive', apiKeyHint: 'Hint' }, 'root'),
+  step(
+    'archive-project',
+    createProject,
+    { projectId, name: projectId, description: null, apiKeyHash: 'key of archive', apiKeyHint: 'Hint' },
+    'root',
+  ),
   step('archive-job', createConfig, { ...config, ...validated, content: '1' }, 'root'),
   ...[2, 3, 4, 5, 6].map((version) =>
     step(
       `archive-job-${version}`,
       updateConfig,
-      { ...config, ...validated, content: String(version), namesSchema: false, expectedVersion: version - 1, ifMatch: null },
+      {
+        ...config,
+        ...validated,
+        content: String(version),
+        namesSchema: false,
+        expectedVersion: version - 1,
+        ifMatch: null,
+      },
       'root',
     ),
   ),

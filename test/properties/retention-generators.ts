@@ -10,8 +10,15 @@ import type { ProposalGenerator } from './proposal-generator';
 function aRemoval(context: GeneratorContext) {
   const { state, pick } = context;
   const updated = [...state.of(configs).all()].filter(({ version }) => version > 1);
-  const { projectId, key, version = 2 } = updated.length > 0 && pick.chance(0.8) ? pick.of(updated) : { ...context.pickConfig(), version: undefined };
-  return { version: 1 + pick.below(version), checked: { projectId, key, itemIndexes: [], checkedIndex: context.checkedIndex() } };
+  const {
+    projectId,
+    key,
+    version = 2,
+  } = updated.length > 0 && pick.chance(0.8) ? pick.of(updated) : { ...context.pickConfig(), version: undefined };
+  return {
+    version: 1 + pick.below(version),
+    checked: { projectId, key, itemIndexes: [], checkedIndex: context.checkedIndex() },
+  };
 }
 
 export const retentionGenerators: readonly ProposalGenerator[] = [

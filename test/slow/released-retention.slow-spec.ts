@@ -43,8 +43,13 @@ describe.each(releaseNames)('release %s', (name) => {
 
       // The first attempts may come before the cluster version is raised.
       for (const project of projects)
-        await eventually(async () => (await admin.send('PUT', `${project}/retention`, { versions: 1, days: 0 })).status === 200);
-      await eventually('version 1 is pruned', async () => (await admin.send('GET', `${web}/revisions/1`)).status === 410);
+        await eventually(
+          async () => (await admin.send('PUT', `${project}/retention`, { versions: 1, days: 0 })).status === 200,
+        );
+      await eventually(
+        'version 1 is pruned',
+        async () => (await admin.send('GET', `${web}/revisions/1`)).status === 410,
+      );
 
       expect(await admin.call('GET', web)).toEqual(before);
       for (const config of configs)

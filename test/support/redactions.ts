@@ -3,7 +3,12 @@ import type { ContentRemovalEntity } from '../../apps/server/src/retention/reten
 type Row = Readonly<Record<string, unknown>>;
 
 /** Returns a history row as it is stored after these removals. The generators name no change request items. */
-export function redactedRow(table: string, row: Row, removals: readonly ContentRemovalEntity[], revisions: readonly Row[]): Row {
+export function redactedRow(
+  table: string,
+  row: Row,
+  removals: readonly ContentRemovalEntity[],
+  revisions: readonly Row[],
+): Row {
   const isOfConfig = ({ projectId, key }: Row): boolean => projectId === row['projectId'] && key === row['key'];
   const indexOf = (version: number): number =>
     Number(revisions.find((revision) => isOfConfig(revision) && revision['version'] === version)?.['modIndex']);
@@ -16,6 +21,9 @@ export function redactedRow(table: string, row: Row, removals: readonly ContentR
         indexOf(firstVersion) <= index &&
         index < removal.index &&
         (reason === 'erased' || index <= indexOf(lastVersion + 1)));
-  const [contentRemoved] = removals.filter(applies).map(({ reason }) => reason).sort();
+  const [contentRemoved] = removals
+    .filter(applies)
+    .map(({ reason }) => reason)
+    .sort();
   return contentRemoved ? { ...row, content: null, inverse: null, contentRemoved } : row;
 }

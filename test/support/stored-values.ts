@@ -10,7 +10,9 @@ export async function tablesContaining(query: Query, value: string): Promise<rea
     ({ table_name: name }) =>
       `SELECT '${String(name)}' AS name FROM "${String(name)}" AS t WHERE strpos(t::text, '${value}') + strpos(t::text, '${hex}') > 0`,
   );
-  return (await query(`SELECT DISTINCT name FROM (${searches.join(' UNION ALL ')}) AS found ORDER BY name`)).map(({ name }) => String(name));
+  return (await query(`SELECT DISTINCT name FROM (${searches.join(' UNION ALL ')}) AS found ORDER BY name`)).map(
+    ({ name }) => String(name),
+  );
 }
 
 export async function downloadBackup(url: string, authorization: string): Promise<{ file: Buffer; text: string }> {

@@ -293,7 +293,10 @@ const retention: Readonly<Record<string, Row>> = {
   eraseVersions: row(may.systemAdmin, async (fixture) => {
     const { key } = await aConfig(fixture);
     const path = `/v1/projects/${fixture.project.id}/configs/${key}`;
-    await fixture.world.asAdmin('put', path).send({ content: { port: 2 }, expectedVersion: 1 }).expect(200);
+    await fixture.world
+      .asAdmin('put', path)
+      .send({ content: { port: 2 }, expectedVersion: 1 })
+      .expect(200);
     return { parameters: { key }, body: { versions: [1] } };
   }),
 };

@@ -22,6 +22,8 @@ export interface ConfigAuditSource {
   firstChangesOf(transaction: EntityManager, config: NamedConfig, range: IndexBounds): Promise<readonly number[]>;
   /** Selects the changes that created the versions that `firstChangesOf` does not cover. Few configs have that many. */
   laterChangesOf(config: NamedConfig): RecordList;
+  /** Erasures create no revision. */
+  erasuresOf(config: NamedConfig): RecordList;
 }
 
 /** Provided by the composition root, because the configs feature depends on this one. */

@@ -40,8 +40,8 @@ export class RecordSearch {
   }
 
   /**
-   * Applied changes are found through their revisions. Rejected commands have no revision, so they are queried
-   * separately.
+   * Applied changes are found through their revisions. Rejected commands and erasures have no revision, so they are
+   * queried separately.
    */
   async #findForConfig(
     config: { readonly projectId: string; readonly key: string },
@@ -53,13 +53,13 @@ export class RecordSearch {
       (bind) =>
         `outcome = 'rejected' AND project_id = ${bind(projectId)} AND subject_type = 'config' AND subject_id = ${bind(key)}`,
     );
-    const rejectedIndexes = await this.#findInAnyScope([[rejected]], filter);
+    const otherIndexes = await this.#findInAnyScope([[rejected], [configs.erasuresOf(config)]], filter);
     if (!filtersByActorOrCommand(filter))
-      return [...rejectedIndexes, ...(await configs.changesOf(this.transaction, config, this.range, this.limit))];
+      return [...otherIndexes, ...(await configs.changesOf(this.transaction, config, this.range, this.limit))];
     const laterIndexes = await this.#findInAnyScope([[configs.laterChangesOf(config)]], filter);
-    if (laterIndexes.length >= this.limit) return [...rejectedIndexes, ...laterIndexes];
+    if (laterIndexes.length >= this.limit) return [...otherIndexes, ...laterIndexes];
     const earliestIndexes = await configs.firstChangesOf(this.transaction, config, this.range);
-    return [...rejectedIndexes, ...laterIndexes, ...(await this.#filterIndexes(earliestIndexes, filter))];
+    return [...otherIndexes, ...laterIndexes, ...(await this.#filterIndexes(earliestIndexes, filter))];
   }
 
   /**

@@ -35,6 +35,12 @@ export const configAuditLookup: ConfigAuditSource = {
     return toIndexes(await transaction.query<Row[]>(earlyChangesSql, [projectId, key, after, below]));
   },
 
+  erasuresOf: ({ projectId, key }) => ({
+    table: 'content_removals',
+    column: 'index',
+    where: (bind) => `project_id = ${bind(projectId)} AND key = ${bind(key)} AND reason = 'erased'`,
+  }),
+
   laterChangesOf: ({ projectId, key }) => ({
     table: 'config_revisions',
     column: 'mod_index',

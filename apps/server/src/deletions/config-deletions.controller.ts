@@ -30,7 +30,7 @@ export class ConfigDeletionsController {
     operationId: 'deleteConfig',
     summary: 'Delete a config',
     description:
-      'The deletion is recorded as a new version. All revisions stay readable, so you can recreate the config ' +
+      'The deletion is recorded as a new version. Its revisions stay readable, so you can recreate the config ' +
       'from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the ' +
       '`admin` role.',
   })

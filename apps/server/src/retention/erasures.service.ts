@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { temporaryValues } from '../change-requests/core/change-request.table';
 import type { RequestContext } from '../common/http/request-context';
-import { Rejected } from '../common/problems/rejected';
+import { reject, Rejected } from '../common/problems/rejected';
 import { configs } from '../configs/configs.table';
 import { includesVersion, removedRangesOf } from '../configs/removed-versions.rules';
 import { ConsensusService } from '../consensus/consensus.service';
@@ -15,6 +15,9 @@ import type { EraseDto, ErasureDto, RemainingCopyDto } from './retention.dto';
 import { activeRequestsOf, environmentIdsOf } from './retention.rules';
 import type { ConfigName } from './retention.rules';
 import { searchDependencies } from './version-dependencies';
+
+const deletionsSql = `SELECT version FROM config_revisions
+  WHERE project_id = $1 AND key = $2 AND version = ANY ($3) AND operation = 'delete'`;
 
 @Injectable()
 export class ErasuresService {
@@ -55,17 +58,20 @@ export class ErasuresService {
     const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
     const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
     const findDependencies = searchDependencies(state, config, new Date(now).toISOString());
-    const itemsInUse = new Set(activeRequestsOf(state, projectId).map(({ contentIndex }) => contentIndex));
+    const unpublished = activeRequestsOf(state, projectId).filter((request) => request.state !== 'published');
+    const itemsInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
     const removed = removedRangesOf(state, config);
-    const { dependencies, derivedItems, copies } = await this.history.at(
+    const { deletion, dependencies, derivedItems, copies } = await this.history.at(
       checkedIndex,
       deadline,
       async (transaction) => ({
+        deletion: (await transaction.query<{ version: number }[]>(deletionsSql, [projectId, key, versions])).at(0),
         dependencies: (await findDependencies(transaction)).filter(({ version }) => versions.includes(version)),
         derivedItems: await findDerivedItems(transaction, config, versions),
         copies: await findCopies(transaction, config, versions, projectIds),
       }),
     );
+    if (deletion) reject('revision-not-found', `Version ${deletion.version} is a deletion and has no content.`);
     const matchingItems = copies.items.filter((item) => item.projectId === projectId).map(({ index }) => index);
     const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
       (index) => index <= checkedIndex && !itemsInUse.has(index),

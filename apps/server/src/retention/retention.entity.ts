@@ -1,4 +1,4 @@
-import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
+import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger } from '../database/columns';
 import type { RemovalReason } from '../database/columns';
 import { ProjectEntity } from '../projects/project.entity';
@@ -27,6 +27,7 @@ export class RetentionPolicyEntity {
 }
 
 @Entity({ name: 'content_removals', comment: 'Each pruning or erasure of a range of versions; append-only.' })
+@Index('content_removals_erased', ['projectId', 'key', 'index'], { where: "reason = 'erased'" })
 export class ContentRemovalEntity {
   @PrimaryColumn({ ...safeInteger })
   readonly index: number;

@@ -19,6 +19,9 @@ export const retentionProjectRef: ReferenceDefinition<RetentionPolicyEntity, Pro
   onDelete: 'cascade',
 };
 
+/** Replaces the hash of a change request whose values were removed. */
+export const redactedHash = '0'.repeat(64);
+
 /** `erased` replaces `pruned` but not the reverse, so the result does not depend on the order of the removals. */
 const ofConfig = `project_id = $1 AND key = $2 AND (content_removed IS NULL OR content_removed = 'pruned' AND $5 = 'erased')`;
 const indexOfVersion = (version: string): string =>
@@ -38,7 +41,7 @@ const redactionSql = `WITH revisions AS (
     UPDATE request_items SET content = NULL, patch = NULL, guards = NULL, content_removed = $5
     WHERE ${ofConfig} AND index = ANY ($6::bigint[])
   ), hashes AS (
-    UPDATE closed_requests SET hash = repeat('0', 64) WHERE content_index = ANY ($6)
+    UPDATE closed_requests SET hash = '${redactedHash}' WHERE content_index = ANY ($6)
       AND opened_index = ANY (ARRAY(SELECT opened_index FROM request_events WHERE index = ANY ($6)))
   )
   UPDATE takeovers SET inverse = NULL, content_removed = $5

@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { ChangeRequestEntity } from '../change-requests/core/change-request.entity';
+import { temporaryChanges } from '../change-requests/core/change-request.table';
 import type { StateView } from '../consensus/state/state';
 import { activeRolloutOf } from '../rollouts/core/rollout.rules';
 import {
@@ -18,7 +19,7 @@ import type { ConfigName, Dependency } from './retention.rules';
  *
  * - Until it is published: the versions that an item replaces, restores or promotes. A schedule is also checked against
  *   the emergency writes since.
- * - Afterwards, until it expires or is acknowledged: the versions that it created and replaced.
+ * - Afterwards, until it expires or is acknowledged: the versions that it created and replaced, and their bases.
  */
 const requestVersionsSql = `WITH request AS (
     SELECT * FROM unnest($4::text[], $5::bigint[], $6::boolean[], $7::boolean[]) AS r(id, index, is_published, is_scheduled)
@@ -33,10 +34,10 @@ const requestVersionsSql = `WITH request AS (
     SELECT id, e.index FROM item JOIN emergency_writes AS e ON e.project_id = $1 AND e.key = $2 AND e.index > item.index
       WHERE is_scheduled AND item.project_id = $1
   )
-  SELECT id, unnest(CASE WHEN project_id = $1 THEN ARRAY[expected_version, target_version] ELSE ARRAY[base_version] END) AS version
+  SELECT id, project_id <> $1 AS "isBase", unnest(CASE WHEN project_id = $1 THEN ARRAY[expected_version, target_version] ELSE ARRAY[base_version] END) AS version
     FROM item
   UNION
-  SELECT id, CASE WHEN r.project_id = $1 THEN r.version ELSE r.base_version END FROM write, LATERAL (
+  SELECT id, r.project_id <> $1, CASE WHEN r.project_id = $1 THEN r.version ELSE r.base_version END FROM write, LATERAL (
       SELECT project_id, version FROM config_revisions WHERE project_id = ANY ($3) AND mod_index = write.index AND key = $2 OFFSET 0
     ) AS created, LATERAL (
       SELECT project_id, version, base_version FROM config_revisions
@@ -66,6 +67,7 @@ export function searchDependencies(
   const { projectId, key } = config;
   const inState = dependenciesInState(state, config, at);
   const requests = activeRequestsOf(state, projectId);
+  const wholeConfigOwner = state.withDeleted(temporaryChanges).get(projectId, key)?.requestId;
   const environmentIds = environmentIdsOf(state, projectId);
   const undoWindows = environmentIds.flatMap((id) => {
     const window = undoWindowOf(state, { projectId: id, key }, at);
@@ -78,19 +80,25 @@ export function searchDependencies(
       for (const { version } of await transaction.query<{ version: number }[]>(baseVersionSql, [id, key, created - 1]))
         found.push(undoDependency(version, until));
     if (requests.length === 0) return found;
-    const rows = await transaction.query<{ id: string; version: number | null }[]>(requestVersionsSql, [
-      projectId,
-      key,
-      [projectId, ...environmentIds],
-      requests.map(({ id }) => id),
-      requests.map(({ contentIndex }) => contentIndex),
-      requests.map((request) => request.state === 'published'),
-      requests.map(({ publishAt }) => publishAt !== null),
-    ]);
+    const rows = await transaction.query<{ id: string; isBase: boolean; version: number | null }[]>(
+      requestVersionsSql,
+      [
+        projectId,
+        key,
+        [projectId, ...environmentIds],
+        requests.map(({ id }) => id),
+        requests.map(({ contentIndex }) => contentIndex),
+        requests.map((request) => request.state === 'published'),
+        requests.map(({ publishAt }) => publishAt !== null),
+      ],
+    );
     const requestsById = new Map(requests.map((request) => [request.id, request]));
-    for (const { id, version } of rows) {
+    for (const { id, isBase, version } of rows) {
       const request = requestsById.get(id);
-      if (request && version !== null) found.push(requestDependency(state, request, version));
+      if (!request || version === null) continue;
+      // An expiry needs these versions only while it still owns values, which the state shows.
+      const isDecidedByState = request.state === 'published' && request.emergency === null && id !== wholeConfigOwner;
+      if (isBase || !isDecidedByState) found.push(requestDependency(state, request, version));
     }
     return found;
   };

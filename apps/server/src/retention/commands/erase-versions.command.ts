@@ -1,4 +1,4 @@
-import { undoableChanges } from '../../change-requests/core/change-request.table';
+import { changeRequests, undoableChanges } from '../../change-requests/core/change-request.table';
 import { lastVersionOf } from '../../changesets/changeset.rules';
 import { versionsErased } from '../../configs/config.events';
 import { configSubject } from '../../configs/config.rules';
@@ -8,6 +8,7 @@ import type { StateView } from '../../consensus/state/state';
 import { requireProject } from '../../projects/project.rules';
 import { systemAdmin } from '../../users/users.permissions';
 import {
+  activeRequestsOf,
   dependenciesInState,
   historyRetention,
   isCheckOutdated,
@@ -15,6 +16,7 @@ import {
   undoWindowOf,
 } from '../retention.rules';
 import type { CheckedRemoval, ConfigName, Dependency } from '../retention.rules';
+import { redactedHash } from '../retention.table';
 import { toRanges } from '../version-ranges';
 
 export interface EraseVersions extends CheckedRemoval {
@@ -54,6 +56,10 @@ export const eraseVersions = defineCommand<EraseVersions, null>({
     requireUnused(versions, [...payload.dependencies, ...dependenciesInState(state, payload, at)]);
     if (isCheckOutdated(state, payload)) reject('schema-changed');
     removeContents(state, payload, toRanges(versions), 'erased', index);
+    // A temporary change keeps its row until it expires. The redaction covers only closed change requests.
+    for (const request of activeRequestsOf(state, projectId))
+      if (payload.itemIndexes.includes(request.contentIndex) && state.of(changeRequests).get(request.id))
+        state.of(changeRequests).put({ ...request, hash: redactedHash, modIndex: index });
     // The row outlives its undo window, and holds an unsalted hash of the replaced content.
     const undoable = state.of(undoableChanges).find('config', projectId, key);
     if (undoable && !undoWindowOf(state, payload, at)) state.of(undoableChanges).delete(undoable.until, projectId, key);
