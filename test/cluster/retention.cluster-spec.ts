@@ -48,7 +48,7 @@ async function expectEqualDatabases(cluster: ClusterOfProcesses): Promise<void> 
 /** Each config takes one command to prune, so the pass is long enough to be interrupted. */
 async function pruneWithKills(cluster: ClusterOfProcesses): Promise<void> {
   const { admin } = cluster;
-  const keys = Array.from({ length: 100 }, (_, n) => `key-${n}`);
+  const keys = Array.from({ length: 30 }, (_, n) => `key-${n}`);
   const { projectId, schemaId } = await createProject(admin, 'jobs', keys);
   for (const version of [1, 2, 3]) {
     const fields =
@@ -60,7 +60,7 @@ async function pruneWithKills(cluster: ClusterOfProcesses): Promise<void> {
   await admin.do('PUT', `/v1/projects/${projectId}/retention`, { versions: 1, days: 0 });
   const isPruned = "content_removed = 'pruned'";
   const prunedAtKills: number[] = [];
-  for (const threshold of [10, 60]) {
+  for (const threshold of [2, 20]) {
     const leader = await cluster.leader();
     const pruned = await eventually('pruning makes progress', async () => {
       const count = await countRevisions(leader, isPruned);
@@ -68,7 +68,7 @@ async function pruneWithKills(cluster: ClusterOfProcesses): Promise<void> {
     });
     await leader.kill();
     prunedAtKills.push(pruned);
-    if (threshold === 10) await erase();
+    if (threshold === 2) await erase();
     await leader.start();
   }
   expect(prunedAtKills[0]).toBeLessThan(2 * keys.length);

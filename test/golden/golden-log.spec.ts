@@ -20,6 +20,7 @@ const neverRejected = new Set([
   'webhook.note-progress@2',
   'token.note-use@1',
   'project.remove-part@1',
+  'retention.prune@1',
   'account.name@1',
   'account.renew@1',
   'account.change-groups@1',

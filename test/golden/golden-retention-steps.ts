@@ -54,4 +54,5 @@ export const retentionSteps: readonly GoldenStep[] = [
     'root',
   ),
   step('retention-off', setRetention, { projectId, policy: null }, 'root'),
+  step('retention-forbidden', setRetention, { projectId, policy: null }, 'fay'),
 ];
