@@ -12,7 +12,7 @@ export class AddRetention1798700000000 implements MigrationInterface {
         ALTER TABLE ${table} ADD COLUMN content_removed text;
         COMMENT ON COLUMN ${table}.content_removed IS 'pruned or erased, if the values in this row were removed.'`);
     await queryRunner.query(`
-      CREATE INDEX request_items_with_content ON request_items (project_id, key, expected_version) WHERE content_removed IS NULL;
+      CREATE INDEX request_items_with_content ON request_items (project_id, expected_version) WHERE content_removed IS NULL;
 
       CREATE TABLE retention_policies (
         project_id text NOT NULL PRIMARY KEY,

@@ -1,4 +1,9 @@
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { writeBackup } from '../../apps/server/src/backup/write-backup';
+import { historyFile, installSnapshot } from '../../apps/server/src/consensus/snapshots/install-snapshot';
+import { readHistory } from '../../apps/server/src/consensus/snapshots/read-history';
+import { takeSnapshot } from '../../apps/server/src/consensus/snapshots/take-snapshot';
 import { NodeDatabase } from '../../apps/server/src/database/node-database';
 import { createRegistry } from '../../apps/server/src/features';
 import { HistoryPruner } from '../../apps/server/src/retention/history-pruner';
@@ -6,6 +11,7 @@ import { ChangeRequests } from '../support/change-requests';
 import { EventStream } from '../support/event-stream';
 import { eventually } from '../support/eventually';
 import { queryOnce, temporaryDirectory } from '../support/postgres-directory';
+import { aMigratedDatabase, openedDataSource } from '../support/persisted-node';
 import { expectProblem } from '../support/problem';
 import { longStages, Rollouts } from '../support/rollouts';
 import { downloadBackup, tablesContaining } from '../support/stored-values';
@@ -307,6 +313,43 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expectProblem(await erase([1, 2]), 409, 'version-in-use');
     expectProblem(await erase([1, 3]), 404, 'revision-not-found');
     expect(await keptVersions()).toEqual([1, 2]);
+  });
+
+  it('erases in a database that missed the erasure, when it installs a snapshot', async () => {
+    const leaked = unique('hunter2-missed');
+    await write({ password: leaked }, { n: 3 });
+    await revisions();
+    const [source, registry, directory] = [
+      world.app.get(NodeDatabase).dataSource,
+      createRegistry(),
+      temporaryDirectory(),
+    ];
+    const database = await aMigratedDatabase();
+    const { url } = database;
+    const target = await openedDataSource(url);
+    const transfer = async (after: number): Promise<number> => {
+      const { index } = await takeSnapshot(source, registry.tables, 0, directory.path);
+      const file = join(directory.path, historyFile);
+      writeFileSync(file, '');
+      let cursor: string | null = null;
+      do {
+        const { lines, next } = await readHistory(source, registry.tables, { after, upTo: index }, cursor);
+        appendFileSync(file, lines);
+        cursor = next;
+      } while (cursor !== null);
+      const options = after === 0 ? { newOwner: { clusterId: 'c', nodeId: 'n', incarnation: 'i' } } : {};
+      await installSnapshot(target, registry, directory.path, { index, membership: '' }, options);
+      return index;
+    };
+    const copiesInTarget = () => tablesContaining((text) => queryOnce(url, text), leaked);
+    const index = await transfer(0);
+    expect(await copiesInTarget()).toEqual(['config_revisions']);
+    await erase([2]).expect(200);
+    await transfer(index);
+    directory.remove();
+    await target.destroy();
+    expect(await copiesInTarget()).toEqual([]);
+    await database.drop();
   });
 
   it('keeps a backup consistent while pruning goes on', async () => {

@@ -30,7 +30,7 @@ export interface TableDefinition<Row extends object = object, Indexes extends st
    * transaction that inserts the row, whether the row comes from the log or from a snapshot. It must be idempotent, and
    * must not read current tables, which may be ahead of the row.
    */
-  redactionOf?(row: Row): Redaction;
+  redactionOf?(this: void, row: Row): Redaction;
 }
 
 export interface Redaction {
@@ -79,7 +79,7 @@ export function defineHistory<Row extends object>(definition: {
   name: string;
   entity: EntityClass<Row>;
   key: readonly (keyof Row & string)[];
-  redactionOf?(row: Row): Redaction;
+  redactionOf?(this: void, row: Row): Redaction;
 }): TableDefinition<Row, never> {
   return { kind: 'history', unique: {}, indexes: {}, isHashed: false, ...definition };
 }
