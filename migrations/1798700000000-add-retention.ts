@@ -12,8 +12,6 @@ export class AddRetention1798700000000 implements MigrationInterface {
         ALTER TABLE ${table} ADD COLUMN content_removed text;
         COMMENT ON COLUMN ${table}.content_removed IS 'pruned or erased, if the values in this row were removed.'`);
     await queryRunner.query(`
-      CREATE INDEX request_items_with_content ON request_items (project_id, expected_version) WHERE content_removed IS NULL;
-
       CREATE TABLE retention_policies (
         project_id text NOT NULL PRIMARY KEY,
         versions integer NOT NULL,
@@ -51,9 +49,7 @@ export class AddRetention1798700000000 implements MigrationInterface {
   }
 
   async down(queryRunner: QueryRunner): Promise<void> {
-    await queryRunner.query(
-      'DROP TABLE content_removals, removed_versions, retention_policies; DROP INDEX request_items_with_content',
-    );
+    await queryRunner.query('DROP TABLE content_removals, removed_versions, retention_policies');
     for (const table of redactedTables) await queryRunner.query(`ALTER TABLE ${table} DROP COLUMN content_removed`);
   }
 }

@@ -44,7 +44,7 @@ const pieceEndSql = `SELECT max(version) AS last FROM (
 
 const itemsSql = `SELECT index FROM request_items
   WHERE project_id = $1 AND key = $2 AND expected_version <= $3 AND content_removed IS NULL
-    AND index <= $4 AND index <> ALL ($5) ORDER BY expected_version LIMIT ${maxItems}`;
+    AND index <= $4 AND index <> ALL ($5) LIMIT ${maxItems}`;
 
 /**
  * Prunes the contents that retention policies no longer keep. A pass starts every five minutes, and whenever a policy

@@ -1,9 +1,8 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
+import { Column, Entity, PrimaryColumn } from 'typeorm';
 import { contentRemoved, safeInteger } from '../../database/columns';
 import type { RemovalReason } from '../../database/columns';
 
 @Entity({ name: 'request_items', comment: 'The config changes that change requests propose; append-only.' })
-@Index('request_items_with_content', ['projectId', 'expectedVersion'], { where: 'content_removed IS NULL' })
 export class RequestItemEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index at which the change request was opened or edited.' })
   readonly index: number;
