@@ -1,5 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
-import { safeInteger } from '../../database/columns';
+import { contentRemoved, safeInteger } from '../../database/columns';
+import type { RemovalReason } from '../../database/columns';
 
 @Entity({ name: 'request_items', comment: 'The config changes that change requests propose; append-only.' })
 export class RequestItemEntity {
@@ -59,4 +60,7 @@ export class RequestItemEntity {
     comment: 'True if each $template in the content is a template; null if it is plain data.',
   })
   readonly hasTemplates?: boolean | null;
+
+  @Column(contentRemoved)
+  readonly contentRemoved?: RemovalReason | null;
 }
