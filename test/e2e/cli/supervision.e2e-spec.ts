@@ -20,6 +20,7 @@ const start = (...args: readonly string[]): Supervisor => Supervisor.start(shell
 const script = (command: string): readonly string[] => ['--', 'sh', '-c', `${command}; exit $?`];
 const serverPids = (): readonly number[] =>
   processesIn(shell).flatMap(({ pid, command }) => (/^\S+ \S+supervised-server/.test(command) ? [pid] : []));
+const isSleeping = (): boolean => processesIn(shell).some(({ command }) => command.startsWith('sleep'));
 
 /** Starts `cg` on its own terminal. The test types into `child.stdin`. */
 function startOnTerminal(...args: readonly string[]): Supervisor {
@@ -202,12 +203,24 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       await cg.waitForOutput('server has 1');
       cg.child.stdin?.write('\x03');
       await cg.waitForOutput('server SIGINT');
-      const isSleeping = (): boolean => processesIn(shell).some(({ command }) => command.startsWith('sleep'));
       await eventually('the job is stopped', () => !isSleeping());
       shell.write('finish', '');
       expect(await cg.exited).toBe(130);
       expect(cg.out.match(/server SIG\w+/g)).toEqual(['server SIGINT']);
       expect(processesIn(shell)).toEqual([]);
+    });
+
+    itUnless(withoutTools('script'), 'stops the jobs if Ctrl-C kills the command before cg sees it', async () => {
+      // Delivers SIGINT as the terminal would, except that cg gets it only after it has reaped the script.
+      const ctrlC = 'kill -INT $! $$; while kill -0 $$ 2>/dev/null; do :; done; kill -INT $PPID';
+      const cg = startOnTerminal('run', ...script(`sleep 600 & ${server} slow & read -r line; (${ctrlC}) & wait`));
+      await cg.waitForOutput('server has 1');
+      cg.child.stdin?.write('\n');
+      await cg.waitForOutput('server SIGINT');
+      await eventually('the job is stopped', () => !isSleeping());
+      shell.write('finish', '');
+      expect(await cg.exited).toBe(130);
+      expect(cg.out.match(/server SIG\w+/g)).toEqual(['server SIGINT']);
     });
   });
 

@@ -97,7 +97,7 @@ export class Service implements ReloadAction {
       tooManyVariablesHint,
     );
     const { pid } = tree.child;
-    const exitCode = waitForExitCode(tree.child, this.#name);
+    const exitCode = waitForExitCode(tree, this.#name);
     const instance: Instance = {
       tree,
       variables,

@@ -1,4 +1,3 @@
-import type { ChildProcess } from 'node:child_process';
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { toShellExitCode } from '../command-line/signals';
@@ -43,12 +42,14 @@ export function fitsInEnvironment(command: readonly string[], variables: NodeJS.
 }
 
 /** Resolves with the exit code that a shell would report. */
-export async function waitForExitCode(child: ChildProcess, name: string): Promise<number> {
+export async function waitForExitCode(tree: ProcessTree, name: string): Promise<number> {
   try {
-    return await new Promise<number>((resolve, reject) => {
-      child.once('error', reject);
-      child.once('close', (code, signal) => resolve(toShellExitCode(code, signal)));
+    const exitCode = await new Promise<number>((resolve, reject) => {
+      tree.child.once('error', reject);
+      tree.child.once('close', (code, signal) => resolve(toShellExitCode(code, signal)));
     });
+    await tree.waitForTerminalSignal(exitCode);
+    return exitCode;
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
     printMessage(isMissing ? `Command not found: ${name}` : `Cannot run "${name}": ${(error as Error).message}`);

@@ -3,13 +3,16 @@ import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
-import { isStopSignal } from '../command-line/signals';
+import { isStopSignal, toShellExitCode } from '../command-line/signals';
 import type { ProcessEntry } from './process-table';
 import { handlesSignal, hasVariable, ignoresSignal, listProcesses } from './process-table';
 
 const pollIntervalMs = 50;
 /** A process that outlives SIGKILL for this long belongs to another user, or is stuck in the kernel. */
 const killTimeoutMs = 10_000;
+
+/** How long `cg` waits for its own copy of a signal from the terminal. */
+const terminalSignalTimeoutMs = 1_000;
 
 export interface TreeOptions {
   readonly env: NodeJS.ProcessEnv;
@@ -43,6 +46,7 @@ export class ProcessTree {
   #knownMembers = new Map<number, number>();
   /** Members that have received a stop signal. A second signal could cut their graceful shutdown short. */
   readonly #stoppingPids = new Set<number>();
+  #hasReceivedStopSignal = false;
 
   constructor(name: string, args: readonly string[], { env, stdio, sharesTerminal }: TreeOptions) {
     this.#sharesTerminal = sharesTerminal;
@@ -52,6 +56,7 @@ export class ProcessTree {
 
   /** Forwards a signal that `cg` has received. */
   forward(signal: NodeJS.Signals): void {
+    this.#hasReceivedStopSignal ||= isStopSignal(signal);
     const table = listProcesses();
     const members = this.#findMembers(table);
     if (this.#isFromTerminal(signal, table)) {
@@ -67,6 +72,19 @@ export class ProcessTree {
       if (handlers.length === 0) this.child.kill(signal);
       for (const { pid } of handlers) send(pid, signal);
     }
+  }
+
+  /**
+   * Ctrl-C signals `cg` and the command together, but Node may report the command's exit first, because any thread can
+   * handle either signal. If the exit code suggests this, waits for the signal, so that the command is not taken to
+   * have exited by itself.
+   */
+  async waitForTerminalSignal(exitCode: number): Promise<void> {
+    const isInterrupted = (['SIGINT', 'SIGQUIT'] as const).some((signal) => toShellExitCode(null, signal) === exitCode);
+    if (!this.#sharesTerminal || !isInterrupted) return;
+    // Counts polls instead of reading the clock, so that a stalled process still polls for signals before it gives up.
+    for (let polls = terminalSignalTimeoutMs / pollIntervalMs; polls > 0 && !this.#hasReceivedStopSignal; polls--)
+      await wait(pollIntervalMs);
   }
 
   /** Sends SIGTERM, then SIGKILL, and waits until all processes have exited. Resolves with the PIDs that survive SIGKILL. */

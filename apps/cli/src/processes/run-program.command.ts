@@ -206,7 +206,7 @@ function supervise(tree: ProcessTree, name: string, out: Output): Promise<Progra
       tree.forward(signal);
     },
     async () => {
-      const code = await waitForExitCode(tree.child, name);
+      const code = await waitForExitCode(tree, name);
       const signal = [...receivedSignals].find((candidate) => toShellExitCode(null, candidate) === code);
       if (signal !== undefined || [...receivedSignals].some(isStopSignal)) {
         // Ctrl-C must not close a browser or a build daemon that the command has launched.
