@@ -41,7 +41,7 @@ import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 import { suspensionSteps } from './golden-suspension-steps';
-import { tokenSteps } from './golden-token-steps';
+import { backupTokenSteps, tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
 
 const user = (userId: string, email = `${userId}@example.com`, isAdmin = false) => ({
@@ -375,4 +375,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...sharedRequestSteps,
   ...rolloutSteps,
   ...templateSteps,
+  ...backupTokenSteps,
 ];

@@ -3,6 +3,7 @@ import { applyChangesetV2 } from '../../apps/server/src/changesets/commands/appl
 import { createConfig } from '../../apps/server/src/configs/commands/create-config.command';
 import { updateConfig } from '../../apps/server/src/configs/commands/update-config.command';
 import { createProject } from '../../apps/server/src/projects/commands/create-project.command';
+import { createBackupToken } from '../../apps/server/src/tokens/commands/create-backup-token.command';
 import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
 import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
 import { revokeToken } from '../../apps/server/src/tokens/commands/revoke-token.command';
@@ -58,4 +59,12 @@ export const tokenSteps: readonly GoldenStep[] = [
   step('token-revoke', revokeToken, rootToken('ci'), 'root'),
   step('token-revoke-again', revokeToken, rootToken('ci'), 'root'),
   step('token-revoked', updateConfig, change('4', 3), withToken('ci')),
+];
+
+const backupToken = { ...rootToken('backup'), name: 'Nightly backup', tokenHash: 'hash of backup', ttlMs: 3_600_000 };
+
+export const backupTokenSteps: readonly GoldenStep[] = [
+  step('backup-token', createBackupToken, backupToken, 'root'),
+  step('backup-token-taken', createBackupToken, { ...backupToken, tokenId: 'other' }, 'root'),
+  step('backup-token-writes', updateConfig, change('4', 3), withToken('backup')),
 ];

@@ -1,3 +1,4 @@
+import { createBackupToken } from '../../apps/server/src/tokens/commands/create-backup-token.command';
 import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
 import { recordTokenUse } from '../../apps/server/src/tokens/commands/record-token-use.command';
 import { revokeToken } from '../../apps/server/src/tokens/commands/revoke-token.command';
@@ -35,8 +36,16 @@ const aToken: ProposalGenerator = (context) => {
   return { ...proposal, ...(context.pick.chance(0.9) && { actor: userId }) };
 };
 
+const aBackupToken: ProposalGenerator = (context) => {
+  const userId = context.actor();
+  const secret = { tokenId: context.newId('token-id'), tokenHash: context.newId('token'), ttlMs: 7_776_000_000 };
+  const payload = { userId, ...secret, name: text(context.pick, 'token') };
+  return { ...generatorFor(createBackupToken, () => payload)(context), actor: userId };
+};
+
 export const tokenGenerators: readonly ProposalGenerator[] = [
   aToken,
+  aBackupToken,
   generatorFor(revokeToken, pickToken),
   generatorFor(recordTokenUse, (context) => ({ tokenIds: [pickToken(context).tokenId, pickToken(context).tokenId] })),
 ];

@@ -49,6 +49,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'webhook.note-progress',
   'webhook.encrypt-urls',
   'token.create',
+  'token.create-backup',
   'token.revoke',
   'token.note-use',
   // Consumers of change requests read their events from the history.

@@ -158,3 +158,39 @@ describe('an API token', () => {
     }
   });
 });
+
+describe('a backup token', () => {
+  const scope = 'backup';
+
+  it('can be created only by a system administrator, and without a project or role', async () => {
+    expectProblem(await world.as(ada, 'post', adaTokensPath).send({ name: 'nightly', scope }), 403, 'forbidden');
+    for (const limits of [{ role: 'viewer' }, { projectId: shop.id }, { scope: 'restore' }]) {
+      const request = world.asAdmin('post', `/v1/users/${world.admin.userId}/tokens`);
+      expectProblem(await request.send({ name: 'nightly', scope, ...limits }), 400, 'validation-failed');
+    }
+  });
+
+  it('is listed with its scope, and works only while its owner is a system administrator', async () => {
+    const owner = await world.aUser();
+    const ownerPath = `/v1/users/${owner.userId}`;
+    await world.asAdmin('patch', ownerPath).send({ isAdmin: true }).expect(200);
+    const token = await anApiToken({ scope }, owner);
+    const { body } = await world.asAdmin('get', `${ownerPath}/tokens`).expect(200);
+    expect(body.items).toMatchObject([{ id: token.id, scope, role: null, projectId: null }]);
+    const takeBackup = () => world.as(token, 'get', '/v1/cluster/backup');
+    await takeBackup().expect(200);
+    await world.asAdmin('patch', ownerPath).send({ isAdmin: false }).expect(200);
+    const demoted = await takeBackup();
+    expectProblem(demoted, 403, 'forbidden');
+    expect(demoted.body.detail).toContain('no longer a system administrator');
+    await world.asAdmin('delete', ownerPath).expect(204);
+    expectProblem(await takeBackup(), 401, 'unauthenticated');
+  });
+
+  it('does not have the format that releases before 0.4.0 accept as an API token', async () => {
+    const { accessToken } = await anApiToken({ scope }, world.admin);
+    expect(accessToken).not.toMatch(/^cgt_[\w-]{43}$/);
+    const shortened = { accessToken: accessToken.replace('backup_', '') };
+    expectProblem(await world.as(shortened, 'get', '/v1/projects'), 401, 'unauthenticated');
+  });
+});

@@ -6,6 +6,7 @@ import { unique } from '../../support/remote-world';
 export const actorNames = [
   'system admin',
   'system admin API token',
+  'backup token',
   'project admin',
   'editor',
   'viewer',
@@ -40,6 +41,7 @@ export async function createMatrixFixture(world: RemoteWorld): Promise<MatrixFix
   const tokens = {
     'system admin': world.admin.accessToken,
     'system admin API token': await createApiToken(world, world.admin),
+    'backup token': await createApiToken(world, world.admin, { scope: 'backup' }),
     'project admin': projectAdmin.accessToken,
     editor: editor.accessToken,
     viewer: viewer.accessToken,

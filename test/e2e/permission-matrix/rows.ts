@@ -269,7 +269,7 @@ const cluster: Readonly<Record<string, Row>> = {
   promoteMember: row(may.systemAdmin),
   demoteMember: row(may.systemAdmin, undefined, 409),
   transferLeadership: row(may.systemAdmin, undefined, 409),
-  takeBackup: row(may.systemAdmin),
+  takeBackup: row(may.systemAdminOrBackupToken),
   restoreBackup: row(may.systemAdmin, undefined, 409),
 };
 

@@ -27,6 +27,7 @@ const verdicts = (
 ): Rule => ({
   'system admin': admin,
   'system admin API token': 'forbidden',
+  'backup token': 'forbidden',
   'project admin': projectAdmin,
   editor,
   viewer,
@@ -42,6 +43,7 @@ export const anyUser = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'all
 /** Schemas are visible to all users. */
 export const adminsOfSchema = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'forbidden');
 export const systemAdmin = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'forbidden');
+export const systemAdminOrBackupToken: Rule = { ...systemAdmin, 'backup token': 'allowed' };
 /** The target user is the viewer. */
 export const targetUserOrAdmin = verdicts('allowed', 'forbidden', 'forbidden', 'allowed', 'forbidden');
 export const targetUserOnly = verdicts('forbidden', 'forbidden', 'forbidden', 'allowed', 'forbidden');

@@ -15,6 +15,7 @@ interface Options {
   readonly days?: number;
   readonly role?: string;
   readonly everywhere?: true;
+  readonly backup?: true;
   readonly yes?: true;
 }
 
@@ -46,6 +47,7 @@ const listCommand = (): Command =>
           EXPIRES: ({ expiresAt }) => expiresAt,
           'LAST USED': ({ lastUsedOn }) => lastUsedOn,
           ID: ({ id }) => id,
+          SCOPE: ({ scope }) => scope,
         });
       }),
     );
@@ -53,15 +55,22 @@ const listCommand = (): Command =>
 const createCommand = (): Command =>
   defineCommand('create', 'Create an API token for a project and print it. It is shown only once', [
     'cg token create ci -p shop --role editor --days 30',
+    'cg token create nightly-backup --backup --days 365',
   ])
     .argument('<name>', 'Name of the token, shown in the audit log')
     .option('--days <n>', 'Days until the token expires, up to 365', parsePositiveInteger, 90)
     .addOption(new Option('--role <role>', 'Limit the token to this role').choices(roleNames))
     .option('--everywhere', 'Make the token valid for all projects in which you have a role')
+    .addOption(
+      new Option('--backup', 'Create a token that can only take backups (system administrators only)').conflicts([
+        'role',
+        'everywhere',
+      ]),
+    )
     .action(
-      withContext(async ({ api, out, currentProject }, name: string, { days, role, everywhere }: Options) => {
-        const project = everywhere ? undefined : await currentProject();
-        const body = { name, expiresInDays: days, projectId: project?.id, role };
+      withContext(async ({ api, out, currentProject }, name: string, { days, role, everywhere, backup }: Options) => {
+        const project = everywhere || backup ? undefined : await currentProject();
+        const body = { name, expiresInDays: days, projectId: project?.id, role, scope: backup && 'backup' };
         const created = await api.change<ApiSchemas['CreatedTokenDto']>('POST', await tokensPath(api, undefined), body);
         await showOnce(out, created, {
           secret: created.token,
@@ -69,7 +78,7 @@ const createCommand = (): Command =>
           recoveryHint: `Revoke it and create another one: cg token revoke ${created.id} --yes`,
         });
         out.message(
-          `Created an API token for ${project?.name ?? 'all your projects'}. It expires at ${created.expiresAt}.`,
+          `Created an API token for ${project?.name ?? (backup ? 'backups' : 'all your projects')}. It expires at ${created.expiresAt}.`,
         );
       }),
     );

@@ -6,7 +6,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { requestLogFields } from '../common/http/middleware/access-log.middleware';
-import type { ContextRequest, RequestContext } from '../common/http/request-context';
+import type { ContextRequest, ReadConsistency, RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
 import { release } from '../common/release';
 import { CommandRegistry } from '../consensus/command.registry';
@@ -33,12 +33,12 @@ export class BackupDownload {
   ) {}
 
   /** Resolves once the response has started. An error after that point can only abort the download. */
-  async send(response: Response, { deadline }: RequestContext): Promise<void> {
+  async send(response: Response, { deadline }: RequestContext, consistency: ReadConsistency): Promise<void> {
     if (this.#isInProgress)
       reject('overloaded', { detail: 'A backup is already in progress on this node.', retryAfterSeconds: 5 });
     this.#isInProgress = true;
     try {
-      await this.consensus.waitForFlush(deadline);
+      if (!this.#acceptsStalledDatabase(consistency)) await this.consensus.waitForFlush(deadline);
       const lines = await this.#generateLines();
       const headerResult = await lines.next();
       const header = JSON.parse(headerResult.value as string) as BackupHeader;
@@ -51,6 +51,11 @@ export class BackupDownload {
         reject('overloaded', { detail: `This node cannot take a backup: ${error.message}.` });
       throw error;
     }
+  }
+
+  /** A database that cannot be written, for example on a full disk, may still be readable. */
+  #acceptsStalledDatabase({ level, maxStalenessMs, minIndex }: ReadConsistency): boolean {
+    return level === 'local' && maxStalenessMs === null && minIndex === null && this.consensus.isDatabaseFailing;
   }
 
   async #generateLines(): Promise<AsyncGenerator<string, void>> {

@@ -5,7 +5,9 @@ import { LongRunning } from '../common/http/response.interceptor';
 import { ReadsStream, AcceptsStream } from '../common/http/api-docs';
 import { Ctx } from '../common/http/decorators';
 import type { RequestContext } from '../common/http/request-context';
-import { Executes, Requires } from '../consensus/access.decorators';
+import { parseReadConsistency } from '../common/http/read-query';
+import { AllowApiTokens, Executes, Requires } from '../consensus/access.decorators';
+import { mayTakeBackups } from '../tokens/tokens.permissions';
 import { systemAdmin } from '../users/users.permissions';
 import { BackupDownload } from './backup-download';
 import { BackupRestore } from './backup-restore';
@@ -22,14 +24,16 @@ export class BackupController {
 
   @Get('backup')
   @LongRunning()
-  @Requires(systemAdmin)
+  @AllowApiTokens()
+  @Requires(mayTakeBackups)
   @ApiOperation({
     operationId: 'takeBackup',
     summary: 'Take a backup',
     description:
       'Contains users, projects, schemas, configs with their full history, and the audit log, as of ' +
       'X-Config-Index. Cluster membership is not included. Any node can take a backup, one at a time. Requires a ' +
-      'system administrator.',
+      "system administrator's session or backup token. With `consistency=local`, a node that cannot write to its " +
+      'database returns what the database holds, which may lack the latest writes.',
   })
   @ReadsStream('application/gzip', {
     description: 'Gzipped JSON Lines. The last line holds a checksum and is missing if the download was interrupted.',
@@ -38,8 +42,8 @@ export class BackupController {
       'X-State-Hash': 'The state hash of the backup. A restore returns the same hash.',
     },
   })
-  backup(@Res() response: Response, @Ctx() context: RequestContext) {
-    return this.downloader.send(response, context);
+  backup(@Req() request: Request, @Res() response: Response, @Ctx() context: RequestContext) {
+    return this.downloader.send(response, context, parseReadConsistency(request));
   }
 
   @Post('restore')

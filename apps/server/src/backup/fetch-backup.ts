@@ -5,10 +5,18 @@ import type { TableDefinition } from '../consensus/state/table-definition';
 import { verifyBackup } from './unpack-backup';
 import type { UnpackedBackup } from './unpack-backup';
 
+interface Login {
+  readonly email: string;
+  readonly password: string;
+  /** The source of the password, for the error message if the login fails. */
+  readonly from: string;
+}
+
 export interface BackupRequest {
   readonly url: string;
-  /** `from` names the source of the password, for the error message if the login fails. */
-  readonly credentials: { readonly email: string; readonly password: string; readonly from: string };
+  readonly credentials: Login | { readonly token: string };
+  /** If set, a node that cannot provide a current backup is asked for a stale one, and this is called with the reason. */
+  readonly onStale?: (reason: string) => void;
   readonly file: string;
   /** Whether an existing file may be overwritten. */
   readonly overwrite: boolean;
@@ -57,14 +65,20 @@ async function validateOutputPath({ file: requestedPath, overwrite }: BackupRequ
     throw new BackupFailed(`${requestedPath} already exists. Choose another name, or use --force to overwrite it.`);
 }
 
-async function openBackup({ url, credentials }: BackupRequest): Promise<ReadableStream<Uint8Array>> {
-  const accessToken = await logIn(url, credentials);
-  const { body } = await send(url, '/v1/cluster/backup', { headers: { Authorization: `Bearer ${accessToken}` } });
+async function openBackup({ url, credentials, onStale }: BackupRequest): Promise<ReadableStream<Uint8Array>> {
+  const token = 'token' in credentials ? credentials.token : await logIn(url, credentials);
+  const init = { headers: { Authorization: `Bearer ${token}` } };
+  const { body } = await send(url, '/v1/cluster/backup', init).catch(async (error: unknown) => {
+    if (!onStale || !(error instanceof BackupFailed) || error.status !== 503) throw error;
+    const response = await send(url, '/v1/cluster/backup?consistency=local', init);
+    onStale(error.message);
+    return response;
+  });
   if (!body) throw new BackupFailed('The node returned an empty response.');
   return body;
 }
 
-async function logIn(url: string, { email, password, from }: BackupRequest['credentials']): Promise<string> {
+async function logIn(url: string, { email, password, from }: Login): Promise<string> {
   const init = {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },
@@ -84,7 +98,7 @@ async function logIn(url: string, { email, password, from }: BackupRequest['cred
 async function send(url: string, path: string, init: RequestInit): Promise<Response> {
   let response: Response;
   try {
-    // Following a redirect could send the password to another host.
+    // Following a redirect could send the credentials to another host.
     response = await fetch(new URL(path, url), { ...init, redirect: 'error' });
   } catch (error) {
     const { cause } = error as Error;

@@ -7,6 +7,8 @@ export interface TokenLimits {
   readonly projectIds: ReadonlySet<string> | null;
   /** The highest role that the token allows in any project; null for no restriction. */
   readonly role: string | null;
+  /** Set if the token can only take backups. */
+  readonly scope?: 'backup';
 }
 
 /**

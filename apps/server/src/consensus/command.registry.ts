@@ -143,6 +143,8 @@ export class CommandRegistry {
   checkPermission(state: StateView, permission: Permission, caller: Caller, subject: PermissionSubject): void {
     const rule = this.#rules.get(permission.rule);
     if (!rule) throw new Error(`permission rule ${permission.rule} is not registered`);
+    if (caller.token?.scope === 'backup' && !rule.allowsBackupTokens)
+      reject('forbidden', 'This API token can only take backups.');
     rule.check(state, caller, subject, permission.argument);
   }
 }

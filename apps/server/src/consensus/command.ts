@@ -17,6 +17,8 @@ export type PermissionSubject = Readonly<Record<string, unknown>>;
 
 export interface PermissionRule {
   readonly rule: string;
+  /** Lets backup tokens reach `check`. Every other rule rejects them. */
+  readonly allowsBackupTokens?: true;
   /** Rejects (`unauthenticated`, `forbidden`, `project-not-found`, ...) if the caller lacks the permission. */
   check(state: StateView, caller: Caller, subject: PermissionSubject, argument: string | undefined): void;
 }

@@ -49,6 +49,11 @@ export class ConsensusService {
     return this.node.sharesDatabase;
   }
 
+  /** True if the latest attempt to write to PostgreSQL failed. */
+  get isDatabaseFailing(): boolean {
+    return this.node.persister.status().lastError !== null;
+  }
+
   get appliedIndex(): number {
     return this.node.applied.value;
   }

@@ -50,11 +50,13 @@ export function backupCommand(invocation?: string): Command {
     .summary('back up a running cluster')
     .description(
       'Download a backup from any node of a running cluster. The file is verified before it gets its final name. ' +
-        "Set ADMIN_EMAIL and ADMIN_PASSWORD (or ADMIN_PASSWORD_FILE) to a system administrator's credentials.",
+        'Set BACKUP_TOKEN (or BACKUP_TOKEN_FILE) to a token from `cg token create NAME --backup`, or ADMIN_EMAIL ' +
+        "and ADMIN_PASSWORD (or ADMIN_PASSWORD_FILE) to a system administrator's credentials.",
     )
     .requiredOption('--out <file>', 'the file to write', requireNonEmpty)
     .option('--url <url>', "the node's URL (default: derived from HOST and PORT)", requireUrl)
     .option('--force', 'overwrite an existing file')
+    .option('--allow-stale', "if a current backup is impossible, save what the node's database holds")
     .action(async (options: BackupOptions) => (await import('./backup.js')).backUp(options));
 }
 

@@ -33,6 +33,9 @@ export class TokenEntity {
   @Column({ type: 'text', nullable: true, comment: 'The highest role that the token grants; null for no limit.' })
   readonly role: RoleName | null;
 
+  @Column({ type: 'text', nullable: true, comment: 'backup if the token can only take backups; otherwise null.' })
+  readonly scope?: 'backup';
+
   @Column({ ...timestamp, name: 'expires_at' })
   readonly expiresAt: string;
 

@@ -51,7 +51,7 @@ export const tokenDirectory: TokenDirectory = {
   nameOf: (state, tokenId) => state.of(tokens).get(tokenId)?.name,
   callerOf(state, tokenId, atMs) {
     const token = state.of(tokens).get(tokenId) ?? reject('unauthenticated', 'This token was revoked.');
-    const { name, userId, projectId, role, expiresAt } = token;
+    const { name, userId, projectId, role, scope, expiresAt } = token;
     if (Date.parse(expiresAt) <= atMs)
       reject(
         'token-expired',
@@ -61,6 +61,7 @@ export const tokenDirectory: TokenDirectory = {
     const limits = {
       tokenId,
       role,
+      scope,
       get projectIds() {
         return projectId === null ? null : withEnvironments(state, projectId);
       },

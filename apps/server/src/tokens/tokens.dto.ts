@@ -44,6 +44,16 @@ export class CreateTokenDto {
   @ValidateIf((_dto, value) => value !== undefined)
   @IsIn(roleNames, { message: `role must be one of ${roleNames.join(', ')}` })
   readonly role?: RoleName;
+
+  @ApiPropertyOptional({
+    enum: ['backup'],
+    description:
+      'With `backup`, the token can take backups and nothing else. Requires a system administrator, and cannot be ' +
+      'combined with `projectId` or `role`.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsIn(['backup'], { message: 'scope must be backup' })
+  readonly scope?: 'backup';
 }
 
 export class TokenDto {
@@ -73,6 +83,15 @@ export class TokenDto {
   })
   readonly role: string | null;
 
+  @ApiProperty({
+    type: String,
+    enum: ['backup', null],
+    nullable: true,
+    example: null,
+    description: '`backup` if the token can only take backups, otherwise null.',
+  })
+  readonly scope: 'backup' | null;
+
   @ApiProperty({ format: 'date-time', example: '2026-05-01T12:00:00.000Z' })
   readonly expiresAt: string;
 
@@ -91,7 +110,7 @@ export class TokenDto {
 
 export class CreatedTokenDto extends TokenDto {
   @ApiPropertyOptional({
-    pattern: '^cgt_[A-Za-z0-9_-]{43}$',
+    pattern: '^cgt_(backup_)?[A-Za-z0-9_-]{43}$',
     example: 'cgt_q1w2e3r4t5y6u7i8o9p0aQbWFueSByYW5kb20gY2hhc',
     description:
       'The token value. It is returned only once, and is omitted if the request is retried with the same Idempotency-Key.',

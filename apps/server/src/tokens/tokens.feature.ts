@@ -1,13 +1,16 @@
 import type { Feature } from '../consensus/command.registry';
+import { createBackupToken } from './commands/create-backup-token.command';
 import { createToken } from './commands/create-token.command';
 import { recordTokenUse } from './commands/record-token-use.command';
 import { revokeToken } from './commands/revoke-token.command';
 import { tokenDirectory } from './token.rules';
+import { tokenPermissions } from './tokens.permissions';
 import { tokenOfProject, tokenOfUser, tokens } from './tokens.table';
 
 export const tokensFeature: Feature = {
   tables: [tokens],
-  commands: [createToken, revokeToken, recordTokenUse],
+  commands: [createToken, createBackupToken, revokeToken, recordTokenUse],
+  permissions: tokenPermissions,
   references: [tokenOfUser, tokenOfProject],
   tokens: tokenDirectory,
   subjects: { token: (state, tokenId) => state.of(tokens).get(tokenId)?.name },

@@ -73,7 +73,7 @@ export function AccountScreen() {
         </Button>
       </Group>
       <Title order={2}>API tokens</Title>
-      {currentUser && <Tokens userId={currentUser.id} />}
+      {currentUser && <Tokens userId={currentUser.id} isAdmin={currentUser.isAdmin} />}
       {currentUser && hasPassword && (
         <>
           <Title order={2}>Password</Title>

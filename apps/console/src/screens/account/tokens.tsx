@@ -16,7 +16,7 @@ import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
 /** The API tokens that let automation act as this user. */
-export function Tokens({ userId }: { userId: string }) {
+export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }) {
   const list = useInfiniteQuery(apiTokensQuery(userId));
   const [isCreating, createDialog] = useDisclosure();
   const revoke = useChange(
@@ -32,12 +32,12 @@ export function Tokens({ userId }: { userId: string }) {
             <p>You have no API tokens.</p>
           ) : (
             <Table columns={['Name', 'Maximum role', 'Last used', 'Expires']} hasActions>
-              {items.map(({ id, name, role, projectId, lastUsedOn, expiresAt }) => (
+              {items.map(({ id, name, role, scope, projectId, lastUsedOn, expiresAt }) => (
                 <tr key={id}>
                   <td>
                     <UserText>{name}</UserText>
                   </td>
-                  <td data-label="Maximum role">{role ?? 'same as you'}</td>
+                  <td data-label="Maximum role">{scope === 'backup' ? 'backups only' : (role ?? 'same as you')}</td>
                   <td className="col-narrow" data-label="Last used">
                     {lastUsedOn ? formatDay(lastUsedOn) : 'never'}
                   </td>
@@ -51,8 +51,8 @@ export function Tokens({ userId }: { userId: string }) {
                       message={
                         <>
                           <p>
-                            This token can {describeRole(role)} in{' '}
-                            {projectId ? <ProjectName id={projectId} /> : 'all your projects'}.{' '}
+                            This token can {scope === 'backup' ? 'back up' : `${describeRole(role)} in`}{' '}
+                            {projectId ? <ProjectName id={projectId} /> : scope ? 'the cluster' : 'all your projects'}.{' '}
                             {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
                           </p>
                           <p>Anything that uses it will lose access immediately. This cannot be undone.</p>
@@ -73,7 +73,7 @@ export function Tokens({ userId }: { userId: string }) {
           Create token
         </Button>
       </Group>
-      {isCreating && <CreateToken userId={userId} onClose={createDialog.close} />}
+      {isCreating && <CreateToken userId={userId} isAdmin={isAdmin} onClose={createDialog.close} />}
     </>
   );
 }
@@ -97,22 +97,22 @@ const roleOptions: readonly { readonly value: ApiSchemas['RoleName'] | ''; reado
   { value: 'editor', label: 'Edit configs (editor)' },
   { value: 'admin', label: 'Manage projects (admin)' },
 ];
+const backupOption = { value: 'backup', label: 'Take backups only' };
 const lifetimeOptions = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
 
-function CreateToken({ userId, onClose }: { userId: string; onClose: () => void }) {
+function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: boolean; onClose: () => void }) {
   const [name, setName] = useState('');
-  const [role, setRole] = useState('viewer');
+  const [access, setAccess] = useState('viewer');
+  const isBackup = access === backupOption.value;
   const [days, setDays] = useState('90');
   const [projectId, setProjectId] = useState('');
   const { data: myProjects = [] } = useInfiniteQuery(projectsQuery());
   const create = useChange(
     (_input: undefined, header) => {
-      const body = {
-        name,
-        expiresInDays: Number(days),
-        ...(role && { role: role as ApiSchemas['RoleName'] }),
-        ...(projectId && { projectId }),
-      };
+      const limits = isBackup
+        ? { scope: 'backup' as const }
+        : { ...(access && { role: access as ApiSchemas['RoleName'] }), ...(projectId && { projectId }) };
+      const body = { name, expiresInDays: Number(days), ...limits };
       return dataOf(api.POST('/v1/users/{userId}/tokens', { params: { path: { userId }, header }, body }));
     },
     { invalidates: [['tokens']], showsErrorsInline: true },
@@ -153,22 +153,24 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
       />
       <Select
         label="Access"
-        data={roleOptions}
-        value={role}
+        data={isAdmin ? [...roleOptions, backupOption] : roleOptions}
+        value={access}
         allowDeselect={false}
-        onChange={(next) => setRole(next ?? '')}
+        onChange={(next) => setAccess(next ?? '')}
       />
-      <Select
-        label="Project"
-        data={[
-          { value: '', label: 'All my projects' },
-          ...myProjects.map(({ id, name: label }) => ({ value: id, label })),
-        ]}
-        value={projectId}
-        allowDeselect={false}
-        searchable
-        onChange={(next) => setProjectId(next ?? '')}
-      />
+      {!isBackup && (
+        <Select
+          label="Project"
+          data={[
+            { value: '', label: 'All my projects' },
+            ...myProjects.map(({ id, name: label }) => ({ value: id, label })),
+          ]}
+          value={projectId}
+          allowDeselect={false}
+          searchable
+          onChange={(next) => setProjectId(next ?? '')}
+        />
+      )}
       <Select
         label="Expires in"
         data={lifetimeOptions}

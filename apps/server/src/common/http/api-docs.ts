@@ -14,7 +14,8 @@ const commonProblems: readonly ProblemCode[] = [
   'timeout',
   'rate-limited',
 ];
-const authProblems: readonly ProblemCode[] = ['unauthenticated', 'token-expired'];
+/** Includes `forbidden`, because a backup token gets it on every route but one. */
+const authProblems: readonly ProblemCode[] = ['unauthenticated', 'token-expired', 'forbidden'];
 const readProblems: readonly ProblemCode[] = ['too-stale', 'index-not-reached'];
 const writeProblems: readonly ProblemCode[] = [
   'malformed-json',
@@ -24,7 +25,6 @@ const writeProblems: readonly ProblemCode[] = [
   'value-not-representable',
   'outcome-unknown',
   'idempotency-mismatch',
-  'forbidden',
 ];
 
 const consistencyParameters = applyDecorators(
@@ -172,7 +172,7 @@ export function ReadsStream(
         [mediaTypes].flat().map((type) => [type, type.endsWith('json') ? jsonContent : binaryContent]),
       ),
     }),
-    Problems(...commonProblems, ...authProblems, ...readProblems, 'forbidden', ...codes),
+    Problems(...commonProblems, ...authProblems, ...readProblems, ...codes),
   );
 }
 
@@ -187,7 +187,7 @@ export function AcceptsStream(
     ApiBody({ required: true, schema: binaryContent.schema }),
     ApiConsumes(...[mediaTypes].flat()),
     ApiResponse({ status: 200, type, description: 'OK', headers: indexHeader }),
-    Problems(...commonProblems, ...authProblems, ...bodyProblems, 'forbidden', ...codes),
+    Problems(...commonProblems, ...authProblems, ...bodyProblems, ...codes),
   );
 }
 

@@ -41,7 +41,7 @@ export const MemberWatchRoute = () =>
         `members.\n\n${description}\n\nThe stream also ends when the access token expires. Reconnect with a new ` +
         'one.',
     }),
-    EventStreamResponse('unauthenticated', 'token-expired', 'project-not-found'),
+    EventStreamResponse('unauthenticated', 'token-expired', 'forbidden', 'project-not-found'),
   );
 
 function EventStreamResponse(...codes: readonly ProblemCode[]) {

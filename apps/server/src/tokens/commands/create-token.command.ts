@@ -45,7 +45,7 @@ export const createToken = defineCommand<CreateToken, TokenView>({
  * Prunes the user's old tokens and enforces the limits. Names are unique per user because the audit log shows them, but
  * a new token may reuse the name of an expired one.
  */
-function pruneAndCheckLimits(state: WritableState, userId: string, name: string, atMs: number): void {
+export function pruneAndCheckLimits(state: WritableState, userId: string, name: string, atMs: number): void {
   const table = state.of(tokens);
   for (const token of table.list('byUser', [userId])) {
     const expiredForMs = atMs - Date.parse(token.expiresAt);
