@@ -20,6 +20,7 @@ const invalidValues: Readonly<Record<string, string>> = {
   HOST: 'not a host',
   DATA_DIR: `${'x'.repeat(4096)}y`,
   DATABASE_URL: `mysql://user:${secretMarker}@127.0.0.1/config`,
+  DATABASE_VOLUME_PATH: `${'x'.repeat(4096)}y`,
   POSTGRES_DIR: `${'x'.repeat(4096)}y`,
   DATABASE_POOL_MAX: '1',
   DATABASE_CONNECT_TIMEOUT: '5',

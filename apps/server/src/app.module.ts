@@ -19,6 +19,8 @@ import { ConsoleModule } from './console/console.module';
 import { ConsensusModule } from './consensus/consensus.module';
 import type { ConsensusOptions } from './consensus/consensus.options';
 import { ConsensusService } from './consensus/consensus.service';
+import { ConsensusNode } from './consensus/consensus-node';
+import { diskFullMessage } from './database/database-disk';
 import { describeDatabaseFailure } from './database/database-fault';
 import { EncryptionModule } from './encryption/encryption.module';
 import { createRegistry, loadFeatureModules } from './features';
@@ -91,8 +93,11 @@ export class AppModule {
       providers: [
         {
           provide: APP_FILTER,
-          useFactory: (logger: PinoLogger) => new ProblemDetailsFilter(logger, describeDatabaseFailure),
-          inject: [PinoLogger],
+          useFactory: (logger: PinoLogger, node: ConsensusNode) =>
+            new ProblemDetailsFilter(logger, describeDatabaseFailure, () =>
+              node.isDatabaseDiskFull ? diskFullMessage : undefined,
+            ),
+          inject: [PinoLogger, ConsensusNode],
         },
         { provide: APP_GUARD, useClass: AccessGuard },
         {

@@ -119,6 +119,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     const proposer = new Proposer<Result>({
       ...sharedOptions,
       throttle: this.#throttles.proposals,
+      onAppend: options.onAppend ?? noop,
       fetch: (session, upTo) => confirmer.fetch(session, upTo),
     });
     this.#running = { feed, applier, confirmer, proposer };

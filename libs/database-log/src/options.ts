@@ -34,6 +34,8 @@ export interface DatabaseLogOptions {
    * hang.
    */
   readonly onPrimaryChanged?: () => void;
+  /** Called after each attempt to append, with the error if it failed. A failed append is retried. */
+  readonly onAppend?: (error?: unknown) => void;
   readonly onWarning?: (message: string) => void;
   readonly timing?: Partial<DatabaseLogTiming>;
   readonly limits?: Partial<DatabaseLogLimits>;

@@ -29,6 +29,7 @@ export interface ProposerOptions {
   readonly throttle: Throttle;
   /** Fetches the entries that other replicas appended before one of this replica's batches. */
   readonly fetch: (session: Session, upTo: number) => Promise<void>;
+  readonly onAppend: (error?: unknown) => void;
   readonly describeProblem: () => string;
   readonly fail: (error: unknown) => void;
 }
@@ -185,10 +186,12 @@ export class Proposer<Result> {
         await this.#skipIndexesAfterFailover(session);
         return;
       }
+      this.options.onAppend();
       const batch = toBatch(row, id, commands);
       feed.addAppended(batch);
       if (feed.tail.index < batch.last) void this.#fillGap(session, batch.first - 1);
-    } catch {
+    } catch (error) {
+      this.options.onAppend(error);
       this.#queue.unshift(...proposals);
     }
   }

@@ -98,6 +98,10 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     return this.#components !== undefined;
   }
 
+  get isDatabaseDiskFull(): boolean {
+    return this.database.disk.isFull || this.#components?.state.persister.status().isDiskFull === true;
+  }
+
   get appliedIndex(): number {
     return this.machine.position.index;
   }

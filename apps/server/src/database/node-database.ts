@@ -7,6 +7,7 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { copyDatabase } from './copy-database';
 import { createDataSource } from './data-source';
+import { DatabaseDisk } from './database-disk';
 import { openDatabase } from './open-database';
 import { resolveCustomBinaries } from './embedded-postgres/custom-binaries';
 import { startEmbeddedPostgres } from './embedded-postgres/embedded-postgres';
@@ -43,6 +44,7 @@ type EntityList = Parameters<typeof createDataSource>[1];
 /** This node's own PostgreSQL: the one in DATABASE_URL, or an embedded one in DATA_DIR. */
 @Injectable()
 export class NodeDatabase {
+  readonly disk: DatabaseDisk;
   #embedded: Promise<EmbeddedPostgres> | undefined;
   #dataSource: DataSource | undefined;
   #adaptivePool: AdaptivePool | undefined;
@@ -51,7 +53,10 @@ export class NodeDatabase {
   constructor(
     @Inject(SETTINGS) private readonly settings: Settings,
     private readonly logger: PinoLogger,
-  ) {}
+  ) {
+    const { databaseVolumePath, databaseUrl, dataDir } = settings;
+    this.disk = new DatabaseDisk(databaseVolumePath ?? (databaseUrl === null ? join(dataDir, 'postgres') : null));
+  }
 
   /** Used by the persister, history queries and backups. Requests read current data from the in-memory state instead. */
   get dataSource(): DataSource {
@@ -75,6 +80,7 @@ export class NodeDatabase {
   async connect(entities: EntityList): Promise<DataSource> {
     const { databaseUrl, consensus, databasePoolMax, databaseConnectTimeoutMs, databaseStatementTimeoutMs } =
       this.settings;
+    void this.disk.watch(this.#stopping.signal);
     if (databaseUrl === null) this.#embedded = this.#startServer();
     const url = databaseUrl ?? (await this.#embedded)?.connectionUrl ?? '';
     const limits = {

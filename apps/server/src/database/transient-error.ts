@@ -63,6 +63,8 @@ export function isServerResponse(error: unknown): boolean {
   return isNativeError(error) && /^(40|55|57014|25P0[34])/.test(codeOf(error));
 }
 
+export const isDiskFull = (error: unknown): boolean => isNativeError(error) && codeOf(error) === '53100';
+
 /** Returns the error's message, with any password in a URL redacted. */
 export function errorText(error: unknown): string {
   const first = isNativeError(error) && error.message === '' ? (innerErrorsOf(error)[0] ?? error) : error;

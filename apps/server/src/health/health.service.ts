@@ -5,6 +5,7 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { NodeDatabase } from '../database/node-database';
+import { diskFullMessage } from '../database/database-disk';
 import { describeConnectionShortage } from '../database/adaptive-pool';
 import { commitsWaitForStandby } from '../database/standby-wait';
 import { KeyComparison } from '../encryption/key-comparison';
@@ -51,7 +52,9 @@ export class HealthService {
       runCheck(checkTimeoutMs, () => this.#checkApplied()),
       this.redis.limits && runCheck(checkTimeoutMs, () => this.#checkRedis()),
     ]);
-    const checks = { database, raft, applied };
+    // A full disk alone does not make the node unready: all nodes fill up together, and they still serve configs.
+    const detailPrefix = this.node.isDatabaseDiskFull ? `${diskFullMessage} ` : '';
+    const checks = { database: { ...database, detail: `${detailPrefix}${database.detail}` }, raft, applied };
     const { status: keyStatus, detail, isExcluded } = this.keys.ownStatus;
     const encryption: CheckDto = { status: keyStatus === 'ok' ? 'ok' : 'unavailable', detail };
     // A key problem counts only if other nodes have the right keys. Otherwise a lost key would take every config

@@ -6,6 +6,7 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { Readiness } from '../common/readiness';
 import { ConsensusNode } from '../consensus/consensus-node';
+import type { VolumeSpace } from '../database/database-disk';
 import { NodeDatabase } from '../database/node-database';
 import { Metrics } from './metrics';
 
@@ -29,6 +30,7 @@ export class NodeMetrics {
     this.#registerStatus();
     this.#registerPool();
     this.#registerDisk();
+    this.#registerDatabaseDisk();
   }
 
   #measureLog(): void {
@@ -130,6 +132,22 @@ export class NodeMetrics {
         ];
       },
     );
+  }
+
+  #registerDatabaseDisk(): void {
+    const { disk } = this.database;
+    this.metrics.gauge('database_disk_full', "1 if the database's disk is known to be full, otherwise 0.", () =>
+      Number(this.node.isDatabaseDiskFull),
+    );
+    if (disk.path === null) return;
+    const registerSpace = (name: string, help: string, field: keyof VolumeSpace): void =>
+      this.metrics.gauge(name, help, () => {
+        // Dropping the series is safer than reporting 0, which would read as a full disk.
+        if (!disk.space) throw new Error('the volume cannot be inspected');
+        return disk.space[field];
+      });
+    registerSpace('database_volume_free_bytes', "Space available on the database's file system.", 'freeBytes');
+    registerSpace('database_volume_size_bytes', "Total size of the database's file system.", 'sizeBytes');
   }
 
   #registerDisk(): void {

@@ -89,10 +89,14 @@ export function problemDocument(
 /** Translates all errors to HTTP responses. Anything other than an expected rejection becomes `internal-error`. */
 @Catch()
 export class ProblemDetailsFilter implements ExceptionFilter {
-  /** `databaseFault` describes a transient database error, and returns undefined for other errors. */
+  /**
+   * `databaseFault` describes a transient database error, and returns undefined for other errors. `outageCause` returns
+   * a known fault of the node, if there is one. It is added to every 503 and 504, whose own detail is only a symptom.
+   */
   constructor(
     private readonly logger: PinoLogger,
     private readonly databaseFault: (error: unknown) => string | undefined = () => undefined,
+    private readonly outageCause: () => string | undefined = () => undefined,
   ) {}
 
   catch(error: unknown, host: ArgumentsHost): void {
@@ -101,7 +105,15 @@ export class ProblemDetailsFilter implements ExceptionFilter {
     const rejection = error instanceof Rejected ? error : this.#translate(error, request);
     if (rejection.code === 'internal-error')
       this.logger.error({ err: error, ...requestLogFields(request) }, 'unexpected exception');
-    sendProblem(request, response, rejection);
+    sendProblem(request, response, this.#withCause(rejection));
+  }
+
+  #withCause(rejection: Rejected): Rejected {
+    const { code, detail } = rejection;
+    if (code === 'schema-changed' || problems[code].status < 503) return rejection;
+    const cause = this.outageCause();
+    if (cause === undefined) return rejection;
+    return new Rejected(code, { ...detail, detail: `${detail.detail ?? problems[code].explanation} ${cause}` });
   }
 
   #translate(error: unknown, request: ContextRequest): Rejected {

@@ -23,6 +23,7 @@ const sections: Readonly<Record<string, readonly SettingName[]>> = {
   PostgreSQL: [
     'databaseUrl',
     'postgresDir',
+    'databaseVolumePath',
     'databasePoolMax',
     'databaseConnectTimeoutMs',
     'databaseStatementTimeoutMs',

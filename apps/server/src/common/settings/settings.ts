@@ -69,6 +69,13 @@ export const settingDefinitions = {
       "Debian's /usr/lib/postgresql/18 or a conda-forge environment. Must contain bin/postgres. Not used with " +
       'DATABASE_URL.',
   }),
+  databaseVolumePath: optional({
+    name: 'DATABASE_VOLUME_PATH',
+    ...text('a path', /^[^\0]{1,4096}$/),
+    description:
+      'A directory on the file system that holds the database in DATABASE_URL, if the node can see one. The node ' +
+      'reports its free space in metrics, and names a full disk as the cause even while PostgreSQL is down.',
+  }),
   databasePoolMax: required({
     name: 'DATABASE_POOL_MAX',
     fallback: '10',

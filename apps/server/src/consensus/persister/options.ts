@@ -92,4 +92,6 @@ export interface PersisterStatus {
   readonly connected: boolean;
   /** The most recent connection or write error. Null after a successful commit. */
   readonly lastError: string | null;
+  /** True if PostgreSQL has reported a full disk since the last successful commit. */
+  readonly isDiskFull?: boolean;
 }

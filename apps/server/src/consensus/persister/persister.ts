@@ -1,7 +1,7 @@
 import { IndexWaiters } from '@config-guardian/raft-node';
 import type { DataSource } from 'typeorm';
 import { DatabaseSession } from '../../database/database-session';
-import { errorText } from '../../database/transient-error';
+import { errorText, isDiskFull } from '../../database/transient-error';
 import { ForeignWriteError, writeBatch, forceDurable } from './batch';
 import { PendingRows } from './pending';
 import { readAppliedIndex } from './meta';
@@ -50,6 +50,7 @@ export class Persister {
   readonly #retries: PersisterRetries;
   #batchRowLimit: number;
   #lastError: string | null = null;
+  #isDiskFull = false;
   #isStopping = false;
   #isAborted = false;
   #failure: Error | undefined;
@@ -151,6 +152,7 @@ export class Persister {
       pendingBytes: this.#queue.bytes,
       connected: this.#isConnected,
       lastError: this.#lastError,
+      isDiskFull: this.#isDiskFull,
     };
   }
 
@@ -251,6 +253,7 @@ export class Persister {
   #onCommit(durable: boolean): void {
     this.#retries.reset();
     this.#lastError = null;
+    this.#isDiskFull = false;
     this.#batchRowLimit = Math.min(this.#options.maxBatchRows, this.#batchRowLimit * 2);
     const index = this.#queue.sentIndex;
     const now = (this.#batchStartedAtMs = this.#options.clock.monotonic());
@@ -295,6 +298,8 @@ export class Persister {
     if (this.#lastError !== text)
       this.#options.log.warn(`database is unavailable, buffering applied changes in memory: ${text}`);
     this.#lastError = text;
+    // If PostgreSQL shuts down for lack of space, the following errors no longer name the cause.
+    this.#isDiskFull ||= isDiskFull(error);
     // After a timeout, a smaller batch may succeed.
     this.#batchRowLimit = Math.max(1, Math.floor(this.#batchRowLimit / 2));
     await this.#retries.pause();

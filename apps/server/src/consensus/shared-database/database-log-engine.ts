@@ -6,6 +6,7 @@ import { PinoLogger } from 'nestjs-pino';
 import type { ClientConfig, Pool, PoolClient } from 'pg';
 import type { DataSource } from 'typeorm';
 import { reject } from '../../common/problems/rejected';
+import { NodeDatabase } from '../../database/node-database';
 import { CommandRegistry } from '../command.registry';
 import { CONSENSUS_OPTIONS } from '../consensus.options';
 import type { ConsensusOptions } from '../consensus.options';
@@ -45,6 +46,7 @@ export class DatabaseLogEngine implements LogEngine {
     @Inject(CONSENSUS_OPTIONS) private readonly options: ConsensusOptions,
     private readonly registry: CommandRegistry,
     private readonly network: PeerNetwork,
+    private readonly database: NodeDatabase,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -66,6 +68,7 @@ export class DatabaseLogEngine implements LogEngine {
       },
       handleRequest: (method, body, from) => this.network.handleRequest(method, body, from),
       onPeer: (peer) => this.network.announcePeer(peer),
+      onAppend: (error) => this.database.disk.recordAppend(error),
       onWarning: (message) => this.logger.warn(message),
     });
     // Must happen before the state is restored, because this replica recognizes the others by comparing cluster IDs.
