@@ -22,6 +22,8 @@ export class EventStream {
   readonly comments: string[] = [];
   /** The value that a reconnecting client would send as Last-Event-ID. */
   lastEventId: string | undefined;
+  /** The age of the node's state in the latest heartbeat. */
+  ageMs = 0;
   hasEnded = false;
   /** Resolves when the connection is closed. */
   readonly closed: Promise<void>;
@@ -108,6 +110,7 @@ export class EventStream {
       else fields[name] = value;
     }
     if (fields['id'] !== undefined) this.lastEventId = fields['id'];
+    if (fields['age'] !== undefined) this.ageMs = Number(fields['age']);
     if (fields['data'] === undefined) return;
     this.events.push({
       id: this.lastEventId ?? '',

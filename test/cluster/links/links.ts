@@ -68,6 +68,15 @@ export class Links {
       for (const other of this.#addresses.keys()) if (!side.includes(other)) this.cut(nodeId, other);
   }
 
+  /** Gives every connection from and to this node the round-trip time, as if the node were in another region. */
+  setRoundTrip(nodeId: string, roundTripMs: number): void {
+    for (const other of this.#addresses.keys()) {
+      if (other === nodeId) continue;
+      this.link(nodeId, other).delay(roundTripMs / 2);
+      this.link(other, nodeId).delay(roundTripMs / 2);
+    }
+  }
+
   healAll(): void {
     for (const links of this.#proxies.values())
       for (const link of links.values()) {
