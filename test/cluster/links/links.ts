@@ -40,7 +40,7 @@ export class Links {
   variablesOf(nodeId: string): Readonly<Record<string, string>> {
     return {
       CLUSTER_LINKS: this.#fileOf(nodeId),
-      NODE_OPTIONS: `--require ${JSON.stringify(join(__dirname, 'redirect-connections.cjs'))}`,
+      NODE_OPTIONS: `--require ${JSON.stringify(join(process.cwd(), 'test/cluster/links/redirect-connections.cjs'))}`,
     };
   }
 
