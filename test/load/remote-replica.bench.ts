@@ -110,7 +110,7 @@ async function measureReplica({ leader, replica, apiKey, update }: Bench): Promi
 async function measureVoters({ cluster, leader, replica, update }: Bench): Promise<void> {
   const { links } = cluster;
   const conditions = Object.entries({
-    nearby: () => undefined,
+    nearby: (): void => undefined,
     remote: () => links.setRoundTrip(replica.id, roundTripMs),
     'cut off': () => links.partition([replica.id]),
   });
