@@ -12,7 +12,7 @@ import type { ClusterOfProcesses } from '../cluster/processes/cluster-of-process
 import { withCluster } from '../cluster/processes/cluster-of-processes';
 import { startRemoteReplica } from '../cluster/processes/remote-replica';
 import { EventStream } from '../support/event-stream';
-import { releaseTestServer, useTestServer } from '../support/postgres-server';
+import { releaseTestServer, useTestServer as startTestServer } from '../support/postgres-server';
 import { printTable, quantilesOf } from './load-run';
 
 const [rounds = 10, roundTripMs = 80] = process.argv.slice(2).map(Number);
@@ -140,7 +140,7 @@ async function measureVoters({ cluster, leader, replica, update }: Bench): Promi
 }
 
 async function main(): Promise<void> {
-  await useTestServer();
+  await startTestServer();
   await withCluster({ size: 3 }, async (cluster) => {
     const bench = await prepare(cluster);
     await measureReplica(bench);
