@@ -42,7 +42,7 @@ import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 import { suspensionSteps } from './golden-suspension-steps';
-import { tokenSteps } from './golden-token-steps';
+import { backupTokenSteps, tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
 
 const user = (userId: string, email = `${userId}@example.com`, isAdmin = false) => ({
@@ -377,4 +377,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...rolloutSteps,
   ...templateSteps,
   ...retentionSteps,
+  ...backupTokenSteps,
 ];

@@ -40,7 +40,7 @@ export class Links {
   variablesOf(nodeId: string): Readonly<Record<string, string>> {
     return {
       CLUSTER_LINKS: this.#fileOf(nodeId),
-      NODE_OPTIONS: `--require ${JSON.stringify(join(__dirname, 'redirect-connections.cjs'))}`,
+      NODE_OPTIONS: `--require ${JSON.stringify(join(process.cwd(), 'test/cluster/links/redirect-connections.cjs'))}`,
     };
   }
 
@@ -66,6 +66,15 @@ export class Links {
   partition(side: readonly string[]): void {
     for (const nodeId of side)
       for (const other of this.#addresses.keys()) if (!side.includes(other)) this.cut(nodeId, other);
+  }
+
+  /** Gives every connection from and to this node the round-trip time, as if the node were in another region. */
+  setRoundTrip(nodeId: string, roundTripMs: number): void {
+    for (const other of this.#addresses.keys()) {
+      if (other === nodeId) continue;
+      this.link(nodeId, other).delay(roundTripMs / 2);
+      this.link(other, nodeId).delay(roundTripMs / 2);
+    }
   }
 
   healAll(): void {
