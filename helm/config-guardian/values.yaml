@@ -1,4 +1,6 @@
 # See README.md for guidance. values.schema.json validates these values.
+# For a parent chart whose dependency has `condition: config-guardian.enabled`.
+enabled: true
 image:
   repository: config-guardian
   tag: '' # defaults to the chart's appVersion
@@ -14,6 +16,15 @@ members:
   initial: 3
   # New node IDs for pods that lost their volume, such as { config-guardian-1: config-guardian-1b }.
   renamed: {}
+  # Confirms that nodes were removed from the cluster, so that count may be lower than initial.
+  scaledDown: false
+# Replaces the voters' pods after a change, one at a time and only while all others are ready. Without it, an update
+# while a pod is down can lose the quorum.
+updater:
+  enabled: true
+  resources:
+    requests: { cpu: 10m, memory: 64Mi }
+    limits: { memory: 128Mi }
 # Start the pods without their nodes, to run recover or restore.
 maintenance: false
 clusterDomain: cluster.local
@@ -103,7 +114,24 @@ resources:
 terminationGracePeriodSeconds: 30
 # Delay before shutdown, so that load balancers can stop sending traffic.
 drainSeconds: 5
+# Additions to the node container and its pod, in Kubernetes' format.
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+# The nodes' service account. The name defaults to that of the StatefulSet.
+serviceAccount: { create: true, name: '', annotations: {} }
 podAnnotations: {}
+# The next five values also apply to the updater.
+podLabels: {}
+# Set a field to null to remove it.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+priorityClassName: ''
 nodeSelector: {}
 tolerations: []
 # hard requires a separate machine for each node; soft prefers one.

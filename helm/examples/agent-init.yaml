@@ -23,7 +23,8 @@ spec:
               image: config-guardian:0.4.0 # x-release-please-version
               command: [cg, agent, --once]
               args:
-                - --url=http://config-guardian.config:8080
+                # Without a quorum the first Service has no endpoints. The second still reaches the running nodes.
+                - --url=http://config-guardian.config:8080,http://config-guardian-peers.config:8080
                 - --api-key-file=/run/secrets/config-guardian/api-key
                 - --app=report
                 - --safe-env

@@ -30,7 +30,8 @@ spec:
           restartPolicy: Always
           command: [cg, agent]
           args:
-            - --url=http://config-guardian.config:8080
+            # Without a quorum the first Service has no endpoints. The second still reaches the running nodes.
+            - --url=http://config-guardian.config:8080,http://config-guardian-peers.config:8080
             - --api-key-file=/run/secrets/config-guardian/api-key
             - --app=shop
             - --safe-env

@@ -1,5 +1,6 @@
 # Takes a nightly backup and keeps the latest 14. Use different storage than for the nodes' volumes, and set `image` to
-# your nodes' image. See docs/operate/backup.md.
+# your nodes' image. The Secret config-guardian-backup holds an API token that can only take backups.
+# See docs/operate/backup.md.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -48,8 +49,8 @@ spec:
                   value: /backups
                 - name: URL
                   value: http://config-guardian:8080
-                - name: ADMIN_PASSWORD_FILE
-                  value: /run/secrets/config-guardian/admin-password
+                - name: BACKUP_TOKEN_FILE
+                  value: /run/secrets/config-guardian/token
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true
@@ -67,8 +68,5 @@ spec:
                 claimName: config-guardian-backups
             - name: secret
               secret:
-                secretName: config-guardian-secrets
+                secretName: config-guardian-backup
                 defaultMode: 0440
-                items:
-                  - key: admin-password
-                    path: admin-password

@@ -9,7 +9,8 @@ spec:
     webhook:
       url: 'http://config-guardian.config:8080/v1/read/{{ .remoteRef.key }}?raw=true'
       headers:
-        X-API-Key: '{{ index .project "api-key" }}'
+        # A key file usually ends with a newline, which is not allowed in a header.
+        X-API-Key: '{{ index .project "api-key" | trim }}'
       # Use the whole response body.
       result: {}
       secrets:

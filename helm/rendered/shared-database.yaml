@@ -1,5 +1,63 @@
 ---
-# templates/configmap.yaml
+# Source: config-guardian/templates/networkpolicy.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: config-guardian
+      app.kubernetes.io/instance: config-guardian
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - port: http
+          protocol: TCP
+---
+# Source: config-guardian/templates/poddisruptionbudget.yaml
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+spec:
+  # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: config-guardian
+      app.kubernetes.io/instance: config-guardian
+      app.kubernetes.io/component: member
+---
+# Source: config-guardian/templates/serviceaccount.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+automountServiceAccountToken: false
+---
+# Source: config-guardian/templates/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -14,7 +72,58 @@ metadata:
 data:
   LOG_LEVEL: "info"
 ---
-# templates/deployment.yaml
+# Source: config-guardian/templates/services.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/component: clients
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/component: member
+  ports:
+    - name: http
+      port: 8080
+      targetPort: http
+      appProtocol: http
+---
+# Source: config-guardian/templates/services.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: config-guardian-peers
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/component: peers
+spec:
+  clusterIP: None
+  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+  ports:
+    - name: http
+      port: 8080
+      targetPort: http
+      appProtocol: http
+---
+# Source: config-guardian/templates/deployment.yaml
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -42,12 +151,12 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.4.0"
-        app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: member
+        app.kubernetes.io/instance: config-guardian
+        app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/name: config-guardian
+        app.kubernetes.io/version: 0.4.0
+        helm.sh/chart: config-guardian-0.4.0
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
     spec:
@@ -55,11 +164,11 @@ spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
       affinity:
@@ -169,51 +278,7 @@ spec:
               - key: secrets-keys
                 path: secrets-keys
 ---
-# templates/networkpolicy.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/name: config-guardian
-      app.kubernetes.io/instance: config-guardian
-  policyTypes: [Ingress]
-  ingress:
-    - ports:
-        - port: http
-          protocol: TCP
----
-# templates/poddisruptionbudget.yaml
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-spec:
-  # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: config-guardian
-      app.kubernetes.io/instance: config-guardian
-      app.kubernetes.io/component: member
----
-# templates/prometheusrule.yaml
+# Source: config-guardian/templates/prometheusrule.yaml
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -338,8 +403,8 @@ spec:
           expr: |-
             sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[6h]))
               - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[6h]))
-  
 ---
+# Source: config-guardian/templates/prometheusrule.yaml
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -525,6 +590,25 @@ spec:
             summary: 'The data disk of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free.'
             description: 'The node exits when it can no longer write its log.'
             runbook_url: docs/runbook.md#configguardiandiskfills
+        - alert: ConfigGuardianDatabaseDiskFills
+          # Warns earlier than the alert for DATA_DIR, because all nodes store the same history and fill up together.
+          expr: config_guardian_database_volume_free_bytes{job="config-guardian"} / config_guardian_database_volume_size_bytes{job="config-guardian"} < 0.2
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: 'The database volume of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free.'
+            description: 'Writes, logins and backups fail once it is full.'
+            runbook_url: docs/runbook.md#configguardiandatabasediskfills
+        - alert: ConfigGuardianDatabaseDiskFull
+          expr: config_guardian_database_disk_full{job="config-guardian"} == 1
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: 'The database of {{ $labels.instance }} cannot write, because its disk is full.'
+            description: 'Enlarge the volume. Reads of current values continue.'
+            runbook_url: docs/runbook.md#configguardiandatabasediskfull
         - alert: ConfigGuardianLeaderUnknown
           expr: config_guardian_raft_knows_leader{job="config-guardian"} == 0
           for: 2m
@@ -755,22 +839,9 @@ spec:
             summary: '{{ $labels.to }} ({{ $labels.use }}) is unavailable to {{ $labels.instance }}.'
             description: 'The circuit breaker is open, so the node retries only occasionally. If Redis is affected, rate limits apply per node.'
             runbook_url: docs/runbook.md#configguardianoutsideaway
+  
 ---
-# templates/serviceaccount.yaml
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-automountServiceAccountToken: false
----
-# templates/servicemonitor.yaml
+# Source: config-guardian/templates/servicemonitor.yaml
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -798,53 +869,3 @@ spec:
         # The alerts use this label to tell voters from read replicas.
         - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
           targetLabel: component
----
-# templates/services.yaml
-apiVersion: v1
-kind: Service
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-    app.kubernetes.io/component: clients
-spec:
-  type: ClusterIP
-  selector:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/component: member
-  ports:
-    - name: http
-      port: 8080
-      targetPort: http
-      appProtocol: http
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: config-guardian-peers
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-    app.kubernetes.io/component: peers
-spec:
-  clusterIP: None
-  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
-  publishNotReadyAddresses: true
-  selector:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-  ports:
-    - name: http
-      port: 8080
-      targetPort: http
-      appProtocol: http

@@ -1,56 +1,5 @@
 ---
-# templates/configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-data:
-  LOG_LEVEL: "info"
-  OTEL_EXPORTER_OTLP_ENDPOINT: "https://otlp.example.com"
-  PROMETHEUS_URL: "https://prometheus.example.com"
-  REQUIRE_HTTPS: "true"
-  TRUST_PROXY: "10.0.0.0/8"
----
-# templates/ingress.yaml
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-  annotations:
-    nginx.ingress.kubernetes.io/backend-protocol: HTTPS
-spec:
-  ingressClassName: nginx
-  tls:
-    - secretName: config-example-com
-      hosts:
-        - "config.example.com"
-  rules:
-    - host: "config.example.com"
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: config-guardian
-                port:
-                  name: http
----
-# templates/networkpolicy.yaml
+# Source: config-guardian/templates/networkpolicy.yaml
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -84,7 +33,7 @@ spec:
         - port: http
           protocol: TCP
 ---
-# templates/poddisruptionbudget.yaml
+# Source: config-guardian/templates/poddisruptionbudget.yaml
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -105,7 +54,449 @@ spec:
       app.kubernetes.io/instance: config-guardian
       app.kubernetes.io/component: member
 ---
-# templates/replicas.yaml
+# Source: config-guardian/templates/replicas.yaml
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: config-guardian-replica
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/component: replica
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: config-guardian
+      app.kubernetes.io/instance: config-guardian
+      app.kubernetes.io/component: replica
+---
+# Source: config-guardian/templates/serviceaccount.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+automountServiceAccountToken: false
+---
+# Source: config-guardian/templates/updater.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: updater
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: config-guardian-updater
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: config-guardian-0.4.0
+  name: config-guardian-updater
+  namespace: config
+---
+# Source: config-guardian/templates/configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+data:
+  LOG_LEVEL: "info"
+  OTEL_EXPORTER_OTLP_ENDPOINT: "https://otlp.example.com"
+  PROMETHEUS_URL: "https://prometheus.example.com"
+  REQUIRE_HTTPS: "true"
+  TRUST_PROXY: "10.0.0.0/8"
+---
+# Source: config-guardian/templates/updater.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/component: updater
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: config-guardian-updater
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: config-guardian-0.4.0
+  name: config-guardian-updater
+  namespace: config
+data:
+  updater.mjs: |
+    // Replaces the outdated pods of the voters' StatefulSet, one at a time and only while all other pods are ready.
+    // Kubernetes' own rolling update ignores pods with lower ordinals, so it stops a second node when one is already down.
+    import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+    import { setTimeout as sleep } from 'node:timers/promises';
+    
+    const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port, NAMESPACE, STATEFULSET, CHECKSUM } = process.env;
+    const server = `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
+    const setPath = `/apis/apps/v1/namespaces/${NAMESPACE}/statefulsets/${STATEFULSET}`;
+    const podPath = (name) => `/api/v1/namespaces/${NAMESPACE}/pods/${name}`;
+    /** The readiness probe tests for this file, which makes `helm --wait` wait for the update. */
+    const readyFile = '/tmp/up-to-date';
+    const upToDate = 'all pods are up to date and ready';
+    
+    /** Calls the Kubernetes API. Returns undefined if the object does not exist. */
+    async function request(method, path, body) {
+      // The kubelet rotates the token.
+      const token = readFileSync('/var/run/secrets/kubernetes.io/serviceaccount/token', 'utf8').trim();
+      const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
+      const response = await fetch(server + path, {
+        method,
+        headers: { authorization: `Bearer ${token}`, 'content-type': type },
+        body: JSON.stringify(body),
+        signal: AbortSignal.timeout(10_000),
+      });
+      const result = await response.json();
+      if (response.status === 404) return undefined;
+      if (!response.ok) throw new Error(`${method} ${path} returned ${response.status}: ${result.message}`);
+      return result;
+    }
+    
+    async function readPod(name, updateRevision) {
+      const pod = await request('GET', podPath(name));
+      if (pod === undefined || pod.metadata.deletionTimestamp) return { name, isReady: false, isOutdated: false };
+      const { uid, resourceVersion, labels } = pod.metadata;
+      const { conditions = [], containerStatuses = [] } = pod.status;
+      const isNode = (container) => container.name === 'node';
+      // In maintenance mode, the container has no probes and only sleeps.
+      const isInMaintenance = !pod.spec.containers.find(isNode).readinessProbe;
+      const isReady = conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+      const isRunning = containerStatuses.find(isNode)?.state.running !== undefined;
+      return {
+        name,
+        isReady,
+        isStopped: isInMaintenance || (!isReady && !isRunning),
+        isOutdated: labels['controller-revision-hash'] !== updateRevision,
+        // Fails the deletion if the pod has changed since this read.
+        deleteOptions: { preconditions: { uid, resourceVersion } },
+      };
+    }
+    
+    /** Replaces at most one pod, and returns a line for the log. */
+    async function reconcile() {
+      const set = await request('GET', setPath);
+      // Helm applies this Deployment before the StatefulSet.
+      if (set?.metadata.annotations?.['checksum/pods'] !== CHECKSUM) return 'waiting for the StatefulSet to be applied';
+      if (set.status.observedGeneration !== set.metadata.generation) return 'waiting for the StatefulSet controller';
+      const { currentRevision, updateRevision } = set.status;
+      if (currentRevision !== updateRevision) {
+        // The controller creates pods below the partition from the current revision. Lowering the partition instead would
+        // let it stop pods, and would conflict with Helm over that field.
+        await request('PATCH', `${setPath}/status`, { status: { currentRevision: updateRevision } });
+        return `updating to ${updateRevision}`;
+      }
+      const names = Array.from({ length: set.spec.replicas }, (_, ordinal) => `${STATEFULSET}-${ordinal}`);
+      const pods = await Promise.all(names.map((name) => readPod(name, updateRevision)));
+      const outdated = pods.filter(({ isOutdated }) => isOutdated);
+      const unready = pods.filter(({ isReady }) => !isReady);
+    
+      // A node that is not running has no vote to lose, and the update may be what repairs it.
+      const stopped = outdated.find(({ isStopped }) => isStopped);
+      if (stopped) {
+        await request('DELETE', podPath(stopped.name), stopped.deleteOptions);
+        return `replacing ${stopped.name}, whose node is not running`;
+      }
+      const next = outdated.findLast((pod) => unready.every((other) => other === pod));
+      if (next) {
+        // An eviction counts against the disruption budget, so it cannot coincide with the drain of another pod.
+        const { name, deleteOptions } = next;
+        const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name }, deleteOptions };
+        await request('POST', `${podPath(name)}/eviction`, eviction);
+        return `replacing ${name}`;
+      }
+      return unready.length === 0 ? upToDate : `waiting for ${unready.map(({ name }) => name).join(', ')} to be ready`;
+    }
+    
+    // Process 1 of a container has no default signal handlers.
+    process.on('SIGTERM', () => process.exit(0));
+    for (let previous; ; await sleep(2000)) {
+      const state = await reconcile().catch((error) => `retrying: ${error.cause?.message ?? error.message}`);
+      if (state === upToDate) writeFileSync(readyFile, '');
+      else rmSync(readyFile, { force: true });
+      if (state !== previous) console.log(state);
+      previous = state;
+    }
+---
+# Source: config-guardian/templates/updater.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: updater
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: config-guardian-updater
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: config-guardian-0.4.0
+  name: config-guardian-updater
+  namespace: config
+rules:
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    resourceNames: [config-guardian]
+    verbs: [get]
+  - apiGroups: [apps]
+    resources: [statefulsets/status]
+    resourceNames: [config-guardian]
+    verbs: [patch]
+  - apiGroups: ['']
+    resources: [pods]
+    resourceNames: ["config-guardian-0","config-guardian-1","config-guardian-2","config-guardian-3","config-guardian-4","config-guardian-5","config-guardian-6","config-guardian-7","config-guardian-8"]
+    verbs: [get, delete]
+  - apiGroups: ['']
+    resources: [pods/eviction]
+    resourceNames: ["config-guardian-0","config-guardian-1","config-guardian-2","config-guardian-3","config-guardian-4","config-guardian-5","config-guardian-6","config-guardian-7","config-guardian-8"]
+    verbs: [create]
+---
+# Source: config-guardian/templates/updater.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: updater
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: config-guardian-updater
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: config-guardian-0.4.0
+  name: config-guardian-updater
+  namespace: config
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: config-guardian-updater
+subjects:
+  - kind: ServiceAccount
+    name: config-guardian-updater
+    namespace: config
+---
+# Source: config-guardian/templates/replicas.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: config-guardian-read
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/component: read
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/component: replica
+  ports:
+    - name: http
+      port: 8080
+      targetPort: http
+      appProtocol: https
+---
+# Source: config-guardian/templates/services.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/component: clients
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/component: member
+  ports:
+    - name: http
+      port: 8080
+      targetPort: http
+      appProtocol: https
+---
+# Source: config-guardian/templates/services.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: config-guardian-peers
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/component: peers
+spec:
+  clusterIP: None
+  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+  ports:
+    - name: http
+      port: 8080
+      targetPort: http
+      appProtocol: https
+    - name: raft
+      port: 7400
+      targetPort: raft
+---
+# Source: config-guardian/templates/updater.yaml
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: updater
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: config-guardian-updater
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: config-guardian-0.4.0
+  name: config-guardian-updater
+  namespace: config
+spec:
+  replicas: 1
+  strategy:
+    type: Recreate
+  # The pod becomes ready only once the update has finished.
+  progressDeadlineSeconds: 3600
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: config-guardian
+      app.kubernetes.io/name: config-guardian-updater
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: updater
+        app.kubernetes.io/instance: config-guardian
+        app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/name: config-guardian-updater
+        app.kubernetes.io/version: 0.4.0
+        helm.sh/chart: config-guardian-0.4.0
+      annotations:
+        checksum/script: 34f3a26834d247c1763240559250e31409c853ff5ad8c27e2eb254d63ec5510d
+    spec:
+      serviceAccountName: config-guardian-updater
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: updater
+          image: config-guardian:0.4.0
+          imagePullPolicy: IfNotPresent
+          command: [node, /run/updater/updater.mjs]
+          env:
+            - name: NAMESPACE
+              value: "config"
+            - name: STATEFULSET
+              value: "config-guardian"
+            - name: CHECKSUM
+              value: "bb754dd61a153d429b56e1d811bd765c9a05837e18d530955c380b2b52181fb6"
+            - name: NODE_EXTRA_CA_CERTS
+              value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
+          readinessProbe:
+            exec:
+              command: [test, -e, /tmp/up-to-date]
+            periodSeconds: 5
+            failureThreshold: 1
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          volumeMounts:
+            - name: script
+              mountPath: /run/updater
+              readOnly: true
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: script
+          configMap:
+            name: config-guardian-updater
+        - name: tmp
+          emptyDir: {}
+---
+# Source: config-guardian/templates/replicas.yaml
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: config-guardian-replica
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+    app.kubernetes.io/component: replica
+spec:
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: StatefulSet
+    name: config-guardian-replica
+  minReplicas: 2
+  maxReplicas: 6
+  metrics:
+    # Measure only the node container, because reads do not use PostgreSQL.
+    - type: ContainerResource
+      containerResource:
+        name: cpu
+        container: node
+        target:
+          type: Utilization
+          averageUtilization: 70
+  behavior:
+    scaleUp:
+      # Allow time for a new replica to copy the state.
+      stabilizationWindowSeconds: 60
+      policies:
+        - type: Pods
+          value: 2
+          periodSeconds: 60
+    scaleDown:
+      # Scale down slowly, because each removal makes watchers reconnect.
+      stabilizationWindowSeconds: 600
+      policies:
+        - type: Pods
+          value: 1
+          periodSeconds: 120
+---
+# Source: config-guardian/templates/replicas.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -134,12 +525,12 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.4.0"
-        app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: replica
+        app.kubernetes.io/instance: config-guardian
+        app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/name: config-guardian
+        app.kubernetes.io/version: 0.4.0
+        helm.sh/chart: config-guardian-0.4.0
       annotations:
         checksum/config: 8d8998369e74bb87e736e8f1d44753447e2f32b818eddd5527697e0d0228f77b
     spec:
@@ -147,11 +538,11 @@ spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
       affinity:
@@ -242,13 +633,16 @@ spec:
               value: /run/secrets/config-guardian/otlp-headers
             - name: PROMETHEUS_TOKEN_FILE
               value: /run/secrets/config-guardian/prometheus-token
-            - name: POSTGRES_PASSWORD
+            # The driver reads the password from this variable, so it needs no URL escaping.
+            - name: PGPASSWORD
               valueFrom:
                 secretKeyRef:
                   name: config-guardian-secrets
                   key: postgres-password
             - name: DATABASE_URL
-              value: postgres://config_guardian:$(POSTGRES_PASSWORD)@127.0.0.1:5432/config_guardian
+              value: postgres://config_guardian@127.0.0.1:5432/config_guardian
+            - name: DATABASE_VOLUME_PATH
+              value: /run/database-volume
             - name: TLS_CERT
               value: /run/secrets/tls/tls.crt
             - name: TLS_KEY
@@ -311,6 +705,11 @@ spec:
             - name: secret
               mountPath: /run/secrets/config-guardian
               readOnly: true
+            # An empty directory on PostgreSQL's volume, so that the node can measure the free space but not read the data.
+            - name: postgres
+              mountPath: /run/database-volume
+              subPath: free-space
+              readOnly: true
             - name: tls
               mountPath: /run/secrets/tls
               readOnly: true
@@ -365,198 +764,7 @@ spec:
           requests:
             storage: 10Gi
 ---
-apiVersion: autoscaling/v2
-kind: HorizontalPodAutoscaler
-metadata:
-  name: config-guardian-replica
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-    app.kubernetes.io/component: replica
-spec:
-  scaleTargetRef:
-    apiVersion: apps/v1
-    kind: StatefulSet
-    name: config-guardian-replica
-  minReplicas: 2
-  maxReplicas: 6
-  metrics:
-    # Measure only the node container, because reads do not use PostgreSQL.
-    - type: ContainerResource
-      containerResource:
-        name: cpu
-        container: node
-        target:
-          type: Utilization
-          averageUtilization: 70
-  behavior:
-    scaleUp:
-      # Allow time for a new replica to copy the state.
-      stabilizationWindowSeconds: 60
-      policies:
-        - type: Pods
-          value: 2
-          periodSeconds: 60
-    scaleDown:
-      # Scale down slowly, because each removal makes watchers reconnect.
-      stabilizationWindowSeconds: 600
-      policies:
-        - type: Pods
-          value: 1
-          periodSeconds: 120
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: config-guardian-read
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-    app.kubernetes.io/component: read
-spec:
-  type: ClusterIP
-  selector:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/component: replica
-  ports:
-    - name: http
-      port: 8080
-      targetPort: http
-      appProtocol: https
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: config-guardian-replica
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-    app.kubernetes.io/component: replica
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: config-guardian
-      app.kubernetes.io/instance: config-guardian
-      app.kubernetes.io/component: replica
----
-# templates/serviceaccount.yaml
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-automountServiceAccountToken: false
----
-# templates/servicemonitor.yaml
-apiVersion: monitoring.coreos.com/v1
-kind: ServiceMonitor
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-spec:
-  # The rules expect the job name config-guardian.
-  jobLabel: app.kubernetes.io/name
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: config-guardian
-      app.kubernetes.io/instance: config-guardian
-      app.kubernetes.io/component: peers
-  endpoints:
-    - port: http
-      path: /metrics
-      interval: 15s
-      scheme: https
-      tlsConfig:
-        serverName: config-guardian.config.svc
-        ca:
-          secret:
-            name: config-guardian-tls
-            key: ca.crt
-      relabelings:
-        # The alerts use this label to tell voters from read replicas.
-        - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
-          targetLabel: component
----
-# templates/services.yaml
-apiVersion: v1
-kind: Service
-metadata:
-  name: config-guardian
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-    app.kubernetes.io/component: clients
-spec:
-  type: ClusterIP
-  selector:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/component: member
-  ports:
-    - name: http
-      port: 8080
-      targetPort: http
-      appProtocol: https
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: config-guardian-peers
-  namespace: config
-  labels:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.4.0"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.4.0
-    app.kubernetes.io/component: peers
-spec:
-  clusterIP: None
-  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
-  publishNotReadyAddresses: true
-  selector:
-    app.kubernetes.io/name: config-guardian
-    app.kubernetes.io/instance: config-guardian
-  ports:
-    - name: http
-      port: 8080
-      targetPort: http
-      appProtocol: https
-    - name: raft
-      port: 7400
-      targetPort: raft
----
-# templates/statefulset.yaml
+# Source: config-guardian/templates/statefulset.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -569,11 +777,18 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: member
+  annotations:
+    checksum/pods: "bb754dd61a153d429b56e1d811bd765c9a05837e18d530955c380b2b52181fb6"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
   # The cluster forms only once all initial nodes are running.
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Above every ordinal, so that only the updater stops pods. Kubernetes would stop one even while another is down.
+      partition: 9
   selector:
     matchLabels:
       app.kubernetes.io/name: config-guardian
@@ -582,12 +797,12 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.4.0"
-        app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: member
+        app.kubernetes.io/instance: config-guardian
+        app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/name: config-guardian
+        app.kubernetes.io/version: 0.4.0
+        helm.sh/chart: config-guardian-0.4.0
       annotations:
         checksum/config: 8d8998369e74bb87e736e8f1d44753447e2f32b818eddd5527697e0d0228f77b
     spec:
@@ -595,11 +810,11 @@ spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
       affinity:
@@ -699,13 +914,16 @@ spec:
               value: /run/secrets/config-guardian/otlp-headers
             - name: PROMETHEUS_TOKEN_FILE
               value: /run/secrets/config-guardian/prometheus-token
-            - name: POSTGRES_PASSWORD
+            # The driver reads the password from this variable, so it needs no URL escaping.
+            - name: PGPASSWORD
               valueFrom:
                 secretKeyRef:
                   name: config-guardian-secrets
                   key: postgres-password
             - name: DATABASE_URL
-              value: postgres://config_guardian:$(POSTGRES_PASSWORD)@127.0.0.1:5432/config_guardian
+              value: postgres://config_guardian@127.0.0.1:5432/config_guardian
+            - name: DATABASE_VOLUME_PATH
+              value: /run/database-volume
             - name: TLS_CERT
               value: /run/secrets/tls/tls.crt
             - name: TLS_KEY
@@ -768,6 +986,11 @@ spec:
             - name: secret
               mountPath: /run/secrets/config-guardian
               readOnly: true
+            # An empty directory on PostgreSQL's volume, so that the node can measure the free space but not read the data.
+            - name: postgres
+              mountPath: /run/database-volume
+              subPath: free-space
+              readOnly: true
             - name: tls
               mountPath: /run/secrets/tls
               readOnly: true
@@ -821,3 +1044,71 @@ spec:
         resources:
           requests:
             storage: 10Gi
+---
+# Source: config-guardian/templates/ingress.yaml
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+  annotations:
+    nginx.ingress.kubernetes.io/backend-protocol: HTTPS
+spec:
+  ingressClassName: nginx
+  tls:
+    - secretName: config-example-com
+      hosts:
+        - "config.example.com"
+  rules:
+    - host: "config.example.com"
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: config-guardian
+                port:
+                  name: http
+---
+# Source: config-guardian/templates/servicemonitor.yaml
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: config-guardian
+  namespace: config
+  labels:
+    app.kubernetes.io/name: config-guardian
+    app.kubernetes.io/instance: config-guardian
+    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: config-guardian-0.4.0
+spec:
+  # The rules expect the job name config-guardian.
+  jobLabel: app.kubernetes.io/name
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: config-guardian
+      app.kubernetes.io/instance: config-guardian
+      app.kubernetes.io/component: peers
+  endpoints:
+    - port: http
+      path: /metrics
+      interval: 15s
+      scheme: https
+      tlsConfig:
+        serverName: config-guardian.config.svc
+        ca:
+          secret:
+            name: config-guardian-tls
+            key: ca.crt
+      relabelings:
+        # The alerts use this label to tell voters from read replicas.
+        - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
+          targetLabel: component

@@ -237,6 +237,46 @@ tests:
               summary: 'The data disk of a has only 9% free.'
               description: 'The node exits when it can no longer write its log.'
               runbook_url: docs/runbook.md#configguardiandiskfills
+  - name: 'warns when the database volume has less than a fifth free'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_database_volume_free_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '19x20'
+      - series: 'config_guardian_database_volume_size_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '100x20'
+      - series: 'config_guardian_database_volume_free_bytes{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '21x20'
+      - series: 'config_guardian_database_volume_size_bytes{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '100x20'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ConfigGuardianDatabaseDiskFills
+      - eval_time: 6m
+        alertname: ConfigGuardianDatabaseDiskFills
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
+            exp_annotations:
+              summary: 'The database volume of a has only 19% free.'
+              description: 'Writes, logins and backups fail once it is full.'
+              runbook_url: docs/runbook.md#configguardiandatabasediskfills
+  - name: 'fires when the disk of a database is full'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_database_disk_full{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0 0 1x20'
+      - series: 'config_guardian_database_disk_full{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: ConfigGuardianDatabaseDiskFull
+      - eval_time: 4m
+        alertname: ConfigGuardianDatabaseDiskFull
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: critical }
+            exp_annotations:
+              summary: 'The database of a cannot write, because its disk is full.'
+              description: 'Enlarge the volume. Reads of current values continue.'
+              runbook_url: docs/runbook.md#configguardiandatabasediskfull
   - name: 'fires for a node without a leader'
     interval: 1m
     input_series:

@@ -103,6 +103,12 @@ tests:
         values: '0+60x90'
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="GET",route="/ready",status="200"}'
         values: '0+6x90'
+      - series: 'config_guardian_database_volume_free_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '90x400'
+      - series: 'config_guardian_database_volume_size_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '100x400'
+      - series: 'config_guardian_database_disk_full{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x400'
       - series: 'config_guardian_data_directory_free_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
         values: '90x400'
       - series: 'config_guardian_data_directory_size_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -164,6 +170,10 @@ tests:
         alertname: ConfigGuardianSyncSlow
       - eval_time: 80m
         alertname: ConfigGuardianDiskFills
+      - eval_time: 80m
+        alertname: ConfigGuardianDatabaseDiskFills
+      - eval_time: 80m
+        alertname: ConfigGuardianDatabaseDiskFull
       - eval_time: 80m
         alertname: ConfigGuardianLeaderUnknown
       - eval_time: 80m

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { agentOptions } from '../../apps/cli/src/agent/settings/agent-options';
-import { agentExamples, objectsIn, root } from './chart';
+import { agentExamples, objectsIn, objectsOf, root } from './chart';
 import { validateObject } from './object-validation';
 
 interface Pod {
@@ -47,6 +47,18 @@ describe.each(agentExamples.map((object) => [object.kind, object] as const))('th
     expect(args).toContain('--safe-env');
     const usedFlags = args.slice(2).map((word) => word.replace(/=.*/s, ''));
     expect(usedFlags.filter((word) => !flags.includes(word))).toEqual([]);
+  });
+
+  it('also uses a Service that has endpoints without a quorum', () => {
+    const urls = args
+      .find((word) => word.startsWith('--url='))!
+      .slice('--url='.length)
+      .split(',');
+    const services = objectsOf('production').filter(
+      ({ kind, metadata }) => kind === 'Service' && urls.includes(`http://${metadata.name}.config:8080`),
+    );
+    expect(services).toHaveLength(urls.length);
+    expect(services.at(-1)?.spec).toMatchObject({ publishNotReadyAddresses: true });
   });
 
   it('shares the config volume with the service, but not the API key', () => {
@@ -94,7 +106,7 @@ describe('a config as a Secret', () => {
     const { pathname, search } = new URL(webhook.url.replace('{{ .remoteRef.key }}', 'KEY'));
     expect(paths).toHaveProperty([pathname.replace('KEY', '{apiKeyOrKey}'), 'get']);
     expect(search).toBe('?raw=true');
-    expect(webhook.headers).toEqual({ 'X-API-Key': `{{ index .${webhook.secrets[0]?.name} "api-key" }}` });
+    expect(webhook.headers).toEqual({ 'X-API-Key': `{{ index .${webhook.secrets[0]?.name} "api-key" | trim }}` });
     expect(secret?.spec).toMatchObject({ secretStoreRef: { kind: store?.kind, name: store?.metadata.name } });
   });
 });

@@ -16,6 +16,12 @@ describe('the nightly backup', () => {
     for (const object of objects) expect(() => validateObject(object)).not.toThrow();
   });
 
+  it("uses a backup token, and has no access to the nodes' Secret", () => {
+    const job = JSON.stringify(onlyOfKind(objects, 'CronJob'));
+    expect(job).toContain('BACKUP_TOKEN_FILE');
+    expect(job.match(/(?<="secretName":")[\w-]+/g)).toEqual(['config-guardian-backup']);
+  });
+
   it('keeps the latest 14 backups, and deletes none after a failure', () => {
     const { spec } = onlyOfKind(objects, 'CronJob') as unknown as { readonly spec: CronJobSpec };
     const { command, args } = spec.jobTemplate.spec.template.spec.containers[0]!;

@@ -48,8 +48,10 @@ export interface PodSetSpec {
 
 export const valuesOf = (set: string): unknown => parse(readFileSync(join(chart, 'ci', `${set}.yaml`), 'utf8'));
 
-export const objectsIn = (file: string): readonly KubernetesObject[] =>
-  parseAllDocuments(readFileSync(file, 'utf8')).map((document) => {
+export const objectsIn = (file: string): readonly KubernetesObject[] => parseObjects(readFileSync(file, 'utf8'));
+
+export const parseObjects = (text: string): readonly KubernetesObject[] =>
+  parseAllDocuments(text).map((document) => {
     if (document.errors.length > 0) throw document.errors[0]!;
     return document.toJS() as KubernetesObject;
   });
@@ -70,8 +72,11 @@ export function onlyOfKind(objects: readonly KubernetesObject[], kind: string): 
 
 const podSets: readonly string[] = ['StatefulSet', 'Deployment'];
 
+/** The workloads that run nodes. */
 export const podSetsOf = (objects: readonly KubernetesObject[]) =>
-  objects.filter(({ kind }) => podSets.includes(kind)) as readonly (KubernetesObject & { readonly spec: PodSetSpec })[];
+  objects.filter(
+    ({ kind, metadata }) => podSets.includes(kind) && !metadata.name.endsWith('-updater'),
+  ) as readonly (KubernetesObject & { readonly spec: PodSetSpec })[];
 
 /** Whether this value set uses a shared database. */
 export const isShared = (set: string): boolean =>

@@ -13,7 +13,7 @@ const api = aCertificateAuthority('clients').issue('*.config-guardian-peers.conf
 
 export const configOf = (objects: readonly KubernetesObject[]) =>
   onlyOfKind(
-    objects.filter(({ metadata }) => !metadata.name.endsWith('-dashboards')),
+    objects.filter(({ metadata }) => metadata.name === 'config-guardian'),
     'ConfigMap',
   ).data;
 
@@ -23,15 +23,7 @@ export function podEnvironment({ env }: Container, nodeId: string): Readonly<Rec
   const literals = env.flatMap(({ name, value }) =>
     value === undefined || /^(RAFT_)?TLS_|_FILE$/.test(name)
       ? []
-      : [
-          [
-            name,
-            value
-              .replaceAll('$(NODE_ID)', nodeId)
-              .replaceAll('$(POD_IP)', podIp)
-              .replaceAll('$(POSTGRES_PASSWORD)', 'password'),
-          ],
-        ],
+      : [[name, value.replaceAll('$(NODE_ID)', nodeId).replaceAll('$(POD_IP)', podIp)]],
   );
   const sharedDatabaseSecrets = { DATABASE_URL: url, JWT_SECRETS: jwtSecrets, ADMIN_PASSWORD: 'a password' };
   return {

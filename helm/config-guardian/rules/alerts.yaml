@@ -171,6 +171,25 @@ groups:
           summary: 'The data disk of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free.'
           description: 'The node exits when it can no longer write its log.'
           runbook_url: docs/runbook.md#configguardiandiskfills
+      - alert: ConfigGuardianDatabaseDiskFills
+        # Warns earlier than the alert for DATA_DIR, because all nodes store the same history and fill up together.
+        expr: config_guardian_database_volume_free_bytes{job="config-guardian"} / config_guardian_database_volume_size_bytes{job="config-guardian"} < 0.2
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The database volume of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free.'
+          description: 'Writes, logins and backups fail once it is full.'
+          runbook_url: docs/runbook.md#configguardiandatabasediskfills
+      - alert: ConfigGuardianDatabaseDiskFull
+        expr: config_guardian_database_disk_full{job="config-guardian"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The database of {{ $labels.instance }} cannot write, because its disk is full.'
+          description: 'Enlarge the volume. Reads of current values continue.'
+          runbook_url: docs/runbook.md#configguardiandatabasediskfull
       - alert: ConfigGuardianLeaderUnknown
         expr: config_guardian_raft_knows_leader{job="config-guardian"} == 0
         for: 2m

@@ -64,13 +64,16 @@
   value: /run/secrets/config-guardian/prometheus-token
 {{- end }}
 {{- if eq .Values.database.mode "sidecar" }}
-- name: POSTGRES_PASSWORD
+# The driver reads the password from this variable, so it needs no URL escaping.
+- name: PGPASSWORD
   valueFrom:
     secretKeyRef:
       name: {{ include "config-guardian.secret" . }}
       key: postgres-password
 - name: DATABASE_URL
-  value: postgres://config_guardian:$(POSTGRES_PASSWORD)@127.0.0.1:5432/config_guardian
+  value: postgres://config_guardian@127.0.0.1:5432/config_guardian
+- name: DATABASE_VOLUME_PATH
+  value: /run/database-volume
 {{- else if eq .Values.database.mode "external" }}
 - name: DATABASE_URL_FILE
   value: /run/secrets/database/$(NODE_ID)

@@ -28,8 +28,9 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
 
 {{- define "config-guardian.podMetadata" -}}
 labels:
-  {{- include "config-guardian.labels" .root | nindent 2 }}
-  app.kubernetes.io/component: {{ .component }}
+  {{- /* The chart's labels win, because selectors depend on them. */}}
+  {{- $labels := include "config-guardian.labels" .root | fromYaml }}
+  {{- merge (dict "app.kubernetes.io/component" .component) $labels (.root.Values.podLabels | default dict) | toYaml | nindent 2 }}
 annotations:
   checksum/config: {{ toYaml .root.Values.config | sha256sum }}
   {{- with .root.Values.podAnnotations }}
@@ -41,6 +42,10 @@ annotations:
 {{- if .Values.tls.existingSecret }}https{{ else }}http{{ end -}}
 {{- end -}}
 
+{{- define "config-guardian.serviceAccount" -}}
+{{- (.Values.serviceAccount).name | default (include "config-guardian.fullname" .) -}}
+{{- end -}}
+
 {{- define "config-guardian.secret" -}}
 {{- .Values.secret.existingSecret | default (include "config-guardian.fullname" .) -}}
 {{- end -}}
@@ -48,6 +53,10 @@ annotations:
 {{- /* Non-empty if all nodes share a database, and so have no volumes or peer connections. */ -}}
 {{- define "config-guardian.isShared" -}}
 {{- if eq .Values.database.mode "shared" }}yes{{ end -}}
+{{- end -}}
+
+{{- define "config-guardian.hasUpdater" -}}
+{{- if and (ne .Values.database.mode "shared") (ne (toString (.Values.updater).enabled) "false") }}yes{{ end -}}
 {{- end -}}
 
 {{- define "config-guardian.hasJwtSecrets" -}}

@@ -2,21 +2,10 @@
 {{- define "config-guardian.pod" -}}
 {{- $pod := . -}}
 {{- with .root -}}
-serviceAccountName: {{ include "config-guardian.fullname" . }}
+serviceAccountName: {{ include "config-guardian.serviceAccount" . }}
 automountServiceAccountToken: false
-terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-{{- with .Values.imagePullSecrets }}
-imagePullSecrets:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 1000
-  runAsGroup: 1000
-  fsGroup: 1000
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile:
-    type: RuntimeDefault
+terminationGracePeriodSeconds: {{ int .Values.terminationGracePeriodSeconds }}
+{{ include "config-guardian.podPolicy" . }}
 affinity:
   podAntiAffinity:
     {{- if and (eq .Values.antiAffinity "hard") (eq $pod.component "member") }}
@@ -36,14 +25,6 @@ affinity:
     {{- end }}
 {{- with .Values.topologySpreadConstraints }}
 topologySpreadConstraints:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with .Values.nodeSelector }}
-nodeSelector:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with .Values.tolerations }}
-tolerations:
   {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- if eq .Values.database.mode "sidecar" }}
@@ -78,6 +59,9 @@ containers:
           name: {{ include "config-guardian.fullname" . }}
     env:
       {{- include "config-guardian.env" $pod | nindent 6 }}
+      {{- with .Values.extraEnv }}
+      {{- toYaml . | nindent 6 }}
+      {{- end }}
     ports:
       - name: http
         containerPort: 8080
@@ -130,7 +114,13 @@ containers:
       - name: secret
         mountPath: /run/secrets/config-guardian
         readOnly: true
-      {{- if eq .Values.database.mode "external" }}
+      {{- if eq .Values.database.mode "sidecar" }}
+      # An empty directory on PostgreSQL's volume, so that the node can measure the free space but not read the data.
+      - name: postgres
+        mountPath: /run/database-volume
+        subPath: free-space
+        readOnly: true
+      {{- else if eq .Values.database.mode "external" }}
       - name: database
         mountPath: /run/secrets/database
         readOnly: true
@@ -150,7 +140,41 @@ containers:
         mountPath: /run/secrets/raft-tls
         readOnly: true
       {{- end }}
+      {{- with .Values.extraVolumeMounts }}
+      {{- toYaml . | nindent 6 }}
+      {{- end }}
 volumes:
   {{- include "config-guardian.volumes" . | nindent 2 }}
+  {{- with .Values.extraVolumes }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
 {{- end -}}
+{{- end -}}
+
+{{- /* Security and scheduling fields that the nodes and the updater share. */ -}}
+{{- define "config-guardian.podPolicy" -}}
+securityContext:
+  {{- if hasKey .Values "podSecurityContext" }}
+  {{- toYaml .Values.podSecurityContext | nindent 2 }}
+  {{- else }}
+  {{- /* helm upgrade --reuse-values ignores the defaults of values that the installed chart did not have. */}}
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+  {{- end }}
+{{- range $field := list "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" }}
+{{- with get $.Values $field }}
+{{ dict $field . | toYaml }}
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{- /* Changes whenever the voters' pods do. */ -}}
+{{- define "config-guardian.podsChecksum" -}}
+{{- $pod := dict "root" . "component" "member" "resources" .Values.resources -}}
+{{- list .Values.members.count (include "config-guardian.podMetadata" $pod) (include "config-guardian.pod" $pod) | toJson | sha256sum -}}
 {{- end -}}

@@ -8,11 +8,23 @@ metadata:
   labels:
     {{- include "config-guardian.labels" . | nindent 4 }}
     app.kubernetes.io/component: member
+  annotations:
+    checksum/pods: {{ include "config-guardian.podsChecksum" . | quote }}
 spec:
   replicas: {{ .Values.members.count }}
   serviceName: {{ include "config-guardian.fullname" . }}-peers
   # The cluster forms only once all initial nodes are running.
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      {{- if and (include "config-guardian.hasUpdater" .) (not .Values.maintenance) }}
+      # Above every ordinal, so that only the updater stops pods. Kubernetes would stop one even while another is down.
+      {{- /* OnDelete would be simpler, but server-side apply cannot switch an installed StatefulSet to it. */}}
+      partition: 9
+      {{- else }}
+      partition: 0
+      {{- end }}
   selector:
     matchLabels:
       {{- include "config-guardian.selectorOf" (dict "root" . "component" "member") | nindent 6 }}
