@@ -15,4 +15,4 @@ helm upgrade --install config-guardian helm/config-guardian \
   --namespace "config-guardian-$environment" --create-namespace \
   --values "helm/config-guardian/ci/$environment.yaml" \
   --set "image.repository=$repository" --set "image.digest=$digest" \
-  --wait --atomic --timeout 25m
+  --wait --rollback-on-failure --timeout 25m

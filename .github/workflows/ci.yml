@@ -22,6 +22,8 @@ jobs:
         with:
           node-version: '20.19'
           cache: npm
+      # .ci/install gets Helm and other test tools from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
   cluster:
     runs-on: ubuntu-latest

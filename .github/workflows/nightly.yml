@@ -30,11 +30,13 @@ jobs:
             drills,
             drills-good,
             formats,
+            kubernetes,
             coverage,
           ]
         node: ['20.19', '24']
         exclude:
           - { part: simulators, node: '20.19' }
+          - { part: kubernetes, node: '20.19' }
           - { part: coverage, node: '20.19' }
     steps:
       - uses: actions/checkout@v4
@@ -45,4 +47,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      # .ci/install gets Helm and other test tools from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+      - if: matrix.part == 'kubernetes'
+        name: Allow the user namespaces that bubblewrap needs
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/install deploy && npm ci --no-audit --no-fund && npm run test:nightly -- ${{ matrix.part }}

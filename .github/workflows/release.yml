@@ -7,6 +7,8 @@ on:
     branches: [main]
 permissions:
   contents: read
+env:
+  HELM_VERSION: v4.2.0
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
@@ -41,9 +43,11 @@ jobs:
           node-version: '24'
           cache: npm
       - if: steps.release.outputs.pr
+        uses: azure/setup-helm@v4
+        with:
+          version: ${{ env.HELM_VERSION }}
+      - if: steps.release.outputs.pr
         run: |
-          sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends golang-go golang-github-masterminds-sprig-dev golang-gopkg-yaml.v3-dev
           npm ci
           npm run generate -- openapi
           npm run generate -- helm
@@ -105,6 +109,9 @@ jobs:
         with:
           node-version: '24'
           cache: npm
+      - uses: azure/setup-helm@v4
+        with:
+          version: ${{ env.HELM_VERSION }}
       - name: Attach the npm packages, the SBOM and the chart to the release
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
@@ -113,14 +120,16 @@ jobs:
         run: |
           npm sbom --omit=dev --package-lock-only --sbom-format=cyclonedx > sbom.cdx.json
           npm ci --no-audit --no-fund
-          # Drop the version, so that the name is the same in every release and differs from the chart's.
+          # Drop the version, so that the name is the same in every release.
           npm pack && mv "config-guardian-$VERSION.tgz" config-guardian.tgz
           npm pack ./dist/libs/client && mv "config-guardian-client-$VERSION.tgz" config-guardian-client.tgz
           npm pack ./dist/libs/nestjs && mv "config-guardian-nestjs-$VERSION.tgz" config-guardian-nestjs.tgz
           npm pack ./dist/libs/openfeature && mv "config-guardian-openfeature-$VERSION.tgz" config-guardian-openfeature.tgz
           npm pack ./dist/apps/cli && mv "config-guardian-cli-$VERSION.tgz" config-guardian-cli.tgz
           helm package helm/config-guardian --version "$VERSION" --app-version "$VERSION"
-          gh release upload "$TAG" sbom.cdx.json config-guardian.tgz config-guardian-client.tgz config-guardian-nestjs.tgz config-guardian-openfeature.tgz config-guardian-cli.tgz "config-guardian-$VERSION.tgz"
+          # helm package uses the same file name as npm pack.
+          mv "config-guardian-$VERSION.tgz" "config-guardian-chart-$VERSION.tgz"
+          gh release upload "$TAG" sbom.cdx.json config-guardian.tgz config-guardian-client.tgz config-guardian-nestjs.tgz config-guardian-openfeature.tgz config-guardian-cli.tgz "config-guardian-chart-$VERSION.tgz"
       - name: Test the standalone cg on both architectures and attach it to the release
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
@@ -146,7 +155,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           ref: ${{ needs.version.outputs.tag }}
-      - uses: azure/setup-kubectl@v4
+      - uses: azure/setup-helm@v4
+        with:
+          version: ${{ env.HELM_VERSION }}
       - name: Upgrade, one node at a time, and wait until all are ready
         env:
           KUBECONFIG_TEXT: ${{ secrets.KUBECONFIG }}
@@ -173,7 +184,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           ref: ${{ needs.version.outputs.tag }}
-      - uses: azure/setup-kubectl@v4
+      - uses: azure/setup-helm@v4
+        with:
+          version: ${{ env.HELM_VERSION }}
       - name: Upgrade, one node at a time, and wait until all are ready
         env:
           KUBECONFIG_TEXT: ${{ secrets.KUBECONFIG }}

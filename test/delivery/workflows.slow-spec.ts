@@ -3,6 +3,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, w
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
+import { useCondaTools } from '../support/conda-tools';
+import { itUnless } from '../support/skip-reasons';
 
 interface Job {
   /** A reusable workflow that the job calls instead of running steps. */
@@ -32,12 +34,13 @@ const readWorkflow = (file: string): Workflow => parse(readFileSync(file, 'utf8'
 const jobsOf = (file: string): readonly (readonly [string, Job])[] => Object.entries(readWorkflow(file).jobs);
 const readReleaseJobs = () => readWorkflow(join(directory, 'release.yml')).jobs as Readonly<Record<string, Job>>;
 
-const lint = (path: string) =>
-  spawnSync(join('node_modules', '.bin', 'action-validator'), [path], { encoding: 'utf8' });
+const withoutActionlint = useCondaTools('deploy', 'actionlint');
 
 describe.each(files)('%s', (file) => {
-  it('is a valid GitHub Actions workflow', () => {
-    const { status, stdout } = lint(file);
+  itUnless(withoutActionlint, 'passes actionlint', () => {
+    // Its optional linters for scripts are installed on some machines only.
+    const args = ['-shellcheck=', '-pyflakes=', file];
+    const { status, stdout } = spawnSync('actionlint', args, { encoding: 'utf8', env: process.env });
     expect([status, stdout]).toEqual([0, '']);
   });
 

@@ -1,0 +1,273 @@
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { startEmbeddedPostgres } from '../../../apps/server/src/database/embedded-postgres/embedded-postgres';
+import { agentExamples, chart, root, valueSets } from '../../helm/chart';
+import { ApiClient } from '../../support/api-client';
+import { CommandLine } from '../../support/command-line';
+import { useCondaTools } from '../../support/conda-tools';
+import { eventually } from '../../support/eventually';
+import { queryOnce } from '../../support/postgres-directory';
+import { describeUnless } from '../../support/skip-reasons';
+import { releasedBuilds, withoutRelease } from '../builds/released-build';
+import { ControlPlane } from './control-plane';
+import { isReady, Kubelet } from './kubelet';
+import type { Pod } from './sandbox';
+import { withoutSandbox } from './sandbox';
+
+const skipReason =
+  useCondaTools('deploy', 'helm') ??
+  useCondaTools('kubernetes', 'etcd', 'kube-apiserver', 'kube-controller-manager', 'kubectl', 'bwrap') ??
+  withoutSandbox() ??
+  withoutRelease('0.3.0');
+
+describeUnless(skipReason, 'the chart on a real API server', () => {
+  const secret = { clusterSecret: 'only-for-these-tests', adminPassword: 'only-for-tests', postgresPassword: 'test' };
+  const wait = '--wait --timeout 4m';
+  let plane: ControlPlane;
+  let kubelet: Kubelet;
+  let oldChart: string;
+  let namespace: string;
+  let namespaceCount = 0;
+
+  beforeAll(async () => {
+    plane = await ControlPlane.start();
+    await plane.sh(`git archive ${releasedBuilds['0.3.0'].commit} helm/config-guardian | tar -xC ${plane.directory}`);
+    oldChart = join(plane.directory, 'helm', 'config-guardian');
+  });
+  afterAll(() => plane.stop());
+
+  // Every pod of every test must pass the restricted Pod Security Standard.
+  beforeEach(async () => {
+    namespace = `test-${++namespaceCount}`;
+    const labels = {
+      'pod-security.kubernetes.io/enforce': 'restricted',
+      'pod-security.kubernetes.io/warn': 'restricted',
+    };
+    await plane.api('POST', '/api/v1/namespaces', { metadata: { name: namespace, labels } });
+    kubelet = new Kubelet(plane, namespace);
+  });
+  afterEach(() => kubelet.stop());
+
+  const helm = (args: string) => plane.sh(`helm -n ${namespace} ${args}`);
+  const kubectl = (args: string) => plane.sh(`kubectl -n ${namespace} ${args}`);
+  const upgrade = (args: string, to = chart) => helm(`upgrade config-guardian ${to} --reuse-values ${args}`);
+  const uids = async () => (await kubelet.voters()).map(({ metadata }) => metadata.uid);
+  const survivorsOf = async (before: readonly string[]) => (await uids()).filter((uid) => before.includes(uid));
+  const untilReady = (count: number) =>
+    eventually(`${count} voters are ready`, async (seen) => {
+      seen(JSON.stringify(kubelet.logs).slice(-3000));
+      return (await kubelet.voters()).filter(isReady).length === count;
+    });
+  const untilUpdaterLogs = (pattern: RegExp) =>
+    eventually(`the updater logs ${pattern}`, (seen) => pattern.test(seen(kubelet.logs['updater'] ?? '')));
+  const hasAnnotation = (pod: Pod, name: string) => JSON.stringify(pod.metadata).includes(`"${name}"`);
+
+  /** Installs a cluster, and returns the UIDs of its voters once they are ready. */
+  async function install(from = chart, values: object = {}, args = ''): Promise<readonly string[]> {
+    const file = plane.write('values.json', JSON.stringify({ secret, ...values }));
+    await helm(`install config-guardian ${from} -f ${file} ${wait} ${args}`).catch((error: unknown) => {
+      throw new Error(`${String(error)}\n${JSON.stringify(kubelet.logs).slice(-3000)}`);
+    });
+    const voters = await kubelet.voters();
+    expect(voters.filter((pod) => !isReady(pod))).toEqual([]);
+    kubelet.minReady = voters.length;
+    return uids();
+  }
+
+  async function failPod(ordinal: number): Promise<void> {
+    kubelet.conditionOf = ({ metadata }) => (metadata.name === `config-guardian-${ordinal}` ? 'unready' : 'healthy');
+    await untilReady(2);
+  }
+
+  it('accepts every value set and example under the restricted Pod Security Standard', async () => {
+    const apply = `kubectl -n ${namespace} create --dry-run=server --warnings-as-errors -f -`;
+    // The Prometheus operator's kinds are not installed.
+    const render = `helm -n ${namespace} template config-guardian ${chart} --set serviceMonitor.enabled=false,prometheusRule.enabled=false`;
+    for (const set of valueSets) await plane.sh(`${render} -f ${chart}/ci/${set}.yaml | ${apply}`);
+    for (const name of ['agent-init', 'agent-sidecar', 'backup'])
+      await plane.sh(`grep -v 'namespace: config' ${root}/helm/examples/${name}.yaml | ${apply}`);
+    const asRoot = `${render} -f ${chart}/ci/staging.yaml --set podSecurityContext.runAsUser=0 | ${apply}`;
+    await expect(plane.sh(asRoot)).rejects.toThrow('would violate PodSecurity "restricted');
+  });
+
+  it.each([
+    ['server-side apply', ''],
+    ['client-side apply, as in Helm 3', '--server-side=false'],
+  ])('upgrades a release of the 0.3.0 chart one pod at a time, and back, with %s', async (_, args) => {
+    const before = await install(oldChart, {}, args);
+    await upgrade(wait);
+    expect(await survivorsOf(before)).toEqual([]);
+    expect((await kubelet.voters()).filter(isReady)).toHaveLength(3);
+    expect(kubelet.minReady).toBe(2);
+    const upgraded = await uids();
+    await helm(`rollback config-guardian ${wait}`);
+    await eventually('the rollback replaces all pods', async () => (await survivorsOf(upgraded)).length === 0);
+  });
+
+  it('loses the quorum if the 0.3.0 chart is updated with one pod down', async () => {
+    await install(oldChart);
+    await failPod(0);
+    await upgrade('--set config.LOG_LEVEL=debug', oldChart);
+    await eventually('a second pod is stopped', () => kubelet.minReady < 2);
+  });
+
+  it.each([
+    ['an upgrade', () => chart, () => upgrade('--set config.LOG_LEVEL=debug')],
+    ['an upgrade from the 0.3.0 chart', () => oldChart, () => upgrade('')],
+    ['a restart', () => chart, () => kubectl('rollout restart statefulset/config-guardian')],
+  ])('keeps the quorum in %s with one pod down, and finishes when it is back', async (_, from, update) => {
+    const before = await install(from());
+    await failPod(0);
+    await update();
+    await untilUpdaterLogs(/replacing config-guardian-0\n.*waiting for config-guardian-0 to be ready/s);
+    expect(await survivorsOf(before)).toEqual(before.slice(1));
+    kubelet.conditionOf = () => 'healthy';
+    await untilUpdaterLogs(/replacing config-guardian-1\n.*up to date/s);
+    expect(await survivorsOf(before)).toEqual([]);
+    expect(kubelet.minReady).toBe(2);
+  });
+
+  it('keeps the quorum when it rolls back an update that failed on the second pod', async () => {
+    await install();
+    kubelet.conditionOf = (pod) =>
+      pod.metadata.name === 'config-guardian-1' && hasAnnotation(pod, 'broken') ? 'crashing' : 'healthy';
+    await upgrade('--set podAnnotations.broken=yes');
+    await untilUpdaterLogs(/replacing config-guardian-1\n.*waiting for config-guardian-1/s);
+    await helm(`rollback config-guardian ${wait}`);
+    expect((await kubelet.voters()).filter((pod) => isReady(pod) && !hasAnnotation(pod, 'broken'))).toHaveLength(3);
+    expect(kubelet.minReady).toBe(2);
+  });
+
+  it('starts again after all pods were deleted, and repairs a cluster whose pods all crash', async () => {
+    const before = await install();
+    await kubectl('delete pod -l app.kubernetes.io/instance=config-guardian');
+    await untilReady(3);
+    expect(await survivorsOf(before)).toEqual([]);
+    kubelet.conditionOf = (pod) => (hasAnnotation(pod, 'repaired') ? 'healthy' : 'crashing');
+    await untilReady(0);
+    await upgrade(`--set podAnnotations.repaired=yes ${wait}`);
+    expect((await kubelet.voters()).filter(isReady)).toHaveLength(3);
+  });
+
+  it('leaves maintenance mode, although no node can be ready before the others run', async () => {
+    await install();
+    await upgrade('--set maintenance=true');
+    await kubectl('delete pod -l app.kubernetes.io/instance=config-guardian');
+    await untilReady(3);
+    const isInMaintenance = (pod: Pod) => JSON.stringify(pod.spec).includes('sleep infinity');
+    expect((await kubelet.voters()).filter(isInMaintenance)).toHaveLength(3);
+    kubelet.conditionOf = (pod) => (isInMaintenance(pod) ? 'maintenance' : 'healthy');
+    await upgrade(`--set maintenance=false ${wait}`);
+    expect((await kubelet.voters()).filter((pod) => isReady(pod) && !isInMaintenance(pod))).toHaveLength(3);
+  });
+
+  it("enlarges the database's volumes by the README's procedure, without stopping a pod", async () => {
+    const storageClass = { metadata: { name: 'disk' }, provisioner: 'example.com/disk', allowVolumeExpansion: true };
+    await plane.api('POST', '/apis/storage.k8s.io/v1/storageclasses', storageClass);
+    for (const name of ['a', 'b', 'c']) {
+      const csi = { driver: 'disk.example.com', volumeHandle: name };
+      const spec = { storageClassName: 'disk', capacity: { storage: '10Gi' }, accessModes: ['ReadWriteOnce'], csi };
+      await plane.api('POST', '/api/v1/persistentvolumes', { metadata: { name }, spec });
+    }
+    const before = await install(chart, { database: { sidecar: { storage: { storageClass: 'disk' } } } });
+    await kubectl(
+      `wait --for=jsonpath={.status.phase}=Bound ${[0, 1, 2].map((n) => `pvc/postgres-config-guardian-${n}`).join(' ')}`,
+    );
+    await expect(upgrade('--set database.sidecar.storage.size=20Gi')).rejects.toThrow('Forbidden');
+
+    const [, procedure] = /## Enlarge a volume\n.*?```sh\n(.*?)```/s.exec(
+      readFileSync(join(chart, 'README.md'), 'utf8'),
+    )!;
+    await plane.sh(procedure!.replaceAll('-n config ', `-n ${namespace} `));
+    const sizes = 'spec.resources.requests.storage}';
+    expect(await kubectl(`get pvc -o 'jsonpath={.items[*].${sizes}'`)).toBe('10Gi 10Gi 10Gi 20Gi 20Gi 20Gi');
+    expect(await kubectl(`get sts config-guardian -o 'jsonpath={.spec.volumeClaimTemplates[*].${sizes}'`)).toBe(
+      '10Gi 20Gi',
+    );
+    await kubectl('wait --for=jsonpath={.status.updatedReplicas}=3 statefulset/config-guardian');
+    expect([await uids(), kubelet.minReady]).toEqual([before, 3]);
+
+    await upgrade(`--set config.LOG_LEVEL=debug ${wait}`);
+    expect([await survivorsOf(before), kubelet.minReady]).toEqual([[], 2]);
+  });
+
+  describe('with real nodes, as user 1000 on a read-only root', () => {
+    const urlOf = (ordinal: number) => `http://${kubelet.addressOf(ordinal)}:8080`;
+
+    it('forms a cluster, keeps its data in an upgrade, and serves the agent examples without a quorum', async () => {
+      kubelet.realNodes = {};
+      const before = await install(chart, {
+        database: { mode: 'embedded' },
+        config: { MAX_CONTENT_BYTES: 2_097_152, MAX_REQUEST_BYTES: 4_194_304 },
+      });
+      const api = new ApiClient(urlOf(0));
+      await api.logIn('admin@example.com', secret.adminPassword);
+      const cli = new CommandLine({
+        CG_URL: urlOf(0),
+        CG_TOKEN: api.authorization.replace('Bearer ', ''),
+        CG_PROJECT: 'shop',
+      });
+      cli.write('api-key', (await cli.cg('project', 'create', 'shop')).out);
+      await cli.cg('schema', 'create', 'checkout', '{"type": "object"}');
+      await cli.cg('set', 'checkout', '{"port": 8443}', '--schema', 'checkout');
+
+      await upgrade(`--set config.LOG_LEVEL=warn ${wait}`);
+      expect([await survivorsOf(before), kubelet.minReady]).toEqual([[], 2]);
+
+      for (const uid of (await uids()).slice(1)) await kubelet.kill(uid);
+      await untilReady(0);
+      const endpointsOf = (service: string) =>
+        kubectl(`get endpointslice -l kubernetes.io/service-name=${service} -o 'jsonpath={..conditions.ready}'`);
+      await eventually(async () => !(await endpointsOf('config-guardian')).includes('true'));
+      expect(await endpointsOf('config-guardian-peers')).toBe('true true true');
+      // A Service without endpoints rejects connections, like the address of a stopped node.
+      const services: Record<string, string> = { 'config-guardian': urlOf(1), 'config-guardian-peers': urlOf(0) };
+      for (const [n, example] of agentExamples.entries()) {
+        const [urls] = /--url=[^"]+/.exec(JSON.stringify(example))!;
+        const url = urls.replaceAll(/http:\/\/([\w-]+)\.config:8080/g, (_, name: string) => services[name]!);
+        const agent = await cli.cg(
+          'agent',
+          '--once',
+          '--safe-env',
+          url,
+          '--api-key-file=api-key',
+          '--app=shop',
+          `--write=checkout=${n}.json`,
+        );
+        expect(agent).toMatchObject({ code: 0 });
+        expect(JSON.parse(cli.read(`${n}.json`))).toEqual({ port: 8443 });
+      }
+      cli.remove();
+    });
+
+    it('logs in to the sidecar with a password that is not valid in a URL', async () => {
+      const postgresPassword = 'a/b+c@d:e%f#g? $(HOME)';
+      // This server stands in for the sidecar's image. It listens on a socket, so only the address is replaced.
+      const dataDirectory = `${plane.directory}-postgres`;
+      const postgres = await startEmbeddedPostgres({ dataDirectory, log: () => undefined });
+      try {
+        const { host, port } = postgres.connectionOptions;
+        await queryOnce(postgres.connectionUrl, `ALTER ROLE config_guardian PASSWORD '${postgresPassword}'`);
+        writeFileSync(join(dataDirectory, 'cluster', 'pg_hba.conf'), 'local all all scram-sha-256\n');
+        await queryOnce(postgres.connectionUrl, 'SELECT pg_reload_conf()');
+        await eventually('the password is required', () =>
+          queryOnce(postgres.connectionUrl, 'SELECT 1').then(
+            () => false,
+            () => true,
+          ),
+        );
+        kubelet.realNodes = {
+          mounts: { '/run/postgresql': host },
+          adjustEnv: (env) => ({ DATABASE_URL: `${env['DATABASE_URL']}?host=/run/postgresql&port=${port}` }),
+        };
+        await install(chart, { members: { count: 1, initial: 1 }, secret: { ...secret, postgresPassword } });
+        expect(await (await fetch(`${urlOf(0)}/ready`)).json()).toMatchObject({
+          checks: { database: { status: 'ok' } },
+        });
+      } finally {
+        await postgres.stop();
+        rmSync(dataDirectory, { recursive: true });
+      }
+    });
+  });
+});
