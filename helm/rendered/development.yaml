@@ -166,7 +166,7 @@ data:
       const state = await reconcile().catch((error) => `retrying: ${error.cause?.message ?? error.message}`);
       if (state === upToDate) writeFileSync(readyFile, '');
       else rmSync(readyFile, { force: true });
-      if (state !== previous) console.log(state);
+      if (state !== previous) process.stdout.write(`${state}\n`);
       previous = state;
     }
 ---
@@ -310,7 +310,7 @@ spec:
         app.kubernetes.io/version: 0.4.0
         helm.sh/chart: config-guardian-0.4.0
       annotations:
-        checksum/script: 34f3a26834d247c1763240559250e31409c853ff5ad8c27e2eb254d63ec5510d
+        checksum/script: 966e1f35461d2d0f28eda6c534ff3513e2e639856d831152bdf85ad6c41bc330
     spec:
       serviceAccountName: config-guardian-updater
       securityContext:

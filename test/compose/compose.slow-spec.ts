@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { useCondaTools } from '../support/conda-tools';
+import { withoutCondaTools } from '../support/conda-tools';
 import { requiredInCi, itUnless, withoutTools } from '../support/skip-reasons';
 import { compose, readYaml, interpolate, nodes, root } from './compose';
 
@@ -20,7 +20,7 @@ const secrets = {
   REDIS_PASSWORD: 'r'.repeat(24),
 };
 
-const withoutCompose = useCondaTools('deploy', 'docker-compose');
+const withoutCompose = withoutCondaTools('deploy', 'docker-compose');
 
 /** Loads a Compose file with all profiles. This needs no container engine. */
 function loadCompose(input: string, variables: object) {

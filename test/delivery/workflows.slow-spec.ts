@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, w
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
-import { useCondaTools } from '../support/conda-tools';
+import { withoutCondaTools } from '../support/conda-tools';
 import { itUnless } from '../support/skip-reasons';
 
 interface Job {
@@ -34,7 +34,7 @@ const readWorkflow = (file: string): Workflow => parse(readFileSync(file, 'utf8'
 const jobsOf = (file: string): readonly (readonly [string, Job])[] => Object.entries(readWorkflow(file).jobs);
 const readReleaseJobs = () => readWorkflow(join(directory, 'release.yml')).jobs as Readonly<Record<string, Job>>;
 
-const withoutActionlint = useCondaTools('deploy', 'actionlint');
+const withoutActionlint = withoutCondaTools('deploy', 'actionlint');
 
 describe.each(files)('%s', (file) => {
   itUnless(withoutActionlint, 'passes actionlint', () => {

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
-import { useCondaTools } from '../support/conda-tools';
+import { withoutCondaTools } from '../support/conda-tools';
 import { describeUnless } from '../support/skip-reasons';
 import type { Container } from './chart';
 import {
@@ -19,7 +19,7 @@ import {
 } from './chart';
 import { configOf, podEnvironment } from './settings';
 
-describeUnless(useCondaTools('deploy', 'helm'), 'the chart, rendered by Helm', () => {
+describeUnless(withoutCondaTools('deploy', 'helm'), 'the chart, rendered by Helm', () => {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-rendered-'));
   const env = { PATH: process.env['PATH'], HOME: folder };
 

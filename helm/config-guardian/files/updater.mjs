@@ -89,6 +89,6 @@ for (let previous; ; await sleep(2000)) {
   const state = await reconcile().catch((error) => `retrying: ${error.cause?.message ?? error.message}`);
   if (state === upToDate) writeFileSync(readyFile, '');
   else rmSync(readyFile, { force: true });
-  if (state !== previous) console.log(state);
+  if (state !== previous) process.stdout.write(`${state}\n`);
   previous = state;
 }

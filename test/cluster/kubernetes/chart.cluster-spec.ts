@@ -4,7 +4,7 @@ import { startEmbeddedPostgres } from '../../../apps/server/src/database/embedde
 import { agentExamples, chart, root, valueSets } from '../../helm/chart';
 import { ApiClient } from '../../support/api-client';
 import { CommandLine } from '../../support/command-line';
-import { useCondaTools } from '../../support/conda-tools';
+import { withoutCondaTools } from '../../support/conda-tools';
 import { eventually } from '../../support/eventually';
 import { queryOnce } from '../../support/postgres-directory';
 import { describeUnless } from '../../support/skip-reasons';
@@ -15,8 +15,8 @@ import type { Pod } from './sandbox';
 import { withoutSandbox } from './sandbox';
 
 const skipReason =
-  useCondaTools('deploy', 'helm') ??
-  useCondaTools('kubernetes', 'etcd', 'kube-apiserver', 'kube-controller-manager', 'kubectl', 'bwrap') ??
+  withoutCondaTools('deploy', 'helm') ??
+  withoutCondaTools('kubernetes', 'etcd', 'kube-apiserver', 'kube-controller-manager', 'kubectl', 'bwrap') ??
   withoutSandbox() ??
   withoutRelease('0.3.0');
 
