@@ -22,7 +22,7 @@ const skipReason =
 
 describeUnless(skipReason, 'the chart on a real API server', () => {
   const secret = { clusterSecret: 'only-for-these-tests', adminPassword: 'only-for-tests', postgresPassword: 'test' };
-  const wait = '--wait --timeout 4m';
+  const wait = '--wait --timeout 10m';
   let plane: ControlPlane;
   let kubelet: Kubelet;
   let oldChart: string;
