@@ -825,6 +825,678 @@ paths:
       summary: Read one config
       tags:
         - Read
+  /spring/{names}/{profiles}:
+    get:
+      description: Spring Cloud Config's read protocol. Use HTTP Basic authentication with any user name, and the API key as the password.
+      operationId: readSpringEnvironment
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: names
+          required: true
+          in: path
+          description: Application names, separated by commas. A later one wins.
+          schema:
+            example: orders
+            type: string
+        - name: profiles
+          required: true
+          in: path
+          description: Profiles, separated by commas. A later one wins.
+          schema:
+            example: default
+            type: string
+        - name: If-None-Match
+          in: header
+          description: The ETag of an earlier response, in any encoding. Returns 304 if nothing has changed.
+          required: false
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            ETag:
+              description: Send this value in If-None-Match to revalidate.
+              schema:
+                type: string
+            X-Config-Index:
+              description: The log index that this response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+            Content-Encoding:
+              description: gzip or br, if the client accepts it and the body is larger than 1 KiB. Each encoding has its own ETag.
+              schema:
+                type: string
+            Cache-Control:
+              description: Always `private, no-cache`. Revalidate with If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpringEnvironmentDto"
+        "304":
+          description: Not modified. The response has no body.
+          headers:
+            ETag:
+              description: Send this value in If-None-Match to revalidate.
+              schema:
+                type: string
+            X-Config-Index:
+              description: The log index that this response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+            Content-Encoding:
+              description: gzip or br, if the client accepts it and the body is larger than 1 KiB. Each encoding has its own ETag.
+              schema:
+                type: string
+            Cache-Control:
+              description: Always `private, no-cache`. Revalidate with If-None-Match.
+              schema:
+                type: string
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`invalid-api-key`: Invalid API key."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/invalid-api-key
+                title: Invalid API key
+                status: 401
+                detail: The API key is unknown, or was rotated and its grace period has ended. A project admin can create a new one.
+                instance: /v1/...
+                code: invalid-api-key
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`route-not-found`: Route not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/route-not-found
+                title: Route not found
+                status: 404
+                detail: No route matches this path. See /docs for the API reference.
+                instance: /v1/...
+                code: route-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`config-not-renderable`: Config cannot be rendered."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/config-not-renderable
+                title: Config cannot be rendered
+                status: 422
+                detail: "The configs cannot be served in Spring's protocol: their placeholders form a cycle, they activate too many profiles, or they expand beyond the size limit. The detail says which. Correct the configs."
+                instance: /v1/...
+                code: config-not-renderable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`secrets-key-missing`: Encryption key missing. `no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `timeout`: Operation timed out."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/secrets-key-missing
+                title: Encryption key missing
+                status: 503
+                detail: Secrets are encrypted with the keys in SECRETS_KEYS, which must be set on every node. The detail says what this node is missing.
+                instance: /v1/...
+                code: secrets-key-missing
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - apiKeyAsPassword: []
+      summary: Read the properties of a Spring application
+      tags:
+        - Read
+  /spring/{names}/{profiles}/{label}:
+    get:
+      description: Spring Cloud Config's read protocol. Use HTTP Basic authentication with any user name, and the API key as the password.
+      operationId: readSpringEnvironmentAtLabel
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: useDefaultLabel
+          required: false
+          in: query
+          description: If present, with any value, a path of three segments ends in the name of a text config, not a label.
+          schema:
+            type: string
+        - name: resolvePlaceholders
+          required: false
+          in: query
+          description: If false, a text config is returned as it is stored.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+        - name: names
+          required: true
+          in: path
+          description: Application names, separated by commas. A later one wins.
+          schema:
+            example: orders
+            type: string
+        - name: profiles
+          required: true
+          in: path
+          description: Profiles, separated by commas. A later one wins.
+          schema:
+            example: default
+            type: string
+        - name: label
+          required: true
+          in: path
+          description: "`main` or `master`. Both mean the current values."
+          schema:
+            example: main
+            type: string
+        - name: If-None-Match
+          in: header
+          description: The ETag of an earlier response, in any encoding. Returns 304 if nothing has changed.
+          required: false
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            ETag:
+              description: Send this value in If-None-Match to revalidate.
+              schema:
+                type: string
+            X-Config-Index:
+              description: The log index that this response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+            Content-Encoding:
+              description: gzip or br, if the client accepts it and the body is larger than 1 KiB. Each encoding has its own ETag.
+              schema:
+                type: string
+            Cache-Control:
+              description: Always `private, no-cache`. Revalidate with If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpringEnvironmentDto"
+            text/plain:
+              schema:
+                type: string
+        "304":
+          description: Not modified. The response has no body.
+          headers:
+            ETag:
+              description: Send this value in If-None-Match to revalidate.
+              schema:
+                type: string
+            X-Config-Index:
+              description: The log index that this response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+            Content-Encoding:
+              description: gzip or br, if the client accepts it and the body is larger than 1 KiB. Each encoding has its own ETag.
+              schema:
+                type: string
+            Cache-Control:
+              description: Always `private, no-cache`. Revalidate with If-None-Match.
+              schema:
+                type: string
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`invalid-api-key`: Invalid API key."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/invalid-api-key
+                title: Invalid API key
+                status: 401
+                detail: The API key is unknown, or was rotated and its grace period has ended. A project admin can create a new one.
+                instance: /v1/...
+                code: invalid-api-key
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`route-not-found`: Route not found. `label-not-found`: Label not found. `config-not-found`: Config not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/route-not-found
+                title: Route not found
+                status: 404
+                detail: No route matches this path. See /docs for the API reference.
+                instance: /v1/...
+                code: route-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`config-not-renderable`: Config cannot be rendered. `config-not-text`: Config is not text."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/config-not-renderable
+                title: Config cannot be rendered
+                status: 422
+                detail: "The configs cannot be served in Spring's protocol: their placeholders form a cycle, they activate too many profiles, or they expand beyond the size limit. The detail says which. Correct the configs."
+                instance: /v1/...
+                code: config-not-renderable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`secrets-key-missing`: Encryption key missing. `no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `timeout`: Operation timed out."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/secrets-key-missing
+                title: Encryption key missing
+                status: 503
+                detail: Secrets are encrypted with the keys in SECRETS_KEYS, which must be set on every node. The detail says what this node is missing.
+                instance: /v1/...
+                code: secrets-key-missing
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - apiKeyAsPassword: []
+      summary: Read the properties of a Spring application, with a label
+      tags:
+        - Read
+  /spring/{names}/{profiles}/{label}/{path}:
+    get:
+      description: Spring Cloud Config's read protocol. Use HTTP Basic authentication with any user name, and the API key as the password.
+      operationId: readSpringResource
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: useDefaultLabel
+          required: false
+          in: query
+          description: If present, with any value, a path of three segments ends in the name of a text config, not a label.
+          schema:
+            type: string
+        - name: resolvePlaceholders
+          required: false
+          in: query
+          description: If false, a text config is returned as it is stored.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+        - name: names
+          required: true
+          in: path
+          description: Application names, separated by commas. A later one wins.
+          schema:
+            example: orders
+            type: string
+        - name: profiles
+          required: true
+          in: path
+          description: Profiles, separated by commas. A later one wins.
+          schema:
+            example: default
+            type: string
+        - name: label
+          required: true
+          in: path
+          description: "`main` or `master`. Both mean the current values."
+          schema:
+            example: main
+            type: string
+        - name: path
+          required: true
+          in: path
+          description: The key of a text config. A `/` stands for `__` in the key.
+          schema:
+            example: logback.xml
+            type: string
+        - name: If-None-Match
+          in: header
+          description: The ETag of an earlier response, in any encoding. Returns 304 if nothing has changed.
+          required: false
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            ETag:
+              description: Send this value in If-None-Match to revalidate.
+              schema:
+                type: string
+            X-Config-Index:
+              description: The log index that this response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+            Content-Encoding:
+              description: gzip or br, if the client accepts it and the body is larger than 1 KiB. Each encoding has its own ETag.
+              schema:
+                type: string
+            Cache-Control:
+              description: Always `private, no-cache`. Revalidate with If-None-Match.
+              schema:
+                type: string
+          content:
+            text/plain:
+              schema:
+                type: string
+        "304":
+          description: Not modified. The response has no body.
+          headers:
+            ETag:
+              description: Send this value in If-None-Match to revalidate.
+              schema:
+                type: string
+            X-Config-Index:
+              description: The log index that this response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+            Content-Encoding:
+              description: gzip or br, if the client accepts it and the body is larger than 1 KiB. Each encoding has its own ETag.
+              schema:
+                type: string
+            Cache-Control:
+              description: Always `private, no-cache`. Revalidate with If-None-Match.
+              schema:
+                type: string
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`invalid-api-key`: Invalid API key."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/invalid-api-key
+                title: Invalid API key
+                status: 401
+                detail: The API key is unknown, or was rotated and its grace period has ended. A project admin can create a new one.
+                instance: /v1/...
+                code: invalid-api-key
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`route-not-found`: Route not found. `label-not-found`: Label not found. `config-not-found`: Config not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/route-not-found
+                title: Route not found
+                status: 404
+                detail: No route matches this path. See /docs for the API reference.
+                instance: /v1/...
+                code: route-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`config-not-renderable`: Config cannot be rendered. `config-not-text`: Config is not text."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/config-not-renderable
+                title: Config cannot be rendered
+                status: 422
+                detail: "The configs cannot be served in Spring's protocol: their placeholders form a cycle, they activate too many profiles, or they expand beyond the size limit. The detail says which. Correct the configs."
+                instance: /v1/...
+                code: config-not-renderable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`secrets-key-missing`: Encryption key missing. `no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `timeout`: Operation timed out."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/secrets-key-missing
+                title: Encryption key missing
+                status: 503
+                detail: Secrets are encrypted with the keys in SECRETS_KEYS, which must be set on every node. The detail says what this node is missing.
+                instance: /v1/...
+                code: secrets-key-missing
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - apiKeyAsPassword: []
+      summary: Read a text config with a Spring application's placeholders resolved
+      tags:
+        - Read
   /v1/watch:
     get:
       description: |-
@@ -1247,6 +1919,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
@@ -4972,6 +5658,612 @@ paths:
       summary: Redeliver an event
       tags:
         - Webhooks
+  /v1/projects/{projectId}/retention:
+    get:
+      description: Both fields are null if retention is off, which is the default. Requires a system administrator.
+      operationId: getRetention
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RetentionDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Get the retention policy of a project
+      tags:
+        - Retention
+    put:
+      description: Older contents are permanently pruned in the background, unless something depends on them. Authors, times and notes stay. Set both fields to null to turn retention off. Each environment has its own policy. Requires a system administrator.
+      operationId: setRetention
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RetentionDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RetentionDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Set the retention policy of a project
+      tags:
+        - Retention
+  /v1/projects/{projectId}/configs/{key}/erasures:
+    post:
+      description: Permanently erases all of the versions or none, along with their copies in closed change requests. Authors, times and notes stay. Works even if the config was deleted. Requires a system administrator.
+      operationId: eraseVersions
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EraseDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ErasureDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`version-in-use`: Version is in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-in-use
+                title: Version is in use
+                status: 409
+                detail: Nothing was erased, because a version is the current one, or because an environment, a change request, a rollout, a temporary change or the undo window depends on it. "errors" says how to release each version.
+                instance: /v1/...
+                code: version-in-use
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Erase the content of versions of a config
+      tags:
+        - Retention
   /v1/watch/health:
     post:
       description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one. It does not count against the rate limit. Send the API key in the X-API-Key header.
@@ -5234,6 +6526,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
@@ -5601,6 +6907,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`rollout-not-found`: Rollout not found."
@@ -6660,6 +7980,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
           content:
@@ -7015,6 +8349,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
@@ -7629,6 +8977,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
           content:
@@ -7811,6 +9173,20 @@ paths:
                 detail: The detail says what is blocking it. Its author can edit it; see GET /v1/requests/{id} for its full status.
                 instance: /v1/...
                 code: request-not-ready
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -8010,6 +9386,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`request-not-found`: Change request not found."
           content:
@@ -8195,6 +9585,20 @@ paths:
                 detail: The change request no longer matches the "hash" that you sent. An approval covers only the content you reviewed, so review the change request again.
                 instance: /v1/...
                 code: request-changed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -9126,6 +10530,20 @@ paths:
                 instance: /v1/...
                 code: request-changed
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
           content:
@@ -9368,6 +10786,20 @@ paths:
                 detail: The change request no longer matches the "hash" that you sent. An approval covers only the content you reviewed, so review the change request again.
                 instance: /v1/...
                 code: request-changed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -9612,6 +11044,20 @@ paths:
                 instance: /v1/...
                 code: request-changed
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
           content:
@@ -9854,6 +11300,20 @@ paths:
                 detail: The change request no longer matches the "hash" that you sent. An approval covers only the content you reviewed, so review the change request again.
                 instance: /v1/...
                 code: request-changed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -10928,6 +12388,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
           content:
@@ -11098,6 +12572,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
@@ -11298,6 +12786,20 @@ paths:
                 instance: /v1/...
                 code: stages-required
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
           content:
@@ -11496,6 +12998,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`changeset-not-found`: Changeset not found."
           content:
@@ -11692,6 +13208,20 @@ paths:
                 detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
                 code: stages-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -11906,6 +13436,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
@@ -12570,6 +14114,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
           content:
@@ -12583,6 +14141,20 @@ paths:
                 detail: No project has this ID, or you are not a member of it.
                 instance: /v1/...
                 code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -12988,6 +14560,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
           content:
@@ -13001,6 +14587,20 @@ paths:
                 detail: No project has this ID, or you are not a member of it.
                 instance: /v1/...
                 code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -13339,7 +14939,7 @@ paths:
       tags:
         - Configs
     delete:
-      description: The deletion is recorded as a new version. All revisions stay readable, so you can recreate the config from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the `admin` role.
+      description: The deletion is recorded as a new version. Its revisions stay readable, so you can recreate the config from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the `admin` role.
       operationId: deleteConfig
       parameters:
         - name: projectId
@@ -13724,6 +15324,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
           content:
@@ -13956,6 +15570,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
           content:
@@ -14094,6 +15722,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -14266,6 +15908,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
           content:
@@ -14422,6 +16078,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found."
           content:
@@ -14435,6 +16105,20 @@ paths:
                 detail: No project has this ID, or you are not a member of it.
                 instance: /v1/...
                 code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -14588,6 +16272,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found."
           content:
@@ -14601,6 +16299,20 @@ paths:
                 detail: No project has this ID, or you are not a member of it.
                 instance: /v1/...
                 code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -14800,6 +16512,20 @@ paths:
                 detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
                 instance: /v1/...
                 code: stages-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "412":
           description: "`version-conflict`: Version conflict."
@@ -15588,6 +17314,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`schema-not-found`: Schema not found."
           content:
@@ -16227,6 +17967,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
           content:
@@ -16606,6 +18360,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`schema-not-found`: Schema not found."
           content:
@@ -16755,6 +18523,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`schema-not-found`: Schema not found. `schema-version-not-found`: Schema version not found."
           content:
@@ -16902,6 +18684,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`schema-not-found`: Schema not found."
@@ -18944,6 +20740,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
           content:
@@ -19307,6 +21117,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
@@ -20222,6 +22046,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
           content:
@@ -20356,6 +22194,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -24541,6 +26393,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
           content:
@@ -24554,6 +26420,20 @@ paths:
                 detail: No project has this ID, or you are not a member of it.
                 instance: /v1/...
                 code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -24681,6 +26561,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
@@ -24911,6 +26805,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
           content:
@@ -25059,6 +26967,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`changeset-not-found`: Changeset not found."
           content:
@@ -25072,6 +26994,20 @@ paths:
                 detail: No changeset has this ID, or you have no access to any project that it changed.
                 instance: /v1/...
                 code: changeset-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "429":
           description: "`rate-limited`: Too many requests."
@@ -25207,6 +27143,20 @@ paths:
                 instance: /v1/...
                 code: unauthenticated
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
           content:
@@ -25234,6 +27184,20 @@ paths:
                 detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
                 instance: /v1/...
                 code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: Request body too large."
@@ -25555,6 +27519,20 @@ paths:
                 detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
                 instance: /v1/...
                 code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
           description: "`project-not-found`: Project not found."
@@ -26482,7 +28460,7 @@ paths:
         - Cluster
   /v1/cluster/backup:
     get:
-      description: Contains users, projects, schemas, configs with their full history, and the audit log, as of X-Config-Index. Cluster membership is not included. Any node can take a backup, one at a time. Requires a system administrator.
+      description: Contains users, projects, schemas, configs with their full history, and the audit log, as of X-Config-Index. Cluster membership is not included. Any node can take a backup, one at a time. Requires a system administrator's session or backup token. With `consistency=local`, a node that cannot write to its database returns what the database holds, which may lack the latest writes.
       operationId: takeBackup
       parameters:
         - name: consistency
@@ -26863,6 +28841,8 @@ tags:
     description: The read API for services, authenticated with an API key.
   - name: Requests
     description: "Change requests: changes that need approval, are scheduled, or are temporary."
+  - name: Retention
+    description: Pruning and erasing the contents of old versions.
   - name: Roles
     description: Roles define what a user can do in a project.
   - name: Rollouts
@@ -26889,6 +28869,10 @@ components:
       in: header
       name: X-API-Key
       description: A project's API key, for the read API.
+    apiKeyAsPassword:
+      type: http
+      scheme: basic
+      description: Any user name, and a project's API key as the password.
   schemas:
     ProblemTypeDto:
       type: object
@@ -27130,6 +29114,58 @@ components:
       required:
         - index
         - items
+    SpringPropertySourceDto:
+      type: object
+      properties:
+        name:
+          type: string
+          description: The config key.
+          example: orders-docker
+        source:
+          type: object
+          additionalProperties: true
+          description: The values by their flat names. Placeholders are not resolved.
+          example:
+            server.port: 8080
+            hosts[0]: db
+      required:
+        - name
+        - source
+    SpringEnvironmentDto:
+      type: object
+      properties:
+        name:
+          type: string
+          example: orders
+        profiles:
+          description: One entry with the requested profiles.
+          example:
+            - docker,mysql
+          type: array
+          items:
+            type: string
+        label:
+          type: string
+          nullable: true
+          example: main
+        version:
+          type: string
+          description: An opaque ID that changes when one of the sources changes.
+        state:
+          type: string
+          description: Always empty.
+        propertySources:
+          description: The first source that has a property wins.
+          type: array
+          items:
+            $ref: "#/components/schemas/SpringPropertySourceDto"
+      required:
+        - name
+        - profiles
+        - label
+        - version
+        - state
+        - propertySources
     MemberEncryptionDto:
       type: object
       properties:
@@ -27961,6 +29997,118 @@ components:
         - lastDurationMs
         - url
         - body
+    RetentionDto:
+      type: object
+      properties:
+        versions:
+          type: integer
+          nullable: true
+          minimum: 1
+          maximum: 2147483647
+          example: 100
+          description: Each config keeps the contents of at least this many of its newest versions. Null if retention is off.
+        days:
+          type: integer
+          nullable: true
+          minimum: 0
+          maximum: 36500
+          example: 30
+          description: It also keeps every content that was current within this many days. Null if retention is off.
+      required:
+        - versions
+        - days
+    EraseDto:
+      type: object
+      properties:
+        versions:
+          type: array
+          items:
+            type: integer
+            minimum: 1
+            maximum: 2147483647
+          minItems: 1
+          maxItems: 100
+          example:
+            - 2
+            - 3
+          description: The versions whose content to erase.
+        dryRun:
+          type: boolean
+          default: false
+          description: If true, returns the same response but erases nothing.
+      required:
+        - versions
+    RemainingCopyDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        projectName:
+          type: string
+          nullable: true
+          example: shop
+        environment:
+          type: string
+          nullable: true
+          example: staging
+          description: Null for the base project.
+        match:
+          type: string
+          enum:
+            - content
+            - value
+          description: "`content`: equal to an erased version. `value`: contains a string or line of at least 8 characters that an erased version has and the current version lacks."
+        version:
+          type: integer
+          nullable: true
+          example: 4
+          description: Null if the copy is in a change request.
+        isCurrent:
+          type: boolean
+          example: false
+          description: Whether services can still read this version.
+        requestId:
+          type: string
+          nullable: true
+          example: null
+          description: Null if the copy is a version.
+      required:
+        - projectId
+        - projectName
+        - environment
+        - match
+        - version
+        - isCurrent
+        - requestId
+    ErasureDto:
+      type: object
+      properties:
+        versions:
+          type: array
+          items:
+            type: integer
+          example:
+            - 2
+            - 3
+          description: The erased versions.
+        remainingCopies:
+          description: The copies that were not erased, under the same key in the base project and its environments.
+          type: array
+          items:
+            $ref: "#/components/schemas/RemainingCopyDto"
+        isSearchComplete:
+          type: boolean
+          example: true
+          description: "False if there may be more copies: a content was already gone, or there were more than 50 values or 1,000 versions or change requests to search."
+        dryRun:
+          type: boolean
+          example: false
+      required:
+        - versions
+        - remainingCopies
+        - isSearchComplete
+        - dryRun
     HealthReportDto:
       type: object
       properties:
@@ -29252,6 +31400,12 @@ components:
     RequestItemDto:
       type: object
       properties:
+        contentRemoved:
+          type: string
+          enum:
+            - pruned
+            - erased
+          description: Present if a content that this item needs was pruned or erased. `changes` is then empty, `content` is null and `patch` is omitted.
         projectId:
           type: string
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
@@ -30581,6 +32735,12 @@ components:
           example: 2
           nullable: true
           description: The version before this change, or null if the config was created.
+        contentRemoved:
+          type: string
+          enum:
+            - pruned
+            - erased
+          description: Present if a content that this item needs was pruned or erased. `changes` is then empty.
         previousSchema:
           nullable: true
           description: The schema before the change, or null if the config did not exist.
@@ -31531,6 +33691,12 @@ components:
           minimum: 1
           example: 3
           description: Environments only. The version of the base project's config that this config was last promoted from.
+        contentRemoved:
+          type: string
+          enum:
+            - pruned
+            - erased
+          description: Present if a content that this item needs was pruned or erased. `content` and `changes` are then omitted, as are the `changes` of the next version.
         content:
           description: The content of this version. Null for a deletion, or if the content itself is null.
           example:
@@ -32564,6 +34730,14 @@ components:
           nullable: true
           example: editor
           description: The highest role that the token can use. Null if it has its owner's roles.
+        scope:
+          type: string
+          enum:
+            - backup
+            - null
+          nullable: true
+          example: null
+          description: "`backup` if the token can only take backups, otherwise null."
         expiresAt:
           type: string
           format: date-time
@@ -32584,6 +34758,7 @@ components:
         - name
         - projectId
         - role
+        - scope
         - expiresAt
         - lastUsedOn
         - createdAt
@@ -32632,6 +34807,11 @@ components:
           description: The highest role that the token can use, even where yours is higher. Defaults to your own roles.
           allOf:
             - $ref: "#/components/schemas/RoleName"
+        scope:
+          type: string
+          enum:
+            - backup
+          description: With `backup`, the token can take backups and nothing else. Requires a system administrator, and cannot be combined with `projectId` or `role`.
       required:
         - name
     CreatedTokenDto:
@@ -32661,6 +34841,14 @@ components:
           nullable: true
           example: editor
           description: The highest role that the token can use. Null if it has its owner's roles.
+        scope:
+          type: string
+          enum:
+            - backup
+            - null
+          nullable: true
+          example: null
+          description: "`backup` if the token can only take backups, otherwise null."
         expiresAt:
           type: string
           format: date-time
@@ -32677,7 +34865,7 @@ components:
           example: 2026-01-31T12:00:00.000Z
         token:
           type: string
-          pattern: ^cgt_[A-Za-z0-9_-]{43}$
+          pattern: ^cgt_(backup_)?[A-Za-z0-9_-]{43}$
           example: cgt_q1w2e3r4t5y6u7i8o9p0aQbWFueSByYW5kb20gY2hhc
           description: The token value. It is returned only once, and is omitted if the request is retried with the same Idempotency-Key.
       required:
@@ -32686,6 +34874,7 @@ components:
         - name
         - projectId
         - role
+        - scope
         - expiresAt
         - lastUsedOn
         - createdAt
@@ -33622,6 +35811,12 @@ components:
           example: 2
           nullable: true
           description: The version before this change, or null if the config was created.
+        contentRemoved:
+          type: string
+          enum:
+            - pruned
+            - erased
+          description: Present if a content that this item needs was pruned or erased. `changes` is then empty.
         changes:
           maxItems: 5
           description: The first few changed values.

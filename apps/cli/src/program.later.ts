@@ -22,7 +22,6 @@ import { applyCommand } from './gitops/apply-directory.command';
 import { diffCommand } from './gitops/diff-directory.command';
 import { pullCommand } from './gitops/pull-directory.command';
 import { importCommand } from './import/import.command';
-import { exportCommand } from './projects/export-project.command';
 import { projectCommand } from './projects/projects.command';
 import {
   approveCommand,
@@ -61,7 +60,7 @@ const commandsByHeading: Readonly<Record<string, readonly (() => Command)[]>> = 
   'Change requests:': [requestsCommand, approveCommand, rejectCommand, publishCommand, withdrawCommand],
   'Rollouts:': [rolloutCommand, safeguardsCommand],
   'GitOps:': [pullCommand, diffCommand, applyCommand],
-  'Migration:': [importCommand, exportCommand],
+  'Migration:': [importCommand],
   'Environments:': [environmentsCommand, promoteCommand],
   'Administration:': [
     projectCommand,

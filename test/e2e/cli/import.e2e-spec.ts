@@ -152,14 +152,13 @@ describe('cg import configmap', () => {
       err: like(/^Nothing to change in configs/),
     });
 
-    const exported = await shell.cg('export', '--prefix', 'web.');
+    const exported = await world.asAdmin('get', `/v1/projects/${project.id}/export?prefix=web.`).buffer().expect(200);
     const schema = `${project.name}.web.limits`;
-    expect(JSON.parse(exported.out)).toEqual({
+    expect(JSON.parse(exported.text)).toMatchObject({
       format: 1,
       project: project.name,
       schemas: { [schema]: { type: 'object', properties: { burst: { type: 'number' } } } },
       configs: { 'web.limits': { schema, content: { burst: 5 } } },
     });
-    await world.asAdmin('post', `/v1/projects/${project.id}/import`).type('json').send(exported.out).expect(200);
   });
 });

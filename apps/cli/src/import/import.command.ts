@@ -9,4 +9,4 @@ export const importCommand = (): Command =>
     importSpringCommand(),
     importConsulCommand(),
     importConfigMapCommand(),
-  ]).addHelpText('after', '\nTo load a file from cg export, send it to POST /v1/projects/{projectId}/import.');
+  ]).addHelpText('after', '\nTo load an export of Config Guardian itself, send it to POST /v1/projects/{projectId}/import.');
