@@ -9,4 +9,7 @@ export const importCommand = (): Command =>
     importSpringCommand(),
     importConsulCommand(),
     importConfigMapCommand(),
-  ]).addHelpText('after', '\nTo load an export of Config Guardian itself, send it to POST /v1/projects/{projectId}/import.');
+  ]).addHelpText(
+    'after',
+    '\nTo load an export of Config Guardian itself, send it to POST /v1/projects/{projectId}/import.',
+  );
