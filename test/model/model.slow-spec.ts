@@ -4,7 +4,7 @@ import { runSequence, runSequences } from './run-sequence';
 const firstSeed = 1;
 const stepCount = 2_000;
 /** These seeds have found bugs in the server. A change of the generators gives them other steps. */
-const regressionSeeds = [10_068, 10_729, 10_784];
+const regressionSeeds = [10_068, 10_729, 10_784, 11_206];
 
 describe('a node', () => {
   it(

@@ -196,7 +196,8 @@ export function transferOwnership(
         `${key} already has ${maxTemporaryChangesPerConfig} temporary changes. Expire one of them first.`,
       );
   }
-  return taken.length === 0 ? undefined : { keepsTemporaryValue };
+  // A deletion keeps no value at all.
+  return taken.length === 0 ? undefined : { keepsTemporaryValue: keepsTemporaryValue && write.after !== undefined };
 }
 
 /** Ends a temporary change's ownership of one config. */
