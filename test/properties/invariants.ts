@@ -215,6 +215,8 @@ const bookkeepingTables = new Set<string>([
   'accounts',
   'rollouts',
   'rollout_events',
+  'removed_versions',
+  'content_removals',
 ]);
 
 function checkExactlyOnce({ applied }: MachineHistory): string[] {
