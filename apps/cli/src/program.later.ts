@@ -30,6 +30,8 @@ import {
 } from './change-requests/decide-request.commands';
 import { protectCommand } from './change-requests/protect.command';
 import { requestsCommand } from './change-requests/requests.command';
+import { eraseCommand } from './retention/erase-versions.command';
+import { retentionCommand } from './retention/retention.command';
 import { rolloutCommand } from './rollouts/rollouts.command';
 import { safeguardsCommand } from './rollouts/safeguards.command';
 import { schemaCommand } from './schemas/schemas.command';
@@ -63,6 +65,8 @@ const commandsByHeading: Readonly<Record<string, readonly (() => Command)[]>> = 
   'Administration:': [
     projectCommand,
     protectCommand,
+    retentionCommand,
+    eraseCommand,
     schemaCommand,
     userCommand,
     roleCommand,

@@ -6,6 +6,7 @@ import { formatCount } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { describePreviewedChange } from '../configs/describe-changes';
 import { parsePastTime } from '../change-requests/time-arguments';
+import { describeMissingChanges } from '../retention/removed-content';
 
 type Activity = ApiSchemas['ActivityDto'];
 
@@ -69,8 +70,9 @@ function formatActivity(change: Activity): readonly string[] {
     `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
     ...descriptions,
     ...(isUndone ? ['(undone)'] : isPartlyUndone ? ['(partly undone)'] : []),
-    ...items.flatMap(({ key, operation, changes }) => {
+    ...items.flatMap(({ key, operation, changes, contentRemoved }) => {
       const label = `${operationLabels[operation]}${key}`;
+      if (contentRemoved) return [`${label} ${describeMissingChanges(contentRemoved)}`];
       return changes.length === 0
         ? [label]
         : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown)));

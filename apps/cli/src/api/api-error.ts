@@ -29,6 +29,8 @@ const persistentProblemCodes: ReadonlySet<string> = new Set(['cluster-upgrading'
 /** Hints specific to `cg`, which the server cannot give. */
 const hints: Readonly<Record<string, string>> = {
   'revision-not-found': 'Run `cg history KEY` to list the versions.',
+  'version-gone':
+    'It cannot be recovered. Use a version or time that `cg history KEY` does not mark as pruned or erased, or write the values again with `cg set`.',
   'client-certificate-required': 'Set CG_CERT and CG_CERT_KEY to the PEM files of your client certificate.',
 };
 
@@ -70,6 +72,7 @@ export class ApiError extends Error {
   /** All errors, one per line. */
   get lines(): readonly string[] {
     const otherErrors = this.errors.slice(1).map(({ pointer, parameter, message }) => {
+      if (this.code === 'version-in-use') return `Also, ${message}.`;
       const path = pointer === '/content' ? 'The content' : stripContentPrefix(pointer ?? parameter ?? '');
       return `${path} ${message}`;
     });

@@ -3,7 +3,7 @@ import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { abortCommand } from '../command-line/command-error';
-import { escapeControls } from '../command-line/terminal-text';
+import { escapeControls, printMessage } from '../command-line/terminal-text';
 
 interface PromptOptions {
   /** The flag that supplies the value when there is no terminal. */
@@ -60,6 +60,13 @@ export async function promptFor(label: string, { option, isSecret }: PromptOptio
 export async function confirm(label: string): Promise<boolean> {
   if (process.stdin.isTTY !== true) return false;
   return /^y(?:es)?$/i.test((await promptFor(`${label} (y/n)`, { option: '--yes' })).trim());
+}
+
+/** Describes an irreversible step and asks for confirmation. Without a terminal, fails and points to `--yes`. */
+export async function requireConfirmation(question: string, description: readonly string[]): Promise<void> {
+  if (process.stdin.isTTY !== true) abortCommand('failed', [...description, 'Add --yes to confirm.']);
+  printMessage(description);
+  if (!(await confirm(question))) abortCommand('failed', 'Nothing was changed.');
 }
 
 /** Reads the first line of standard input. */

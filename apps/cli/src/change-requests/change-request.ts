@@ -8,6 +8,7 @@ import { describeChanges, describeSchemas } from '../configs/describe-changes';
 import type { SchemaChange } from '../configs/describe-changes';
 import { qualifiedName } from '../projects/find-project';
 import type { Project } from '../projects/find-project';
+import { describeMissingChanges } from '../retention/removed-content';
 import { describeRolloutStep, describeStaging } from '../rollouts/staged-request';
 import { formatTime } from './time-arguments';
 
@@ -29,7 +30,7 @@ const diffMarkers = { create: '+', update: '~', rollback: '~', delete: '-' } as 
 /** The fields that the items of a change request and of a dry run have in common. */
 type ReviewedItem = Pick<
   ApiSchemas['RequestItemDto'],
-  'projectId' | 'key' | 'operation' | 'changes' | 'errors' | 'patch'
+  'projectId' | 'key' | 'operation' | 'changes' | 'errors' | 'patch' | 'contentRemoved'
 > &
   SchemaChange;
 
@@ -45,6 +46,7 @@ export const describeItems = (
         [
           `${diffMarkers[operation]} ${key}${projectLabelOf ? `  (${projectLabelOf(projectId)})` : ''}`,
           ...describeSchemas(item),
+          ...(item.contentRemoved ? [describeMissingChanges(item.contentRemoved)] : []),
           ...describeChanges(changes, { isComplete: true }),
           ...describeHiddenSteps(patch, changes),
           ...errors.map(

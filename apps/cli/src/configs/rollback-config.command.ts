@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import { isSameJsonValue } from '@config-guardian/values';
 import { applyProposal } from '../activity/proposal';
 import type { ConfirmableOptions, Proposal } from '../activity/proposal';
-import type { Api } from '../api/api';
 import type { ApiSchemas } from '../api/api-schemas';
 import { confirm } from '../auth/prompt';
 import { withChangeOptions } from '../change-requests/change-options';
@@ -13,6 +12,7 @@ import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
+import { removalLabels } from '../retention/removed-content';
 import { reportChangedSecrets, requireNoLaterRotation, warnAboutChangedSecrets } from '../secrets/changed-secrets';
 import { warnAboutReplacedReference } from '../secrets/reference-changes';
 import { requireKey } from './config-path';
@@ -79,7 +79,7 @@ export function rollbackCommand(): Command {
           );
         if (current && requestedVersion === undefined) await requireNoLaterRotation(context, project, current);
         if (!current) {
-          const { version, content, schemaId } = await findVersionToRestore(api, project, key, requestedVersion);
+          const { version, content, schemaId } = await findVersionToRestore(context, project, key, requestedVersion);
           const path = `/v1/projects/${project.id}/configs`;
           const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
           const change = { title: `Restore ${key}`, note, config, item, isRollback: true } as const;
@@ -159,14 +159,15 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
 
 /** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this warns. */
 async function choosePreviousVersion(
-  { api, out, targetFlags }: Context,
+  context: Context,
   project: Project,
   current: StoredConfig,
   { withSchema, yes }: Options,
 ): Promise<number> {
+  const { api, out, targetFlags } = context;
   const { key } = current;
-  const isCurrent = ({ content = null, schemaId }: Revision): boolean =>
-    isSameJsonValue(content, current.content) && (!withSchema || schemaId === current.schemaId);
+  const isCurrent = ({ content = null, schemaId, contentRemoved }: Revision): boolean =>
+    !contentRemoved && isSameJsonValue(content, current.content) && (!withSchema || schemaId === current.schemaId);
   const revisions = listRevisions(api, project, key, { pageSize: 20, content: true });
   const findNext = async (matches: (revision: Revision) => boolean): Promise<Revision | undefined> => {
     for (let next = await revisions.next(); !next.done; next = await revisions.next())
@@ -178,9 +179,11 @@ async function choosePreviousVersion(
   const unchanged: Revision[] = [];
   const previous = await findNext((revision) => !(isCurrent(revision) && unchanged.push(revision)));
   if (!previous) return abortCommand('failed', `Cannot roll back ${key}: it has never had a different value.`);
+  await requireContent(context, project, key, previous);
   if (unchanged.at(-1)?.operation !== 'rollback') return previous.version;
 
-  const older = (await findNext(isCurrent)) && (await findNext((revision) => !isCurrent(revision)));
+  const older =
+    (await findNext(isCurrent)) && (await findNext((revision) => !isCurrent(revision) && !revision.contentRemoved));
   out.message([
     `The last change to ${key} was a rollback from version ${previous.version}. Rolling back again returns to that version.`,
     ...(older ? [`To go further back instead, run: cg rollback ${key} ${older.version}${targetFlags}`] : []),
@@ -191,14 +194,35 @@ async function choosePreviousVersion(
 }
 
 async function findVersionToRestore(
-  api: Api,
+  context: Context,
   project: Project,
   key: string,
   requestedVersion: number | undefined,
 ): Promise<Revision> {
-  for await (const revision of listRevisions(api, project, key, { pageSize: 20, content: true }))
+  for await (const revision of listRevisions(context.api, project, key, { pageSize: 20, content: true }))
     if (revision.operation !== 'delete' && (requestedVersion === undefined || revision.version === requestedVersion))
-      return revision;
+      return requireContent(context, project, key, revision);
   const missing = requestedVersion === undefined ? `a config "${key}"` : `a version ${requestedVersion} of "${key}"`;
   return abortCommand('failed', `${project.name} has never had ${missing}. Run \`cg list\` to see its configs.`);
+}
+
+/** Fails if the version's content is gone. An older version is only suggested, because the user did not ask for it. */
+async function requireContent(
+  { api, targetFlags }: Context,
+  project: Project,
+  key: string,
+  revision: Revision,
+): Promise<Revision> {
+  if (!revision.contentRemoved) return revision;
+  const problem = `Nothing was changed: the content of version ${revision.version} of ${key} was ${removalLabels[revision.contentRemoved]}.`;
+  for await (const { version, operation, contentRemoved } of listRevisions(api, project, key, { content: false }))
+    if (version < revision.version && operation !== 'delete' && !contentRemoved)
+      abortCommand('failed', [
+        problem,
+        `To use the closest earlier version that remains, run: cg rollback ${key} ${version}${targetFlags}`,
+      ]);
+  return abortCommand('failed', [
+    problem,
+    `No earlier version remains. Write the values again with cg set, or list the versions: cg history ${key}${targetFlags}`,
+  ]);
 }

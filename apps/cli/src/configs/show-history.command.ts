@@ -42,6 +42,7 @@ export const historyCommand = (): Command =>
               'failed',
               `${project.name} has never had a config "${key}". Run \`cg list\` to see its configs.`,
             );
+          const hasRemoved = items.some(({ contentRemoved }) => contentRemoved);
           out.list(items, {
             VERSION: ({ version }) => version,
             OPERATION: ({ operation }) => operation,
@@ -49,7 +50,10 @@ export const historyCommand = (): Command =>
             BY: ({ createdByName = null }) => createdByName,
             SCHEMA: ({ schemaName, schemaVersion }) => (schemaName ? `${schemaName} ${schemaVersion}` : null),
             NOTE: ({ note }) => note,
+            ...(hasRemoved && { CONTENT: ({ contentRemoved }: Revision) => contentRemoved ?? null }),
           });
+          if (hasRemoved)
+            out.message('Pruned and erased versions cannot be read, compared or restored. Use one of the others.');
         },
       ),
     );

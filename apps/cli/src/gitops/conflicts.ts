@@ -31,7 +31,19 @@ export function requireNoConflict(
 }
 
 /** Describes both sides of a conflict, and how to keep the local one. */
-export function describeConflict(
+export const describeConflict = (conflict: Conflict, targetFlags: string): readonly string[] => [
+  ...describeRemovedBase(conflict),
+  ...describeSides(conflict, targetFlags),
+];
+
+export const describeRemovedBase = ({ baseRemoval }: Conflict): readonly string[] =>
+  baseRemoval === undefined
+    ? []
+    : [
+        `${baseRemoval} The last pull was of that version, so cg cannot merge. Pull with --force, then repeat your edit.`,
+      ];
+
+function describeSides(
   { key, local, stored, conflictingPaths, conflictingLines }: Conflict,
   targetFlags: string,
 ): readonly string[] {

@@ -9,6 +9,7 @@ import {
   convertUntypedValues,
   warnAboutFiles,
 } from './compare-directory';
+import { describeRemovedBase } from './conflicts';
 import { parseDirectory, readDirectory } from './local-configs';
 import { SchemasFile } from './schemas-file';
 import { reportUnmappedFiles } from './unmapped-files';
@@ -36,6 +37,7 @@ export const diffCommand = (): Command =>
           isDryRun: true,
         });
         warnAboutFiles(context.out, comparison.plan.steps);
+        for (const line of comparison.plan.conflicts.flatMap(describeRemovedBase)) context.out.message(line);
         const steps = await convertUntypedValues(context.api, comparison.plan.steps, new SchemasFile(directory));
         const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } });
         if (differences.length > 0) process.exitCode = exitCodes.differs;

@@ -1,5 +1,6 @@
 import type { JsonValue, LineConflict, Override } from '@config-guardian/values';
 import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
+import { ApiError } from '../api/api-error';
 import type { StoredConfig } from '../configs/stored-config';
 import type { LocalConfig } from './local-configs';
 import { withKnownTypes } from './local-configs';
@@ -13,7 +14,7 @@ export interface MergeBase {
   mappedNameOf(key: string): string | undefined;
   /**
    * Returns the base content, or undefined if there was none or it is unknown. At least one of `local` and `stored` is
-   * defined.
+   * defined. Rejects with `version-gone` if the base was pruned or erased.
    */
   contentOf(
     key: string,
@@ -48,6 +49,8 @@ export interface Conflict {
   readonly conflictingPaths?: readonly Override[];
   /** The lines of a text file that both sides changed differently. */
   readonly conflictingLines?: readonly LineConflict[];
+  /** The server's explanation, if the base was pruned or erased. */
+  readonly baseRemoval?: string;
 }
 
 type Outcome =
@@ -107,7 +110,13 @@ async function classify(
 ): Promise<Outcome | undefined> {
   if (file && stored && isSameJsonValue(file.value, stored.content)) return { kind: 'same', stored };
   if (!file && !stored) return undefined;
-  const base = await mergeBase.contentOf(key, file, stored);
+  let base: JsonValue | undefined;
+  try {
+    base = await mergeBase.contentOf(key, file, stored);
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.code !== 'version-gone') throw error;
+    return { kind: 'conflict', key, local: file, stored, baseRemoval: error.message };
+  }
   // Without the base's types, `port=1` would look like an edit once the server has another number.
   const local = file && withKnownTypes(file, base);
   const conflict: Conflict = { kind: 'conflict', key, local, stored };

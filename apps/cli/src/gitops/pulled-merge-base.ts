@@ -51,6 +51,8 @@ export class PulledMergeBase implements MergeBase {
       const applied = await new AppliedCommits(this.api, this.project, folder, () => undefined).findLatest(key);
       if (applied && applied.version > (pulledVersion ?? 0)) return valueAt(applied.commit);
     }
+    // The recorded hash identifies the base even if the pulled version has been pruned since.
+    if (stored && this.pulledVersions.isUnchanged(key, stored.content)) return stored.content;
     return pulledVersion === undefined ? undefined : this.#fetchVersion(key, pulledVersion);
   }
 

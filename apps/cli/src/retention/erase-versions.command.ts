@@ -1,0 +1,105 @@
+import type { Command } from 'commander';
+import type { ApiSchemas } from '../api/api-schemas';
+import { requireConfirmation } from '../auth/prompt';
+import { shortId } from '../change-requests/change-request';
+import { defineCommand, parsePositiveInteger, withContext } from '../command-line/command';
+import { exitCodes } from '../command-line/command-error';
+import { quoteForShell } from '../command-line/shell-quoting';
+import { hangingIndent } from '../command-line/terminal-text';
+import { requireKey } from '../configs/config-path';
+import { configUrlPath } from '../configs/stored-config';
+import { qualifiedName } from '../projects/find-project';
+
+type Erasure = ApiSchemas['ErasureDto'];
+type Copy = ApiSchemas['RemainingCopyDto'];
+
+interface Options {
+  readonly dryRun?: true;
+  readonly yes?: true;
+}
+
+export const eraseCommand = (): Command =>
+  defineCommand('erase', 'Permanently erase the content of old versions, such as a leaked password', [
+    '# See where copies would remain',
+    'cg erase database 2 3 --dry-run',
+    'cg erase database 2 3 --yes',
+  ])
+    .argument('<key>', 'Config key. The config may be deleted')
+    .argument('<versions...>', 'Up to 100 versions, as listed by cg history', (text, earlier: number[] = []) => [
+      ...earlier,
+      parsePositiveInteger(text),
+    ])
+    .option('--dry-run', 'List the copies that would remain, and erase nothing')
+    .option('--yes', 'Confirm the erasure')
+    .addHelpText(
+      'after',
+      '\nRequires a system administrator. Exits with 1 if the versions were erased, but copies remain or the search for them was incomplete.',
+    )
+    .action(
+      withContext(async (context, key: string, versions: readonly number[], { dryRun, yes }: Options) => {
+        const { api, out, currentProject, profile } = context;
+        const project = await currentProject();
+        const path = `${configUrlPath(project, requireKey(key))}/erasures`;
+        const projectLabel = await qualifiedName(api, project);
+        const profileFlag = profile === 'default' ? '' : ` --profile ${quoteForShell(profile)}`;
+        const describe = (erasure: Erasure): readonly string[] => [
+          `${erasure.dryRun ? 'This would permanently erase' : 'Erased'} ${formatVersions(erasure.versions)} of ${key} in ${projectLabel}.`,
+          ...describeCopies(erasure, key, profileFlag),
+          ...describeSearchLimits(erasure),
+        ];
+        if (dryRun || !yes) {
+          const preview = await api.change<Erasure>('POST', path, { versions, dryRun: true });
+          if (dryRun) return out.object(preview, describe(preview));
+          await requireConfirmation('Erase permanently?', describe(preview));
+        }
+        const erasure = await api.change<Erasure>('POST', path, { versions });
+        out.object(erasure, describe(erasure));
+        if (erasure.remainingCopies.length > 0 || !erasure.isSearchComplete) process.exitCode = exitCodes.differs;
+      }),
+    );
+
+const formatVersions = (versions: readonly number[]): string =>
+  `${versions.length === 1 ? 'version' : 'versions'} ${versions.join(', ')}`;
+
+const projectLabelOf = ({ projectId, projectName, environment }: Copy): string =>
+  environment === null ? (projectName ?? projectId) : `${projectName}/${environment}`;
+
+function describeCopy(copy: Copy): string {
+  const { version, requestId, isCurrent, match } = copy;
+  const name = requestId === null ? `version ${version}` : `change request ${shortId({ id: requestId })}`;
+  const kind = match === 'content' ? 'the same content' : 'one of the values';
+  return `${projectLabelOf(copy)}: ${name} has ${kind}${isCurrent ? ', and services can still read it' : ''}`;
+}
+
+function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: string, profileFlag: string): string[] {
+  if (copies.length === 0) return [];
+  const commands = [...new Set(copies.map(projectLabelOf))].flatMap((label) => {
+    const versions = copies.flatMap((copy) => (projectLabelOf(copy) === label ? (copy.version ?? []) : []));
+    return versions.length === 0
+      ? []
+      : `cg erase ${key} ${versions.join(' ')} -p ${quoteForShell(label)}${profileFlag}`;
+  });
+  const requestAdvice = dryRun
+    ? 'Withdraw unpublished change requests BEFORE you erase (cg withdraw ID). The erasure skips them, and cannot search for them later.'
+    : 'To clear a change request, withdraw it if it is unpublished (cg withdraw ID), then erase the version that it was based on.';
+  return [
+    ...hangingIndent([dryRun ? 'Copies would remain:' : 'Copies remain:', ...copies.map(describeCopy)]),
+    ...(copies.some(({ isCurrent }) => isCurrent)
+      ? ['A current version cannot be erased. First write or promote a version without the value.']
+      : []),
+    ...(copies.some(({ requestId }) => requestId !== null) ? [requestAdvice] : []),
+    ...(commands.length > 0 ? hangingIndent(['To erase those versions too, run:', ...commands]) : []),
+  ];
+}
+
+/** An empty search result does not prove that a value is gone, so every report states what was not searched. */
+const describeSearchLimits = ({ remainingCopies, isSearchComplete }: Erasure): readonly string[] => [
+  ...(isSearchComplete
+    ? []
+    : ['The search for copies was incomplete: a content was already gone, or there was too much to search.']),
+  ...(isSearchComplete && remainingCopies.length === 0
+    ? ['The search found no copy of the replaced values under this key, in the project or its environments.']
+    : []),
+  'Check the current version yourself: a value that it still has is not reported. Nor are other keys, or values under 8 characters.',
+  'Backups, the Raft log and client caches can keep copies, so revoke a leaked credential. See docs/operate/retention.md.',
+];

@@ -1,0 +1,129 @@
+import { CommandLine, like } from '../../support/command-line';
+import { eventually } from '../../support/eventually';
+import { sharedWorld } from '../../support/shared-node';
+import { replace, ValueChanges } from '../../support/value-changes';
+import type { World } from '../../support/world';
+
+let world: World;
+let menu: ValueChanges;
+let shell: CommandLine;
+
+beforeAll(async () => {
+  world = await sharedWorld();
+});
+beforeEach(async () => {
+  menu = new ValueChanges(world, await world.aProject());
+  await menu.create({ n: 1 }, (await world.aSchema({})).id);
+  shell = CommandLine.in(world, menu.project);
+});
+afterEach(() => shell.remove());
+
+const projectPath = ({ id } = menu.project): string => `/v1/projects/${id}`;
+const post = (path: string, body: object = {}) => world.asAdmin('post', path).send(body);
+const erase = (...versions: readonly number[]) => post(`${menu.path}/erasures`, { versions }).expect(200);
+const statusOf = async (version: number) => (await world.asAdmin('get', `${menu.path}/revisions/${version}`)).status;
+
+async function write(...contents: readonly object[]): Promise<void> {
+  for (const content of contents) expect((await menu.put(content)).status).toBe(200);
+}
+
+it('retention needs a confirmation, and changes environments only with --all-environments', async () => {
+  const { name } = menu.project;
+  const { body: staging } = await post(`${projectPath()}/environments`, { name: 'staging' }).expect(201);
+  const keptVersions = () =>
+    Promise.all(
+      [menu.project, staging].map(
+        async (each) => (await world.asAdmin('get', `${projectPath(each)}/retention`)).body.versions,
+      ),
+    );
+  const set = ['retention', 'set', name, '--days', '0', '--versions'];
+  expect(await shell.cg(...set, '5')).toMatchObject({ code: 2, err: like(/permanently.*Add --yes/s) });
+  expect(await keptVersions()).toEqual([null, null]);
+
+  expect(await shell.cg(...set, '5', '--yes', '--all-environments')).toMatchObject({ code: 0 });
+  expect(await keptVersions()).toEqual([5, 5]);
+  const shown = await shell.cg('retention', 'show', `${name}/staging`, '-o', 'json');
+  expect(JSON.parse(shown.out)).toEqual({ versions: 5, days: 0 });
+
+  expect(await shell.cg('retention', 'off', name)).toMatchObject({
+    code: 0,
+    out: like(/Retention is off/),
+    err: like(/staging keeps its last 5 versions.*add --all-environments/s),
+  });
+  expect(await keptVersions()).toEqual([null, 5]);
+});
+
+it('erase asks first, and exits with 1 until no copy remains', async () => {
+  await write({ password: 'leaked-password' }, { password: 'leaked-password', n: 3 }, { n: 4 });
+  const request = await menu.open([replace('/n', 'leaked-password')], {
+    publishAt: new Date(Date.now() + 3_600_000).toISOString(),
+  });
+  expect(await shell.cg('erase', 'menu', '2')).toMatchObject({
+    code: 2,
+    err: like(/Copies would remain.*version 3 has.*change request.*BEFORE.*cg erase menu 3 -p.*Add --yes/s),
+  });
+  expect(await shell.cg('erase', 'menu', '2', '--dry-run', '--yes')).toMatchObject({ code: 0, out: like(/would/) });
+  expect(await shell.cg('erase', 'menu', '2', '4', '--yes')).toMatchObject({
+    code: 2,
+    err: like(/Nothing was erased/),
+  });
+  expect(await statusOf(2)).toBe(200);
+
+  const confirmed = await shell.onTerminal(['erase', 'menu', '2'], [['Erase permanently?', 'y\r']]);
+  expect(confirmed).toMatchObject({ code: 1, out: like(/Erased version 2 .*Copies remain/s) });
+  expect(await statusOf(2)).toBe(410);
+  await post(`/v1/requests/${request}/withdraw`).expect(200);
+  expect(await shell.cg('erase', 'menu', '3', '--yes')).toMatchObject({
+    code: 0,
+    out: like(/found no copy.*Backups/s),
+  });
+  expect(await shell.cg('erase', 'menu', '3', '--yes')).toMatchObject({ code: 1, out: like(/was incomplete/) });
+  expect((await shell.cg('requests', 'show', request)).out).toMatch(/changes unavailable: a version was erased/);
+});
+
+it('history, activity, get, undo, rollback and restore say that a version was erased', async () => {
+  await write({ n: 2 }, { n: 3 });
+  const [{ index }, { at }] = await menu.activity();
+  await erase(2);
+  const [history, activity, rollback, ...reads] = await Promise.all([
+    shell.cg('history', 'menu'),
+    shell.cg('activity'),
+    shell.cg('rollback', 'menu'),
+    shell.cg('undo', String(index)),
+    shell.cg('get', 'menu', '--as-of', at),
+  ]);
+  expect(history.out).toMatch(/NOTE +CONTENT\n3 .*\n2 .* erased\n/);
+  expect(activity.out).toContain('menu (changes unavailable: a version was erased');
+  expect(rollback).toMatchObject({ code: 2, err: like(/version 2 of menu was erased.*cg rollback menu 1/s) });
+  for (const read of reads) expect(read).toMatchObject({ code: 2, out: '', err: like(/was erased.*cg history/s) });
+
+  await world.asAdmin('delete', `${menu.path}?expectedVersion=3`).expect(204);
+  await erase(3);
+  expect(await shell.cg('restore', 'menu')).toMatchObject({
+    code: 2,
+    err: like(/version 3 of menu was erased.*cg rollback menu 1/s),
+  });
+});
+
+it('treats a pruned merge base as a conflict that pull --force resolves', async () => {
+  await shell.cg('pull', 'configs');
+  shell.write('configs/menu.json', '{"n": 1, "mine": true}');
+  await write({ n: 2 });
+  await world.asAdmin('put', `${projectPath()}/retention`).send({ versions: 1, days: 0 }).expect(200);
+  await eventually(async (seen) => seen(await statusOf(1)) === 410);
+  for (const command of ['diff', 'apply', 'pull'])
+    expect(await shell.cg(command, 'configs')).toMatchObject({
+      code: 1,
+      err: like(/version 1 of menu was pruned.*--force/),
+    });
+  expect(shell.read('configs/menu.json')).toContain('mine');
+  expect(await shell.cg('pull', 'configs', '--force')).toMatchObject({ code: 0, err: like(/Saved a copy/) });
+  expect(JSON.parse(shell.read('configs/menu.json'))).toEqual({ n: 2 });
+
+  // The server has returned to the pulled content, so the removed version is not needed.
+  await write({ n: 3 }, { n: 2 });
+  await erase(2);
+  shell.write('configs/menu.json', '{"n": 5}');
+  expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0 });
+  expect(await menu.content()).toEqual({ n: 5 });
+});
