@@ -96,6 +96,11 @@ const projectRoutes = {
     path: 'protection',
     component: lazyRouteComponent(() => import('./screens/protection/protection-screen'), 'ProtectionScreen'),
   }),
+  retention: createRoute({
+    getParentRoute: () => project,
+    path: 'retention',
+    component: lazyRouteComponent(() => import('./screens/retention/retention-screen'), 'RetentionScreen'),
+  }),
   compare: createRoute({
     getParentRoute: () => project,
     path: 'compare',

@@ -41,6 +41,7 @@ describeConsole('every screen of the console', () => {
     ['no rollouts', ({ projectId }) => `/projects/${projectId}/requests/rollouts`, 'No rollouts yet'],
     ['all change requests', () => '/requests', markup],
     ['protection', ({ projectId }) => `/projects/${projectId}/protection`, 'Required approvals'],
+    ['retention', ({ projectId }) => `/projects/${projectId}/retention`, 'Prune old versions'],
     ['environments', ({ projectId }) => `/projects/${projectId}/environments`, 'override:'],
     ['configs of an environment', ({ environmentId }) => `/projects/${environmentId}/configs`, markup],
     ['secrets', ({ projectId }) => `/projects/${projectId}/secrets`, 'planted-secret'],

@@ -34,6 +34,7 @@ export function useDestinations(projectId: string | undefined) {
     setting('secret', 'Secrets', '/projects/$projectId/secrets'),
     setting('members', 'Members', '/projects/$projectId/members'),
     setting('protection', 'Protection', '/projects/$projectId/protection'),
+    ...(currentUser?.isAdmin ? [setting('clock', 'Retention', '/projects/$projectId/retention')] : []),
     setting('key', 'API key', '/projects/$projectId/api-key'),
     ...(access?.permissions.includes('project.update')
       ? [setting('webhooks', 'Webhooks', '/projects/$projectId/webhooks')]

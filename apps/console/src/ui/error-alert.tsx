@@ -1,5 +1,5 @@
 import { Alert, Button, Group } from '@mantine/core';
-import { messageOf, Problem } from '../api/problem';
+import { hasCode, messageOf, Problem } from '../api/problem';
 import { formatPointer } from './change-list';
 import { Icon } from './icons';
 
@@ -25,10 +25,11 @@ function fieldLabelOf(pointer: string): string {
 export function ErrorAlert({ error, onRetry, title }: { error: unknown; onRetry?: () => void; title?: string }) {
   const document = error instanceof Problem ? error.document : undefined;
   const lines = (document?.errors ?? []).slice(0, 5).map(({ pointer, parameter, header, message }) => {
-    // Omit the index into the request's `items`, because the user never sees that list.
-    const path = pointer?.replace(/^\/items\/\d+$/, '') ?? (parameter && `/${parameter}`);
+    // Omit the index into the request's `items` or `versions`, because the user never sees that list.
+    const path = pointer?.replace(/^\/(?:items|versions)\/\d+$/, '') ?? (parameter && `/${parameter}`);
     return [path ? fieldLabelOf(path) : header, message].filter(Boolean).join(' ');
   });
+  const isGone = hasCode(error, 'version-gone');
   return (
     <Alert color="red" variant="light" icon={<Icon name="alert" />} title={title} role="alert" className="trouble">
       {lines.length > 1 ? (
@@ -40,7 +41,8 @@ export function ErrorAlert({ error, onRetry, title }: { error: unknown; onRetry?
       ) : (
         (lines[0] ?? messageOf(error))
       )}
-      {onRetry && (
+      {isGone && ' It cannot be recovered. The config’s history shows which versions remain.'}
+      {onRetry && !isGone && (
         <Group mt="xs">
           <Button size="xs" variant="default" onClick={onRetry}>
             Try again

@@ -6,6 +6,7 @@ import { EnvironmentBadge } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
+import { MissingChanges } from '../../ui/removed-content';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { UndoDialog } from '../drafts/undo-dialog';
@@ -53,6 +54,7 @@ function Row({ change, isSingleProject, hasEnvironments, onUndo }: RowProps) {
     change;
   const name = describeActivity(change);
   const changes = previewChanges(change);
+  const removal = items.find(({ contentRemoved }) => contentRemoved)?.contentRemoved;
   return (
     <tr>
       <td className="col-wide">
@@ -81,6 +83,7 @@ function Row({ change, isSingleProject, hasEnvironments, onUndo }: RowProps) {
           </span>
         </div>
         {changes.length > 0 && <ChangeList changes={changes} />}
+        {removal && <MissingChanges reason={removal} />}
         {hasMore && configs === items.length && <span className="hint">and more changes</span>}
         {note !== null && note !== title && (
           <div className="aside">
@@ -112,11 +115,12 @@ const operationSuffixes: Readonly<Record<string, string>> = { create: ' created'
 
 /** Links to the diff of this config. */
 function ConfigLink({
-  item: { projectId, key, operation, version, previousVersion },
+  item: { projectId, key, operation, version, previousVersion, contentRemoved },
 }: {
   item: Activity['items'][number];
 }) {
-  const isComparable = operation !== 'delete' && previousVersion !== null && previousVersion !== version;
+  const isComparable =
+    !contentRemoved && operation !== 'delete' && previousVersion !== null && previousVersion !== version;
   return (
     <>
       <TextLink

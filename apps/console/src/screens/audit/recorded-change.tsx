@@ -9,6 +9,7 @@ import { compact, parseJson } from '../../json/json-tree';
 import { QueryView } from '../../ui/query-view';
 import { ChangeList, schemaOf, toChanges } from '../../ui/change-list';
 import { TextLink } from '../../ui/links';
+import { MissingChanges } from '../../ui/removed-content';
 import { UserText } from '../../ui/user-text';
 
 type AuditRecord = ApiSchemas['AuditDto'];
@@ -107,19 +108,22 @@ function ChangesetChanges({ changesetId }: { changesetId: string }) {
     <QueryView query={useQuery(changesetQuery(changesetId))} height={40}>
       {({ items }) => (
         <>
-          {items.slice(0, visibleCount).map(({ projectId, key, version, changes, previousSchema, schema }) => (
-            <div key={`${projectId} ${key}`}>
-              <TextLink
-                to="/projects/$projectId/configs/$key"
-                params={{ projectId, key }}
-                search={{ tab: 'history', ...(version > 1 && { from: version - 1, to: version }) }}
-                underline="always"
-              >
-                <UserText isCode>{key}</UserText>
-              </TextLink>
-              <ChangeList changes={toChanges(changes)} schemas={[previousSchema, schema]} />
-            </div>
-          ))}
+          {items
+            .slice(0, visibleCount)
+            .map(({ projectId, key, version, changes, previousSchema, schema, contentRemoved }) => (
+              <div key={`${projectId} ${key}`}>
+                <TextLink
+                  to="/projects/$projectId/configs/$key"
+                  params={{ projectId, key }}
+                  search={{ tab: 'history', ...(version > 1 && !contentRemoved && { from: version - 1, to: version }) }}
+                  underline="always"
+                >
+                  <UserText isCode>{key}</UserText>
+                </TextLink>
+                <ChangeList changes={toChanges(changes)} schemas={[previousSchema, schema]} />
+                {contentRemoved && <MissingChanges reason={contentRemoved} />}
+              </div>
+            ))}
           {items.length > visibleCount && (
             <button type="button" className="link" onClick={() => setVisibleCount(visibleCount + pageSize)}>
               and {items.length - visibleCount} more

@@ -8,6 +8,7 @@ import { pretty } from '../../json/json-tree';
 import { textChangeOf } from '../../json/text-values';
 import { QueryView } from '../../ui/query-view';
 import { TextLink } from '../../ui/links';
+import { MissingChanges } from '../../ui/removed-content';
 import { UserText } from '../../ui/user-text';
 import { operationLabels, ItemChanges } from '../promotion/config-preview';
 import { PatchList } from './patch-list';
@@ -23,9 +24,10 @@ interface RequestedItemProps {
 
 /** The changes that a change request makes to one config. */
 export function RequestedItem({ item, isDiffInitiallyOpen }: RequestedItemProps) {
-  const { projectId, key, operation, expectedVersion, currentVersion } = item;
+  const { projectId, key, operation, expectedVersion, currentVersion, contentRemoved } = item;
   const [isDiffOpen, diff] = useDisclosure(isDiffInitiallyOpen);
   const hasDiff =
+    !contentRemoved &&
     expectedVersion > 0 &&
     !textChangeOf(undefined, item.content.text) &&
     (!item.patch || item.changes.length > 0) &&
@@ -41,7 +43,7 @@ export function RequestedItem({ item, isDiffInitiallyOpen }: RequestedItemProps)
           </TextLink>{' '}
           {operationLabels[operation]} <span className="mark">in</span> <RequestProject projectId={projectId} />
         </div>
-        <ItemChanges item={{ ...item, errors }} />
+        {contentRemoved ? <MissingChanges reason={contentRemoved} /> : <ItemChanges item={{ ...item, errors }} />}
         {item.patch && (
           <div>
             <span className="hint">Patch. Other values of this config are not affected.</span>

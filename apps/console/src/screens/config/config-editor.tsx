@@ -184,7 +184,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
         </Tabs.Panel>
         <Suspense>
           <Tabs.Panel value="history">
-            <History current={current} editSession={editSession} />
+            <History config={current} editor={{ current, editSession }} />
           </Tabs.Panel>
           <Tabs.Panel value="used-by">
             <UsedBy current={current} />

@@ -4,6 +4,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery, revisionQuery, revisionsQuery } from '../../api/queries';
+import type { DraftKey } from '../../document/drafts';
 import type { EditSession } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { pretty } from '../../json/json-tree';
@@ -13,8 +14,10 @@ import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { ClockTime } from '../../ui/relative-time';
+import { removalLabels } from '../../ui/removed-content';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { EraseDialog } from '../retention/erase-dialog';
 import { RollbackDialog } from './rollback-dialog';
 
 type Revision = ApiSchemas['RevisionItemDto'];
@@ -26,16 +29,17 @@ const operationLabels: Readonly<Record<Revision['operation'], string>> = {
 };
 
 interface HistoryTabProps {
-  readonly current: ApiSchemas['ConfigDto'];
-  readonly editSession: EditSession;
+  readonly config: DraftKey;
+  /** Undefined if the config is deleted. */
+  readonly editor?: { readonly current: ApiSchemas['ConfigDto']; readonly editSession: EditSession };
 }
 
-/** Lists all versions, compares any two, and offers a rollback to each. */
-export function HistoryTab({ current, editSession }: HistoryTabProps) {
-  const { projectId, key } = current;
+/** Lists all versions, compares any two, and offers to roll back to or erase each. */
+export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabProps) {
   const { from, to } = useSearch({ from: '/projects/$projectId/configs/$key' });
   const navigate = useNavigate();
   const [rollbackTarget, setRollbackTarget] = useState<number>();
+  const [versionToErase, setVersionToErase] = useState<number>();
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const list = useInfiniteQuery(revisionsQuery(projectId, key));
   const selectedVersions = [from, to].filter((version) => version !== undefined);
@@ -87,7 +91,10 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
                   <Checkbox
                     label={`Version ${entry.version}`}
                     checked={selectedVersions.includes(entry.version)}
-                    disabled={entry.operation === 'delete'}
+                    disabled={
+                      (entry.operation === 'delete' || entry.contentRemoved !== undefined) &&
+                      !selectedVersions.includes(entry.version)
+                    }
                     onChange={() => toggleVersion(entry.version)}
                   />
                 </td>
@@ -101,10 +108,9 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
                   <ClockTime time={entry.createdAt} />
                 </td>
                 <td className="col-narrow">
-                  {entry.version !== current.version &&
-                    entry.operation !== 'delete' &&
-                    access?.permissions.includes('config.update') && (
-                      <Group gap="xs" justify="flex-end">
+                  {entry.version !== editor?.current.version && entry.operation !== 'delete' && (
+                    <Group gap="xs" justify="flex-end" className="version-actions">
+                      {editor && !entry.contentRemoved && access?.permissions.includes('config.update') && (
                         <Button
                           size="compact-sm"
                           variant="default"
@@ -113,8 +119,19 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
                         >
                           Roll back
                         </Button>
-                      </Group>
-                    )}
+                      )}
+                      {access?.isAdmin && entry.contentRemoved !== 'erased' && (
+                        <Button
+                          size="compact-sm"
+                          variant="default"
+                          onClick={() => setVersionToErase(entry.version)}
+                          aria-label={`Erase version ${entry.version}`}
+                        >
+                          Erase
+                        </Button>
+                      )}
+                    </Group>
+                  )}
                 </td>
               </tr>
             ))}
@@ -122,13 +139,15 @@ export function HistoryTab({ current, editSession }: HistoryTabProps) {
         )}
       </QueryView>
       <LoadMore {...list} />
-      {rollbackTarget !== undefined && (
-        <RollbackDialog
-          current={current}
-          editSession={editSession}
-          version={rollbackTarget}
-          onClose={() => setRollbackTarget(undefined)}
+      {versionToErase !== undefined && (
+        <EraseDialog
+          config={{ projectId, key }}
+          version={versionToErase}
+          onClose={() => setVersionToErase(undefined)}
         />
+      )}
+      {editor && rollbackTarget !== undefined && (
+        <RollbackDialog {...editor} version={rollbackTarget} onClose={() => setRollbackTarget(undefined)} />
       )}
     </Stack>
   );
@@ -149,6 +168,14 @@ function RevisionSummary({ revision: entry, before }: { revision: Revision; befo
         </div>
       )}
       {(changes.length > 0 || isSchemaChanged(...schemas)) && <ChangeList changes={changes} schemas={schemas} />}
+      {entry.contentRemoved && (
+        <div className="hint">Content {removalLabels[entry.contentRemoved]}. It cannot be compared or restored.</div>
+      )}
+      {!entry.contentRemoved && entry.operation !== 'delete' && before?.contentRemoved && (
+        <div className="hint">
+          Changes unavailable: version {before.version} was {removalLabels[before.contentRemoved]}.
+        </div>
+      )}
       {entry.hasMoreChanges && <span className="hint">and more changes</span>}
     </>
   );

@@ -52,8 +52,9 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
   const newerVersions = drafts.map(({ baseVersion }, index) =>
     findNewerVersion(baseVersion, baseQueries[index]?.data, currentQueries[index]?.data),
   );
+  const isBaseGone = (index: number): boolean => hasCode(baseQueries[index]?.error, 'version-gone');
   const isReady = ({ text }: Draft, index: number): boolean =>
-    newerVersions[index] === undefined && parseJson(text).root !== undefined;
+    !isBaseGone(index) && newerVersions[index] === undefined && parseJson(text).root !== undefined;
   const selectedDrafts = drafts.filter((draft, index) => !excludedKeys.has(draft.key) && isReady(draft, index));
   const buildChangeset = (submittedDrafts: readonly Draft[]) => ({
     title,
@@ -123,7 +124,13 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
                   onConfirm={() => deleteDraft(draft)}
                 />
               </Group>
-              {newerVersions[index] !== undefined && (
+              {isBaseGone(index) && (
+                <span className="error">
+                  This draft is based on version {draft.baseVersion}, which was pruned or erased. Open the config to
+                  copy the draft.
+                </span>
+              )}
+              {!isBaseGone(index) && newerVersions[index] !== undefined && (
                 <span className="error">
                   Version {newerVersions[index]} has been published since. Open the config to merge it.
                 </span>

@@ -1,0 +1,159 @@
+import { Checkbox, Group, Stack, TextInput } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { queryOptions, useQuery } from '@tanstack/react-query';
+import { useParams } from '@tanstack/react-router';
+import type { FormEvent } from 'react';
+import { useState } from 'react';
+import type { ApiSchemas } from '../../api/client';
+import { api, dataOf } from '../../api/client';
+import { retryWrite } from '../../api/retry-write';
+import { useChange } from '../../api/use-change';
+import { CurrentEnvironment } from '../../shell/current-environment';
+import type { Project } from '../../shell/project-family';
+import { changeEach, useEnvironments } from '../../shell/use-environments';
+import { ChangeButton } from '../../ui/change-button';
+import { ConfirmDialog } from '../../ui/confirm-dialog';
+import { ErrorAlert } from '../../ui/error-alert';
+import { TextLink } from '../../ui/links';
+import { QueryView } from '../../ui/query-view';
+import { Screen } from '../../ui/screen';
+import { UserText } from '../../ui/user-text';
+
+type Policy = ApiSchemas['RetentionDto'];
+
+const route = '/v1/projects/{projectId}/retention';
+
+const retentionQuery = (projectId: string) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'retention'],
+    queryFn: ({ signal }) => dataOf(api.GET(route, { params: { path: { projectId } }, signal })),
+  });
+
+const savePolicy = (projectId: string, body: Policy) =>
+  retryWrite((header) => dataOf(api.PUT(route, { params: { path: { projectId }, header }, body })));
+
+function describePolicy({ versions, days }: Policy): string {
+  if (versions === null) return 'keeps everything';
+  const period = days ? ` and the last ${days === 1 ? 'day' : `${days} days`}` : '';
+  return `keeps the last ${versions === 1 ? 'version' : `${versions} versions`}${period}`;
+}
+
+export function RetentionScreen() {
+  const { projectId } = useParams({ from: '/projects/$projectId/retention' });
+  return (
+    <Screen
+      title="Retention"
+      subtitle="A retention policy prunes the contents of old versions. Their authors, times and notes stay. Each environment has its own policy."
+    >
+      <QueryView query={useQuery(retentionQuery(projectId))}>
+        {(current) => (
+          <RetentionForm key={`${projectId} ${JSON.stringify(current)}`} projectId={projectId} current={current} />
+        )}
+      </QueryView>
+    </Screen>
+  );
+}
+
+function RetentionForm({ projectId, current }: { readonly projectId: string; readonly current: Policy }) {
+  const environments = useEnvironments(projectId);
+  const [isOn, setIsOn] = useState(current.versions !== null);
+  const [versions, setVersions] = useState(String(current.versions ?? 100));
+  const [days, setDays] = useState(String(current.days ?? 30));
+  const [includesEnvironments, setIncludesEnvironments] = useState(false);
+  const [isConfirming, dialog] = useDisclosure();
+  const policy = isOn ? { versions: Number(versions), days: Number(days) } : { versions: null, days: null };
+  const save = useChange(
+    async (requested: Policy) => {
+      await savePolicy(projectId, requested);
+      if (includesEnvironments) await changeEach(environments, ({ id }) => savePolicy(id, requested));
+    },
+    { invalidates: [['project']], successMessage: () => 'Retention updated.', showsErrorsInline: true },
+  );
+  const isUnchanged = policy.versions === current.versions && policy.days === current.days && !includesEnvironments;
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (isOn) dialog.open();
+    else save.mutate(policy);
+  };
+  return (
+    <form onSubmit={submit}>
+      <Stack gap="lg" maw="36rem">
+        <Checkbox
+          label="Prune old versions"
+          description="Versions that are in use, such as the base of an environment, are always kept. Turning this off does not restore pruned contents."
+          checked={isOn}
+          onChange={({ currentTarget }) => setIsOn(currentTarget.checked)}
+        />
+        {isOn && (
+          <>
+            <TextInput
+              type="number"
+              required
+              min={1}
+              label="Versions to keep"
+              description="Each config keeps this many of its newest versions. Undoing the last change needs at least 2."
+              value={versions}
+              onChange={({ currentTarget }) => setVersions(currentTarget.value)}
+            />
+            <TextInput
+              type="number"
+              required
+              min={0}
+              label="Days to keep"
+              description="It also keeps every content that was current within this many days."
+              value={days}
+              onChange={({ currentTarget }) => setDays(currentTarget.value)}
+            />
+          </>
+        )}
+        {environments.length > 0 && (
+          <div>
+            <Checkbox
+              label="Also replace the policy of all environments"
+              description="Otherwise each environment keeps its own:"
+              checked={includesEnvironments}
+              onChange={({ currentTarget }) => setIncludesEnvironments(currentTarget.checked)}
+            />
+            <ul className="changes hint" style={{ paddingInlineStart: '2rem' }}>
+              {environments.map((environment) => (
+                <EnvironmentPolicy key={environment.id} environment={environment} />
+              ))}
+            </ul>
+          </div>
+        )}
+        {save.error && <ErrorAlert error={save.error} />}
+        <Group>
+          <ChangeButton
+            type="submit"
+            loading={save.isPending}
+            disabledReason={isUnchanged ? 'Nothing to update' : undefined}
+          >
+            Update retention
+          </ChangeButton>
+          <CurrentEnvironment projectId={projectId} />
+        </Group>
+      </Stack>
+      <ConfirmDialog
+        isOpen={isConfirming}
+        onClose={dialog.close}
+        label="Prune old versions"
+        onConfirm={() => save.mutate(policy)}
+      >
+        Each config{includesEnvironments && ', here and in every environment,'} {describePolicy(policy)}. Older contents
+        are pruned immediately and permanently.
+      </ConfirmDialog>
+    </form>
+  );
+}
+
+function EnvironmentPolicy({ environment: { id, name } }: { readonly environment: Project }) {
+  const { data, error } = useQuery(retentionQuery(id));
+  return (
+    <li>
+      <TextLink to="/projects/$projectId/retention" params={{ projectId: id }} underline="always" inherit>
+        <UserText>{name}</UserText>
+      </TextLink>
+      : {data ? describePolicy(data) : error ? `unknown. ${error.message}` : '…'}
+    </li>
+  );
+}

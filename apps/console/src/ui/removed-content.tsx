@@ -1,0 +1,15 @@
+import type { ApiSchemas } from '../api/client';
+
+type RemovalReason = NonNullable<ApiSchemas['RevisionItemDto']['contentRemoved']>;
+
+export const removalLabels: Readonly<Record<RemovalReason, string>> = {
+  pruned: 'pruned by the retention policy',
+  erased: 'erased',
+};
+
+/** Stands in for a list of changes whose content before or after is gone. */
+export const MissingChanges = ({ reason }: { readonly reason: RemovalReason }) => (
+  <div className="hint">
+    Changes unavailable: a version was {removalLabels[reason]}. The config’s history shows which versions remain.
+  </div>
+);

@@ -1,0 +1,115 @@
+import type { Locator, Page } from 'playwright-core';
+import type { ConsoleUser } from '../../support/console-page';
+import { describeConsole, setUpConsole } from '../../support/console-suite';
+import { eventually } from '../../support/eventually';
+import { replace, ValueChanges } from '../../support/value-changes';
+import type { World } from '../../support/world';
+
+describeConsole('retention and erasure in the console', () => {
+  let world: World;
+  let user: ConsoleUser;
+  let page: Page;
+  let menu: ValueChanges;
+
+  setUpConsole((setup) => ({ world, user, page } = setup));
+  beforeEach(async () => {
+    menu = new ValueChanges(world, await world.aProject());
+    await menu.create({ n: 1 }, (await world.aSchema({})).id);
+  });
+
+  const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  const projectPath = (): string => `/projects/${menu.project.id}`;
+  const statusOf = async (version: number) => (await world.asAdmin('get', `${menu.path}/revisions/${version}`)).status;
+
+  it('sets a policy for a project and its environments, and marks the pruned versions', async () => {
+    await menu.put({ n: 2 });
+    const environments = `/v1${projectPath()}/environments`;
+    const { body: staging } = await world.asAdmin('post', environments).send({ name: 'staging' }).expect(201);
+    await user.open(`${projectPath()}/retention`);
+    await page.getByText('staging: keeps everything').waitFor();
+    await page.getByLabel('Prune old versions').check();
+    await page.getByLabel('Versions to keep').fill('1');
+    await page.getByLabel('Days to keep').fill('0');
+    await page.getByLabel('Also replace the policy').check();
+    await button('Update retention').click();
+    await page.getByRole('dialog').getByText('pruned immediately and permanently').waitFor();
+    expect(await statusOf(1)).toBe(200);
+    await button('Prune old versions').click();
+    await page.getByText('Retention updated.').waitFor();
+    const { body: policy } = await world.asAdmin('get', `/v1/projects/${staging.id}/retention`);
+    expect(policy).toEqual({ versions: 1, days: 0 });
+
+    await eventually(async (seen) => seen(await statusOf(1)) === 410);
+    await user.open(`${projectPath()}/configs/menu?tab=history&from=1&to=2`);
+    await page.getByText('Content pruned by the retention policy').waitFor();
+    await page.getByText('Changes unavailable: version 1 was pruned').waitFor();
+    await page.getByRole('alert').getByText('It cannot be recovered').waitFor();
+    expect(await button('Roll back to version 1').count()).toBe(0);
+  });
+
+  it('explains a draft whose base version was erased', async () => {
+    await user.open(`${projectPath()}/configs/menu`);
+    await page.getByRole('textbox', { name: 'n', exact: true }).fill('7');
+    await page
+      .getByRole('navigation')
+      .getByRole('link', { name: /^Drafts/ })
+      .click();
+    await page.getByLabel('Publish menu').waitFor();
+    await menu.put({ n: 2 });
+    await world
+      .asAdmin('post', `${menu.path}/erasures`)
+      .send({ versions: [1] })
+      .expect(200);
+    await page.reload();
+    await page.getByText('based on version 1, which was pruned or erased').waitFor();
+    expect(await page.getByLabel('Publish menu').isDisabled()).toBe(true);
+  });
+
+  it('erases versions, lists the copies that remain, and marks the changes that it cannot show', async () => {
+    const request = await menu.open([replace('/n', 'leaked-password')], {
+      publishAt: new Date(Date.now() + 3_600_000).toISOString(),
+    });
+    await world.asAdmin('post', `/v1/requests/${request}/withdraw`).send({}).expect(200);
+    await menu.patch([replace('/n', 'leaked-password')]);
+    for (const content of [{ a: 'leaked-password' }, { b: 'leaked-password' }, { n: 5 }]) await menu.put(content);
+    await user.open(`${projectPath()}/configs/menu?tab=history&from=1&to=2`);
+    await button('Erase version 2').click();
+    await page.getByText('Copies would remain').waitFor();
+    expect(await statusOf(2)).toBe(200);
+    await button('Erase permanently').click();
+    await page.getByRole('alert').filter({ hasText: 'Copies remain' }).getByText('version 3').waitFor();
+    await button('Done').click();
+
+    await button('Erase version 3').click();
+    await page.getByLabel('Also erase the copies in version 4').check();
+    await page.getByText('The search found no copy').waitFor();
+    await button('Erase permanently').click();
+    await page.getByText('Erased versions 3, 4 of menu').waitFor();
+    await button('Done').click();
+    await page.getByText('Changes unavailable: version 4 was erased').waitFor();
+    expect(await page.getByRole('main').innerText()).not.toContain('leaked-password');
+
+    const notice = page.getByText('Changes unavailable: a version was erased').first();
+    for (const path of [`${projectPath()}/activity`, `/requests/${request}`]) {
+      await user.open(path);
+      await notice.waitFor();
+    }
+    await user.open(`${projectPath()}/audit`);
+    await page
+      .getByRole('row')
+      .filter({ hasText: 'Edit' })
+      .getByRole('button', { name: /changes/i })
+      .first()
+      .click();
+    await notice.waitFor();
+
+    await world.asAdmin('delete', `${menu.path}?expectedVersion=5`).expect(204);
+    await user.open(`${projectPath()}/configs/menu`);
+    await button('Erase version 5').click();
+    await page.getByText('The search found no copy').waitFor();
+    await button('Erase permanently').click();
+    await button('Done').click();
+    await page.getByText('It cannot be restored here, because version 5 was erased').waitFor();
+    expect(await button('Restore version 5').count()).toBe(0);
+  });
+});
