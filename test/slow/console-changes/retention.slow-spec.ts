@@ -75,6 +75,7 @@ describeConsole('retention and erasure in the console', () => {
     await user.open(`${projectPath()}/configs/menu?tab=history&from=1&to=2`);
     await button('Erase version 2').click();
     await page.getByText('Copies would remain').waitFor();
+    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     expect(await statusOf(2)).toBe(200);
     await button('Erase permanently').click();
     await page.getByRole('alert').filter({ hasText: 'Copies remain' }).getByText('version 3').waitFor();

@@ -31,7 +31,6 @@ describeConsole('every dialog of the console', () => {
     ['Change the schema of', config, press('Change schema')],
     ['Promote', config, press('Promote')],
     ['to version 1', (ids) => `${config(ids)}?tab=history`, press('Roll back to version 1')],
-    ['Erase version 1', (ids) => `${config(ids)}?tab=history`, press('Erase version 1')],
     ['Delete', config, press('Delete')],
     ['Undo', (ids) => `${inProject(ids)}/activity`, press(/^Undo /)],
     ['Replace in all projects', ({ key }) => `/search?q=${key}`, press('Replace')],
