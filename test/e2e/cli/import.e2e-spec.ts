@@ -99,7 +99,7 @@ describe('cg import consul', () => {
     expect(await verify('--api-key-file', 'key')).toMatchObject({
       code: 0,
       out: '',
-      err: like(/Kept your change.*\nNothing to change.*\nVerified 5 values/),
+      err: like(/^Kept your change.*\nNothing to change.*\nVerified 5 values/),
     });
     values.set('config/orders,docker/db/port', '6432').set('config/new/a', '1').delete('config/proxy/nginx.conf');
     expect(await verify()).toMatchObject({

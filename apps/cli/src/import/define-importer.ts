@@ -5,14 +5,17 @@ import { withContext } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { formatCount } from '../command-line/output';
 import { quoteForShell } from '../command-line/shell-quoting';
-import { parseDirectory } from '../gitops/local-configs';
+import { FormatError } from '../files/file-format';
+import { parseConfigFile, parseDirectory } from '../gitops/local-configs';
+import { importFolderName } from '../gitops/proposed-schemas';
+import type { FolderFiles } from './folder-files';
 import { reportName, toFolderFiles } from './folder-files';
-import type { ImportNote, ImportResult } from './import-result';
+import type { ImportedConfig, ImportNote, ImportResult } from './import-result';
 import { warnAboutPlainPasswords } from './plain-passwords';
 import type { Verification, VerifyTarget } from './verification';
 import { readVerifyTarget, reportVerification } from './verification';
 import type { FolderChanges } from './write-folder';
-import { writeFolder } from './write-folder';
+import { readIfExists, writeFolder } from './write-folder';
 
 export interface ImportOptions {
   readonly out: string;
@@ -21,17 +24,34 @@ export interface ImportOptions {
   readonly apiKeyFile?: string;
 }
 
+type EarlierFiles = ReadonlyMap<string, string | undefined>;
+
 export interface Importer<Options, Result extends ImportResult> {
   /** Converts the command's argument. It must not write files. */
   read(context: Context, input: string, options: Options): Result | Promise<Result>;
-  /** Runs after the folder was written and before the verification. */
-  afterWrite?(context: Context, result: Result, options: Options): Promise<void>;
+  /** Runs after the folder was written and before the verification. `earlier` has the previous `extraFiles`. */
+  afterWrite?(context: Context, result: Result, options: Options, earlier: EarlierFiles): void | Promise<void>;
   /** Compares the old server, which `--verify` names, with the target. */
   verify(context: Context, url: string, target: VerifyTarget, result: Result, options: Options): Promise<Verification>;
 }
 
 /** The report has all of them. */
 const maxPrintedNotes = 20;
+
+/** These options decide how a source is divided into configs, so they must be the same for every import into a folder. */
+const layoutFlags: ReadonlySet<string | undefined> = new Set([
+  '--depth',
+  '--keep-text',
+  '--namespace',
+  '--search-paths',
+]);
+
+const describeLayout = (command: Command): readonly string[] =>
+  command.options.flatMap((option) => {
+    const value = command.getOptionValue(option.attributeName()) as string | number | true | string[] | undefined;
+    if (!layoutFlags.has(option.long) || value === undefined) return [];
+    return value === true ? `${option.long}` : `${option.long} ${quoteForShell(String(value))}`;
+  });
 
 /** Adds the common options and the action to a command that has one argument and the option `--verify`. */
 export const withImporter = <Options extends ImportOptions, Result extends ImportResult>(
@@ -44,7 +64,7 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
       '--api-key-file <file>',
       'With --verify: read the project as a service does, so that secrets are compared too',
     )
-    .option('--force', 'Overwrite files that were edited since the last import, keeping copies in DIR/.cg')
+    .option('--force', 'Overwrite edits, except references to secrets, or another import. Keeps copies in DIR/.cg')
     .action(
       withContext(async (context, input: string, options: Options) => {
         const { out: directory, force = false, verify: url } = options;
@@ -52,22 +72,49 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
         const notes = [...result.notes, ...warnAboutPlainPasswords(result.configs)];
         if (result.configs.length === 0)
           abortCommand('differs', [...describeNotes(notes), `Nothing was written: ${input} has nothing to import.`]);
-        const changes = writeFolder(directory, toFolderFiles(command.name(), { ...result, notes }), force);
-        context.out.message([...describeNotes(notes), ...describeChanges(directory, result, changes)]);
-        await importer.afterWrite?.(context, result, options);
+        const folder = toFolderFiles(command.name(), { ...result, notes }, describeLayout(command));
+        const earlier = new Map(
+          Object.keys(result.extraFiles ?? {}).map((name) => [
+            name,
+            readIfExists(join(directory, importFolderName, name))?.toString(),
+          ]),
+        );
+        const changes = writeFolder(directory, folder, force);
+        const remainingNotes = [...result.notes, ...warnAboutPlainPasswords(withEdits(directory, folder, result))];
+        context.out.message([...describeNotes(remainingNotes), ...describeChanges(directory, result, changes)]);
+        await importer.afterWrite?.(context, result, options, earlier);
         if (url === undefined) {
           context.out.object(
-            { configs: result.configs.map(({ key, source }) => ({ key, source })), notes, ...changes },
+            { configs: result.configs.map(({ key, source }) => ({ key, source })), notes: remainingNotes, ...changes },
             '',
           );
+          const pruneFlag = changes.removed.some(isConfigFile) ? ' --prune' : '';
           return context.out.message(
-            `To send the configs, run: cg apply ${quoteForShell(directory)}${context.targetFlags}`,
+            `To send the configs, run: cg apply ${quoteForShell(directory)}${pruneFlag}${context.targetFlags}`,
           );
         }
         const target = await readVerifyTarget(context, directory, options.apiKeyFile);
         reportVerification(context, target, await importer.verify(context, url, target, result, options));
       }),
     );
+
+/** Returns the configs as the folder has them now, where passwords may have been replaced with secrets. */
+const withEdits = (directory: string, folder: FolderFiles, { configs }: ImportResult): readonly ImportedConfig[] =>
+  configs.flatMap((config, index) => {
+    const file = folder.configFiles[index];
+    const bytes = file && readIfExists(join(directory, file.name));
+    if (!bytes) return [];
+    if (folder.files.get(file.name)?.equals(bytes)) return config;
+    try {
+      return { ...config, content: parseConfigFile(file, bytes).value };
+    } catch (error) {
+      if (error instanceof FormatError) return config;
+      throw error;
+    }
+  });
+
+/** Config keys never start with a dot. */
+const isConfigFile = (name: string): boolean => !name.startsWith('.');
 
 function describeNotes(notes: readonly ImportNote[]): readonly string[] {
   const lines = [
@@ -83,12 +130,20 @@ function describeChanges(
   { configs, notes }: ImportResult,
   changes: FolderChanges,
 ): readonly string[] {
-  const { written, removed, kept } = changes;
+  const { written, removed, kept, merged, keptSecrets } = changes;
   const skippedCount = notes.filter(({ kind }) => kind === 'skipped').length;
   const outcome = `${formatCount(configs.length, 'config')}${skippedCount > 0 ? `, ${skippedCount} skipped` : ''}`;
   return [
-    ...removed.map((name) => `Removed ${join(directory, name)}: the import no longer produces it.`),
+    ...removed
+      .filter(isConfigFile)
+      .map((name) => `Removed ${join(directory, name)}: the import no longer produces it.`),
     ...kept.map((name) => `Kept your change to ${join(directory, name)}.`),
+    ...merged.map((name) => `Merged the source's changes with yours in ${join(directory, name)}.`),
+    ...keptSecrets.map(
+      ({ file, pointer, name }) =>
+        `Warning: ${join(directory, file)}#${pointer}: Kept the secret ${name}, which does not follow the source. ` +
+        `If the value has changed there, run: cg secret set ${quoteForShell(name)}`,
+    ),
     written.length + removed.length === 0
       ? `Nothing to change in ${directory} (${outcome}).`
       : `Imported into ${directory} (${outcome}). Read the report: ${join(directory, reportName)}`,

@@ -12,12 +12,18 @@ import type { ImportedConfig, ImportNote, ImportResult } from './import-result';
 export const reportName = `${importFolderName}/report.md`;
 
 export interface FolderFiles {
+  /** The command with the options that decide which configs there are, such as `cg import consul --depth 2`. */
+  readonly command: string;
   /** By path inside the folder, with forward slashes. */
   readonly files: ReadonlyMap<string, Buffer>;
   readonly configFiles: readonly FileMapping[];
 }
 
-export function toFolderFiles(importer: string, result: ImportResult): FolderFiles {
+export function toFolderFiles(
+  importer: string,
+  result: ImportResult,
+  layoutFlags: readonly string[] = [],
+): FolderFiles {
   const files = new Map<string, Buffer>();
   const configFiles = result.configs.map((config) => {
     const { file, bytes } = renderConfig(config);
@@ -30,7 +36,7 @@ export function toFolderFiles(importer: string, result: ImportResult): FolderFil
   for (const [name, text] of Object.entries(result.extraFiles ?? {}))
     files.set(`${importFolderName}/${name}`, Buffer.from(text));
   files.set(reportName, Buffer.from(formatReport(importer, result, configFiles)));
-  return { files, configFiles };
+  return { command: ['cg import', importer, ...layoutFlags].join(' '), files, configFiles };
 }
 
 /** Uses the requested format only if `cg apply` will read the same content from the file. */

@@ -49,7 +49,7 @@ describe('writeFolder', () => {
 
     expect(contents()).toEqual(configs);
     expect(findSkippedFiles(directory)).toEqual(['.gitattributes']);
-    expect(write(configs)).toEqual({ written: [], removed: [], kept: [] });
+    expect(write(configs)).toEqual({ written: [], removed: [], kept: [], merged: [], keptSecrets: [] });
   });
 
   it('follows the source, and keeps an edit of a file whose source is unchanged', () => {
@@ -64,12 +64,51 @@ describe('writeFolder', () => {
     write({ a: { x: 1 }, b: { x: 1 } });
     edit('b.yaml', 'x: 5\n');
 
-    expect(() => write({ a: { x: 2 }, b: { x: 2 } })).toThrow('b.yaml has changes');
+    expect(() => write({ a: { x: 2 }, b: { x: 2 } })).toThrow(
+      'b.yaml has changes that the import would overwrite: /x.',
+    );
     expect(() => write({ a: { x: 2 } })).toThrow('b.yaml has changes');
     expect(contents()).toEqual({ a: { x: 1 }, b: { x: 5 } });
     write({ a: { x: 2 }, b: { x: 2 } }, true);
     expect(contents()).toEqual({ a: { x: 2 }, b: { x: 2 } });
     expect(readFileSync(join(directory, '.cg/replaced/b.yaml'), 'utf8')).toBe('x: 5\n');
+  });
+
+  it('merges edits with changes of the source, by fields and by lines, again and again', () => {
+    write({ a: { port: 1, password: 'one' }, b: 'a\nb\nc\nd\n' });
+    edit('a.yaml', '# Reviewed\nport: 1\npassword: { $secret: db }\n');
+    edit('files/b', 'A\nb\nc\nd\n');
+
+    expect(write({ a: { port: 2, password: 'one' }, b: 'a\nb\nc\nD\n' })).toMatchObject({
+      merged: ['a.yaml', 'files/b'],
+      keptSecrets: [],
+    });
+    expect(write({ a: { port: 3, password: 'two' }, b: 'a\nb\nc\nD\n' }).keptSecrets).toEqual([
+      { file: 'a.yaml', pointer: '/password', name: 'db' },
+    ]);
+    expect(contents()).toEqual({ a: { port: 3, password: { $secret: 'db' } }, b: 'A\nb\nc\nD\n' });
+    expect(readFileSync(join(directory, 'a.yaml'), 'utf8')).toContain('# Reviewed');
+    expect(readFileSync(join(directory, '.cg/.gitignore'), 'utf8')).toBe('*\n');
+  });
+
+  it('does not merge in a fresh checkout, and keeps references to secrets when forced', () => {
+    write({ a: { port: 1, db: { password: 'one' } } });
+    edit('a.yaml', 'port: 1\nextra: 1\ndb: { password: { $secret: db } }\n');
+    rmSync(join(directory, '.cg'), { recursive: true });
+    const source = { a: { port: 2, db: { password: 'one' } } };
+
+    expect(() => write(source)).toThrow('a.yaml has changes');
+    expect(write(source, true).keptSecrets).toEqual([{ file: 'a.yaml', pointer: '/db/password', name: 'db' }]);
+    expect(contents()).toEqual({ a: { port: 2, db: { password: { $secret: 'db' } } } });
+  });
+
+  it('replaces the import of another source or layout only when forced', () => {
+    write({ a: { x: 1 } });
+    const other = toFolderFiles('test', { configs: [], notes: [] }, ['--depth 2']);
+
+    expect(() => writeFolder(directory, other, false)).toThrow('but this is "cg import test --depth 2"');
+    expect(contents()).toEqual({ a: { x: 1 } });
+    expect(writeFolder(directory, other, true).removed).toContain('a.yaml');
   });
 
   it('rejects a key that another file defines, and a link out of the directory', () => {

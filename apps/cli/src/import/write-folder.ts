@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { FormatName } from '@config-guardian/values';
 import { abortCommand } from '../command-line/command-error';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
@@ -11,9 +12,14 @@ import { attributesFileName, keepLineEndings } from '../gitops/line-endings';
 import { describeBadTarget, listDirectory } from '../gitops/local-configs';
 import { importFolderName } from '../gitops/proposed-schemas';
 import type { FolderFiles } from './folder-files';
+import type { KeptSecret, MergedFile } from './merge-edits';
+import { keepSecrets, mergeEdits } from './merge-edits';
 
 /** Lists what the last import wrote, in the format of `sha256sum`. It tells later edits from changes of the source. */
 const checksumsName = `${importFolderName}/checksums`;
+/** The texts of the last import as the base of merges. They may contain passwords, so git ignores them. */
+const originalsName = '.cg/imported.json';
+const gitignoreName = '.cg/.gitignore';
 
 export interface FolderChanges {
   readonly written: readonly string[];
@@ -21,44 +27,107 @@ export interface FolderChanges {
   readonly removed: readonly string[];
   /** Files that were edited or deleted since the last import, while their source stayed the same. */
   readonly kept: readonly string[];
+  /** Files that combine an edit with a change of the source. They are also in `written`. */
+  readonly merged: readonly string[];
+  readonly keptSecrets: readonly (KeptSecret & { readonly file: string })[];
 }
 
-const checksumOf = (bytes: Buffer | undefined): string | undefined =>
+export const checksumOf = (bytes: Buffer | undefined): string | undefined =>
   bytes && createHash('sha256').update(bytes).digest('hex');
 
-const readIfExists = (path: string): Buffer | undefined => (existsSync(path) ? readFileSync(path) : undefined);
+export const readIfExists = (path: string): Buffer | undefined => (existsSync(path) ? readFileSync(path) : undefined);
 
-export function writeFolder(directory: string, { files, configFiles }: FolderFiles, force: boolean): FolderChanges {
+export function writeFolder(directory: string, folder: FolderFiles, force: boolean): FolderChanges {
+  const { files, configFiles, command } = folder;
   const previous = readChecksums(directory);
   const names = [...new Set([...files.keys(), ...previous.keys()])];
   if (existsSync(directory)) requireUsable(directory, [...names, checksumsName], configFiles);
-  const [changed, kept, conflicts]: [string[], string[], string[]] = [[], [], []];
+  if (!force) requireSameCommand(directory, command);
+  const originals = readOriginals(directory);
+  const changed = new Map<string, Buffer | undefined>();
+  const [kept, merged, replaced, conflicts]: [string[], string[], string[], string[]] = [[], [], [], []];
+  const keptSecrets: FolderChanges['keptSecrets'][number][] = [];
+  const take = (file: string, { bytes, secrets }: MergedFile): void => {
+    changed.set(file, bytes);
+    keptSecrets.push(...secrets.map((secret) => ({ file, ...secret })));
+  };
   for (const name of names) {
-    const [current, next] = [checksumOf(readIfExists(join(directory, name))), checksumOf(files.get(name))];
-    if (current === next) continue;
-    const isEdited = current !== previous.get(name);
-    if (isEdited && next === previous.get(name) && !force) kept.push(name);
-    else changed.push(name);
-    if (isEdited && current !== undefined && !kept.includes(name)) conflicts.push(join(directory, name));
+    const path = join(directory, name);
+    const [current, next, last] = [readIfExists(path), files.get(name), previous.get(name)];
+    if (checksumOf(current) === checksumOf(next)) continue;
+    const isEdited = checksumOf(current) !== last;
+    if (isEdited && checksumOf(next) === last && !force) kept.push(name);
+    else if (!isEdited || !current) changed.set(name, next);
+    else if (force) {
+      replaced.push(path);
+      if (next) take(name, keepSecrets(formatOf(name, folder), current, next));
+      else changed.set(name, undefined);
+    } else {
+      const base = originals.get(last);
+      const result = base && next ? mergeEdits(formatOf(name, folder), base, current, next) : { conflicts: [] };
+      if ('bytes' in result) {
+        merged.push(name);
+        take(name, result);
+      } else conflicts.push(describeConflict(path, result.conflicts));
+    }
   }
-  if (conflicts.length > 0 && !force)
+  if (conflicts.length > 0)
     abortCommand('differs', [
-      ...conflicts.map((path) => `${path} has changes that the import would overwrite.`),
-      `Nothing was written. Use another --out, or add --force to keep copies in ${backupDirectory(directory)}.`,
+      ...conflicts,
+      "Nothing was written. Take the source's values there, use another --out, or add --force to overwrite your " +
+        `changes and keep copies in ${backupDirectory(directory)}.`,
     ]);
-  for (const path of conflicts) backUpFile(directory, path);
-  const checksums = Buffer.from([...files].map(([name, bytes]) => `${checksumOf(bytes)}  ${name}\n`).join(''));
+  const entries = [...files].map(([name, bytes]) => ({ name, bytes, checksum: checksumOf(bytes) ?? '' }));
+  const checksums = `# ${command}\n${entries.map(({ name, checksum }) => `${checksum}  ${name}\n`).join('')}`;
+  const texts = JSON.stringify(entries.map(({ bytes }) => bytes.toString()));
+  const ignoreState = (): void => {
+    if (!existsSync(join(directory, gitignoreName))) setFile(join(directory, gitignoreName), Buffer.from('*\n'));
+  };
+  if (replaced.length > 0) ignoreState();
+  for (const path of replaced) backUpFile(directory, path);
   // The checksums come last, so that the next run completes an import that was killed.
-  withRollback(directory, [...changed, attributesFileName, checksumsName], () => {
-    for (const name of changed) setFile(join(directory, name), files.get(name));
+  withRollback(directory, [...changed.keys(), attributesFileName, gitignoreName, originalsName, checksumsName], () => {
+    ignoreState();
+    for (const [name, bytes] of changed) setFile(join(directory, name), bytes);
     for (const { name, format } of configFiles) if (format === 'text') keepLineEndings(directory, name);
-    setFile(join(directory, checksumsName), checksums);
+    setFile(join(directory, originalsName), Buffer.from(texts), 0o600);
+    setFile(join(directory, checksumsName), Buffer.from(checksums));
   });
   return {
-    written: changed.filter((name) => files.has(name)),
-    removed: changed.filter((name) => !files.has(name)),
+    written: [...changed.keys()].filter((name) => files.has(name)),
+    removed: [...changed.keys()].filter((name) => !files.has(name)),
     kept,
+    merged,
+    keptSecrets,
   };
+}
+
+const describeConflict = (path: string, locations: readonly string[]): string =>
+  `${path} has changes that the import would overwrite${locations.length > 0 ? `: ${locations.join(', ')}` : ''}.`;
+
+const formatOf = (name: string, { configFiles }: FolderFiles): FormatName =>
+  configFiles.find((file) => file.name === name)?.format ??
+  (['json', 'yaml'] as const).find((format) => name.endsWith(`.${format}`)) ??
+  'text';
+
+/** Another source or layout replaces all files, and the next `cg apply --prune` would then delete their configs. */
+function requireSameCommand(directory: string, command: string): void {
+  const [, last] = /^# ([^\r\n]+)/.exec(readIfExists(join(directory, checksumsName))?.toString() ?? '') ?? [];
+  if (last !== undefined && last !== command)
+    abortCommand('failed', [
+      `${directory} was written by "${last}", but this is "${command}".`,
+      'Nothing was written. Use the same options, or another --out. To replace the earlier import, add --force.',
+    ]);
+}
+
+/** A fresh checkout has no originals. Without them, or if they are damaged, edited files conflict as a whole. */
+function readOriginals(directory: string): ReadonlyMap<string | undefined, Buffer> {
+  try {
+    const texts = JSON.parse(readFileSync(join(directory, originalsName), 'utf8')) as readonly string[];
+    return new Map(texts.map((text) => Buffer.from(text)).map((bytes) => [checksumOf(bytes), bytes]));
+  } catch {
+    return new Map();
+  }
 }
 
 function readChecksums(directory: string): ReadonlyMap<string, string> {
@@ -90,13 +159,13 @@ function requireUsable(directory: string, names: readonly string[], configFiles:
   if (problems.length > 0) abortCommand('differs', [...problems, 'Nothing was written.']);
 }
 
-function setFile(path: string, bytes: Buffer | undefined): void {
+function setFile(path: string, bytes: Buffer | undefined, mode?: number): void {
   const current = readIfExists(path);
   if (bytes === undefined) {
     if (current) rmSync(path);
   } else if (!current?.equals(bytes)) {
     makeFolder(dirname(path));
-    replaceFile(path, bytes);
+    replaceFile(path, bytes, mode);
   }
 }
 

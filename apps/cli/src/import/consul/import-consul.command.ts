@@ -15,6 +15,7 @@ import { withImporter } from '../define-importer';
 import { collectValues, readExport } from '../export-file';
 import type { ImportResult } from '../import-result';
 import { parseHttpUrl } from '../verification';
+import { readIfExists } from '../write-folder';
 import { parseConsulExport } from './consul-export';
 import type { CutOptions } from './cut-tree';
 import { cutTree, isSelected } from './cut-tree';
@@ -58,6 +59,12 @@ export const importConsulCommand = (): Command =>
       async read(_context, file, options) {
         const { configs, notes, map } = cutTree(await readExport(file, parseConsulExport), options);
         return { configs, notes, extraFiles: { [settingsName]: formatSettings(map) } };
+      },
+      afterWrite({ out }, _result, options, earlier) {
+        const path = join(options.out, importFolderName, settingsName);
+        const before = earlier.get(settingsName);
+        if (before !== undefined && before !== readIfExists(path)?.toString())
+          out.message(`${path} has changed. After cg apply, restart the agents with it.`);
       },
       async verify({ env, out }, url, { contents }, _result, options) {
         // The agent uses the file, which may have been edited since the import.

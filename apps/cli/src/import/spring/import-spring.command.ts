@@ -6,6 +6,7 @@ import { abortCommand } from '../../command-line/command-error';
 import { formatCount } from '../../command-line/output';
 import type { ImportOptions } from '../define-importer';
 import { withImporter } from '../define-importer';
+import { ciphersName, compareCiphers, formatCiphers } from './cipher-checksums';
 import { ConfigServer } from './config-server';
 import type { SpringImport } from './convert-repository';
 import { convertRepository } from './convert-repository';
@@ -45,14 +46,22 @@ export const importSpringCommand = (): Command =>
     {
       read(context, directory, options) {
         requireValidOptions(context, directory, options);
-        return convertRepository(directory, options.searchPaths);
+        const result = convertRepository(directory, options.searchPaths);
+        const ciphers = formatCiphers(result.encryptedValues);
+        return { ...result, extraFiles: { ...result.extraFiles, ...(ciphers !== '' && { [ciphersName]: ciphers }) } };
       },
-      async afterWrite(context, { encryptedValues }, options) {
+      async afterWrite(context, { encryptedValues }, options, earlier) {
+        const { created, changed } = compareCiphers(earlier.get(ciphersName) ?? '', encryptedValues);
+        for (const name of changed)
+          context.out.message(
+            `Warning: The {cipher} value of the secret ${name} has changed since the last import. An import never ` +
+              `overwrites a secret. To rotate it, run: cg secret set ${name}${context.targetFlags}`,
+          );
         const server = secretsServerOf(context, options);
         if (server) await putSecrets(context, server, encryptedValues);
-        else if (encryptedValues.length > 0 && options.verify === undefined)
+        else if (created.length > 0 && options.verify === undefined)
           context.out.message(
-            `The configs need ${formatCount(encryptedValues.length, 'secret')} for their {cipher} values. ` +
+            `The configs need ${formatCount(created.length, 'secret')} for their {cipher} values. ` +
               'Create them before you apply the configs: add --put-secrets URL --project NAME.',
           );
       },
