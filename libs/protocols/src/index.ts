@@ -20,7 +20,7 @@ export type { Blocking, ConsulTarget, KeyRange, KvQuery } from './consul/request
 export { parseProfileDocumentKey, profileDocumentKey, resourceKey } from './spring/config-keys';
 export { effectiveProperties, springEnvironment } from './spring/environment';
 export type { SpringEnvironment, SpringPropertySource, SpringQuery } from './spring/environment';
-export { flattenProperties } from './spring/flatten';
+export { findDuplicateProperties, flattenProperties } from './spring/flatten';
 export type { SpringProperties } from './spring/flatten';
 export { parseSpringRequest } from './spring/request';
 export type { SpringRequest } from './spring/request';

@@ -39,6 +39,7 @@ import { readValue } from './read-value';
 import type { StoredConfig } from './stored-config';
 import { describeDeletion, findConfig, configUrlPath, requireConfig } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
+import { describeDuplicateProperties } from './duplicate-properties';
 import type { ValueDestination } from './infer-types';
 import { wholeContent } from './infer-types';
 
@@ -223,6 +224,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const { note, emergency, confirm } = options;
   const content = withValue(current.content, configPath, value);
   if (!options.plain) await requireReferencesKept(context, project, current, content);
+  out.message(describeDuplicateProperties(key, content));
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
   const isEqual = !changesSchema && isSameJsonValue(current.content, content);
   const activatesReferences = isEqual && (await hasUnresolvedReferences(context, project, current));

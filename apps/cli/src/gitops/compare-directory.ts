@@ -7,6 +7,7 @@ import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
+import { describeDuplicateProperties } from '../configs/duplicate-properties';
 import { inferTypes, wholeContent } from '../configs/infer-types';
 import type { Project } from '../projects/find-project';
 import { describePlainPlaceholder } from '../secrets/templates';
@@ -151,7 +152,8 @@ export async function convertUntypedValues(
 export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
   for (const step of steps) {
     if (step.kind === 'delete') continue;
-    const { path, format, value, warnings } = step.local;
+    const { key, path, format, value, warnings } = step.local;
+    for (const warning of describeDuplicateProperties(key, value)) out.message(warning);
     for (const { line, message } of warnings) out.message(`${path}:${line}: ${message}`);
     const remedy =
       format === 'text' ? `add template: true to its entry in ${mappingsFileName}.` : 'write {"$template": "..."}.';

@@ -1,4 +1,4 @@
-import { isJsonArray, isJsonObject } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, pointerOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { SizeBudget } from './size-budget';
 
@@ -12,17 +12,40 @@ export type SpringProperties = ReadonlyMap<string, JsonValue>;
  */
 export function flattenProperties(content: JsonValue, budget = new SizeBudget()): SpringProperties {
   const properties = new Map<string, JsonValue>();
+  visitProperties(content, (name, value) => {
+    budget.addProperty(name);
+    properties.set(name, value);
+  });
+  return properties;
+}
+
+/** Finds properties that several fields define, such as `/a/b` and `/a.b`. The last pointer of each wins. */
+export function findDuplicateProperties(content: JsonValue): ReadonlyMap<string, readonly string[]> {
+  const pointersByName = new Map<string, string[]>();
+  visitProperties(content, (name, _value, tokens) => {
+    pointersByName.set(name, [...(pointersByName.get(name) ?? []), pointerOf(tokens)]);
+  });
+  return new Map([...pointersByName].filter(([, pointers]) => pointers.length > 1));
+}
+
+/** `tokens` is valid only during the call. */
+function visitProperties(
+  content: JsonValue,
+  onProperty: (name: string, value: JsonValue, tokens: readonly string[]) => void,
+): void {
+  const tokens: string[] = [];
+  const visitChild = (token: string, name: string, value: JsonValue): void => {
+    tokens.push(token);
+    visit(name, value);
+    tokens.pop();
+  };
   const visit = (name: string, value: JsonValue): void => {
     if (isJsonObject(value)) {
       for (const [field, child] of Object.entries(value))
-        visit(name === '' || field.startsWith('[') ? name + field : `${name}.${field}`, child);
+        visitChild(field, name === '' || field.startsWith('[') ? name + field : `${name}.${field}`, child);
     } else if (isJsonArray(value) && value.length > 0) {
-      for (const [index, item] of value.entries()) visit(`${name}[${index}]`, item);
-    } else {
-      budget.addProperty(name);
-      properties.set(name, value === null || isJsonArray(value) ? '' : value);
-    }
+      for (const [index, item] of value.entries()) visitChild(String(index), `${name}[${index}]`, item);
+    } else onProperty(name, value === null || isJsonArray(value) ? '' : value, tokens);
   };
   visit(isJsonObject(content) ? '' : 'document', content);
-  return properties;
 }
