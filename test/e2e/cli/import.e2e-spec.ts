@@ -152,6 +152,12 @@ describe('cg import configmap', () => {
       err: like(/^Nothing to change in configs/),
     });
 
+    shell.write('configs/web.yaml', 'PORT: http\n');
+    expect(await shell.cg('apply', 'configs')).toMatchObject({
+      code: 1,
+      err: like(/PORT must be number, is string\n.*list both in the schema/),
+    });
+
     const exported = await world.asAdmin('get', `/v1/projects/${project.id}/export?prefix=web.`).buffer().expect(200);
     const schema = `${project.name}.web.limits`;
     expect(JSON.parse(exported.text)).toMatchObject({

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
@@ -11,7 +12,9 @@ import { findSchema } from '../configs/find-schema';
 import { decodeConfigFile, fileFormats } from '../files/file-formats';
 import { yamlFile } from '../files/yaml-file';
 import { missingSecretHint, missingSecretHints } from '../secrets/missing-secrets';
+import type { LocalConfig } from './local-configs';
 import type { Step } from './plan';
+import { proposedSchemaName } from './proposed-schemas';
 import type { SchemasFile } from './schemas-file';
 
 /** The response to a changeset. Only the items of a dry run have `errors`. */
@@ -92,7 +95,15 @@ export async function withFileLocations<Result extends Changeset | undefined>(
   return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
 }
 
+const proposedTypeHint =
+  'A schema that cg import proposed has the types of the first import. To allow another type, list both in the ' +
+  'schema PROJECT.KEY, such as "type": ["number", "string"], with cg schema change.';
+
+const hasProposedSchema = ({ path, name, key }: LocalConfig): boolean =>
+  existsSync(path.slice(0, -name.length) + proposedSchemaName(key));
+
 function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
+  const typeHints = new Set<string>();
   const lines = errors.map((error) => {
     const [pointer, message] = [error.pointer ?? '', errorMessage(error)];
     const [, index = '', field, ...tokens] = tokensOf(pointer) ?? [];
@@ -108,7 +119,9 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const secret = message.endsWith('is object') ? referencedSecretName(valueAt(value, tokens)) : undefined;
     const hint =
       secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
+    if (secret === undefined && /^must be .*, is \w+$/.test(message) && hasProposedSchema(step.local))
+      typeHints.add(proposedTypeHint);
     return `${path}:${line}: ${location} ${message}${hint}`;
   });
-  return [...lines, ...missingSecretHints(errors, targetFlags), nothingChanged];
+  return [...lines, ...typeHints, ...missingSecretHints(errors, targetFlags), nothingChanged];
 }
