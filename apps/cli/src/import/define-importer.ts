@@ -8,8 +8,9 @@ import { quoteForShell } from '../command-line/shell-quoting';
 import { FormatError } from '../files/file-format';
 import { parseConfigFile, parseDirectory } from '../gitops/local-configs';
 import { importFolderName } from '../gitops/proposed-schemas';
+import type { EarlierKeys } from './config-keys';
 import type { FolderFiles } from './folder-files';
-import { reportName, toFolderFiles } from './folder-files';
+import { keysInReport, reportName, toFolderFiles } from './folder-files';
 import type { ImportedConfig, ImportNote, ImportResult } from './import-result';
 import { warnAboutPlainPasswords } from './plain-passwords';
 import type { Verification, VerifyTarget } from './verification';
@@ -28,7 +29,7 @@ type EarlierFiles = ReadonlyMap<string, string | undefined>;
 
 export interface Importer<Options, Result extends ImportResult> {
   /** Converts the command's argument. It must not write files. */
-  read(context: Context, input: string, options: Options): Result | Promise<Result>;
+  read(context: Context, input: string, options: Options, earlierKeys: EarlierKeys): Result | Promise<Result>;
   /** Runs after the folder was written and before the verification. `earlier` has the previous `extraFiles`. */
   afterWrite?(context: Context, result: Result, options: Options, earlier: EarlierFiles): void | Promise<void>;
   /** Compares the old server, which `--verify` names, with the target. */
@@ -68,7 +69,8 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
     .action(
       withContext(async (context, input: string, options: Options) => {
         const { out: directory, force = false, verify: url } = options;
-        const result = await importer.read(context, input, options);
+        const earlierKeys = keysInReport(readIfExists(join(directory, reportName))?.toString() ?? '');
+        const result = await importer.read(context, input, options, earlierKeys);
         const notes = [...result.notes, ...warnAboutPlainPasswords(result.configs)];
         if (result.configs.length === 0)
           abortCommand('differs', [...describeNotes(notes), `Nothing was written: ${input} has nothing to import.`]);
@@ -88,9 +90,8 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
             { configs: result.configs.map(({ key, source }) => ({ key, source })), notes: remainingNotes, ...changes },
             '',
           );
-          const pruneFlag = changes.removed.some(isConfigFile) ? ' --prune' : '';
           return context.out.message(
-            `To send the configs, run: cg apply ${quoteForShell(directory)}${pruneFlag}${context.targetFlags}`,
+            `To send the configs, run: cg apply ${quoteForShell(directory)}${context.targetFlags}`,
           );
         }
         const target = await readVerifyTarget(context, directory, options.apiKeyFile);
@@ -113,9 +114,6 @@ const withEdits = (directory: string, folder: FolderFiles, { configs }: ImportRe
     }
   });
 
-/** Config keys never start with a dot. */
-const isConfigFile = (name: string): boolean => !name.startsWith('.');
-
 function describeNotes(notes: readonly ImportNote[]): readonly string[] {
   const lines = [
     ...notes.filter(({ kind }) => kind === 'skipped').map(({ subject, message }) => `Skipped ${subject}: ${message}`),
@@ -135,7 +133,7 @@ function describeChanges(
   const outcome = `${formatCount(configs.length, 'config')}${skippedCount > 0 ? `, ${skippedCount} skipped` : ''}`;
   return [
     ...removed
-      .filter(isConfigFile)
+      .filter((name) => !name.startsWith(importFolderName))
       .map((name) => `Removed ${join(directory, name)}: the import no longer produces it.`),
     ...kept.map((name) => `Kept your change to ${join(directory, name)}.`),
     ...merged.map((name) => `Merged the source's changes with yours in ${join(directory, name)}.`),

@@ -7,6 +7,7 @@ import type { FileMapping } from '../gitops/file-mappings';
 import { formatMappings, mappingsFileName } from '../gitops/file-mappings';
 import { parseConfigFile } from '../gitops/local-configs';
 import { importFolderName, proposedSchemaName } from '../gitops/proposed-schemas';
+import type { EarlierKeys } from './config-keys';
 import type { ImportedConfig, ImportNote, ImportResult } from './import-result';
 
 export const reportName = `${importFolderName}/report.md`;
@@ -86,4 +87,12 @@ function formatReport(importer: string, { configs, notes }: ImportResult, files:
     ),
     '',
   ].join('\n');
+}
+
+/** Reads the section "Configs" of a report. */
+export function keysInReport(report: string): EarlierKeys {
+  const lines = [
+    ...report.matchAll(/^- `([\w.-]+)` in `[^`]*`, from `((?:[^`"\\\p{Cc}]|\\["\\bfnrt]|\\u[\da-f]{4})*)`$/gmu),
+  ];
+  return new Map(lines.map(([, key = '', source = '']) => [JSON.parse(`"${source}"`) as string, key]));
 }

@@ -1,4 +1,5 @@
 import { guessType } from '@config-guardian/values/formats';
+import type { EarlierKeys } from '../config-keys';
 import { ConfigKeys } from '../config-keys';
 import type { DocumentForm } from '../documents';
 import { asText, recognizeDocument } from '../documents';
@@ -60,7 +61,11 @@ export function selectConfigMaps(manifests: readonly Manifest[], options: Config
     });
 }
 
-export function convertConfigMaps(manifests: readonly Manifest[], options: ConfigMapOptions): ImportedConfigMaps {
+export function convertConfigMaps(
+  manifests: readonly Manifest[],
+  options: ConfigMapOptions,
+  earlierKeys?: EarlierKeys,
+): ImportedConfigMaps {
   const notes: ImportNote[] = [];
   const configMaps = selectConfigMaps(manifests, options, notes);
   const namespaces = [...new Set(configMaps.map(({ namespace }) => namespace))];
@@ -71,7 +76,7 @@ export function convertConfigMaps(manifests: readonly Manifest[], options: Confi
       message:
         'Each key starts with its namespace. If these are environments, import each into its own folder with --namespace.',
     });
-  const keys = new ConfigKeys(notes);
+  const keys = new ConfigKeys(notes, earlierKeys);
   const configs: ImportedConfig[] = [];
   const forms = new Map<string, DocumentForm | 'variables'>();
   for (const { name, path, texts } of configMaps) {

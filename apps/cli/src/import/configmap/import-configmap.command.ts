@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { defineCommand } from '../../command-line/command';
+import { withStableKeys } from '../config-keys';
 import type { ImportOptions } from '../define-importer';
 import { withImporter } from '../define-importer';
 import { collectValues, readExport } from '../export-file';
@@ -44,7 +45,10 @@ export const importConfigMapCommand = (): Command =>
         (source) => (isUrl(source) ? parseHttpUrl(source) : source),
       ),
     {
-      read: async (_context, file, options) => convertConfigMaps(await readManifests(file, options), options),
+      async read(_context, file, options, earlierKeys) {
+        const manifests = await readManifests(file, options);
+        return withStableKeys(earlierKeys, (keys) => convertConfigMaps(manifests, options, keys));
+      },
       async verify(_context, source, { contents }, result, options) {
         const manifests = isUrl(source)
           ? (await Promise.all(result.namespaces.map((namespace) => fetchConfigMaps(source, namespace)))).flat()

@@ -4,6 +4,7 @@ import type { ConsulMap, ConsulMapping } from '@config-guardian/protocols';
 import { jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { guessType } from '@config-guardian/values/formats';
+import type { EarlierKeys } from '../config-keys';
 import { ConfigKeys } from '../config-keys';
 import { asText, recognizeDocument } from '../documents';
 import { isExcluded, toText } from '../export-file';
@@ -34,7 +35,7 @@ const maxNesting = 40;
 /** The default of `MAX_CONTENT_BYTES`. */
 const maxContentBytes = 1024 ** 2;
 
-export function cutTree(pairs: readonly ConsulPair[], options: CutOptions): CutTree {
+export function cutTree(pairs: readonly ConsulPair[], options: CutOptions, earlierKeys?: EarlierKeys): CutTree {
   const { depth, keepText } = options;
   const notes: ImportNote[] = [];
   const note = (kind: ImportNote['kind'], subject: string, message: string): void =>
@@ -76,7 +77,7 @@ export function cutTree(pairs: readonly ConsulPair[], options: CutOptions): CutT
     }
   }
 
-  const keys = new ConfigKeys(notes);
+  const keys = new ConfigKeys(notes, earlierKeys);
   const [configs, map]: [ImportedConfig[], ConsulMapping[]] = [[], []];
   for (const [path, folder] of folders) {
     const config = keys.claim(path || 'consul', path || '/');

@@ -10,6 +10,7 @@ import { formatCount } from '../../command-line/output';
 import { FormatError } from '../../files/file-format';
 import { yamlFile } from '../../files/yaml-file';
 import { importFolderName } from '../../gitops/proposed-schemas';
+import { withStableKeys } from '../config-keys';
 import type { ImportOptions } from '../define-importer';
 import { withImporter } from '../define-importer';
 import { collectValues, readExport } from '../export-file';
@@ -56,8 +57,9 @@ export const importConsulCommand = (): Command =>
         parseHttpUrl,
       ),
     {
-      async read(_context, file, options) {
-        const { configs, notes, map } = cutTree(await readExport(file, parseConsulExport), options);
+      async read(_context, file, options, earlierKeys) {
+        const pairs = await readExport(file, parseConsulExport);
+        const { configs, notes, map } = withStableKeys(earlierKeys, (keys) => cutTree(pairs, options, keys));
         return { configs, notes, extraFiles: { [settingsName]: formatSettings(map) } };
       },
       afterWrite({ out }, _result, options, earlier) {
