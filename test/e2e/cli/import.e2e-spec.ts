@@ -99,7 +99,7 @@ describe('cg import consul', () => {
     expect(await verify('--api-key-file', 'key')).toMatchObject({
       code: 0,
       out: '',
-      err: like(/Kept your change.*\nNothing to change.*\nVerified 5 values/),
+      err: like(/^Kept your change.*\nNothing to change.*\nVerified 5 values/),
     });
     values.set('config/orders,docker/db/port', '6432').set('config/new/a', '1').delete('config/proxy/nginx.conf');
     expect(await verify()).toMatchObject({
@@ -150,6 +150,12 @@ describe('cg import configmap', () => {
       code: 1,
       out: '~ shop/web/limits.yaml: the values differ\n',
       err: like(/^Nothing to change in configs/),
+    });
+
+    shell.write('configs/web.yaml', 'PORT: http\n');
+    expect(await shell.cg('apply', 'configs')).toMatchObject({
+      code: 1,
+      err: like(/PORT must be number, is string\n.*list both in the schema/),
     });
 
     const exported = await world.asAdmin('get', `/v1/projects/${project.id}/export?prefix=web.`).buffer().expect(200);
