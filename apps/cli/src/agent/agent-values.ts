@@ -15,6 +15,8 @@ export interface AgentValues {
   get(key: string): AgentConfig | undefined;
   /** The config's last candidate that was published, even if the config has been changed or deleted since. */
   finishedCandidate?(key: string): AgentConfig | undefined;
+  /** Halts the rollouts of these candidates, after which `get` returns the published values. */
+  rejectCandidates?(reason: string, keys: string[]): void;
   keys(): readonly string[];
   /**
    * The least healthy `LiveConfigs.status` among the projects. Until every project has loaded, the source is

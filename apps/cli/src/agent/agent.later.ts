@@ -38,6 +38,8 @@ const checkIntervalMs = 2_000;
  * to be validated stay out of its way for this long.
  */
 const readingTimeMs = 1_000;
+/** Without `--health`, a service may still be starting for this long, and unable to reload. */
+const startupMs = 60_000;
 const validationFailure = '--validate failed, so its files stay as they were';
 
 /**
@@ -102,6 +104,7 @@ class Agent {
   #hasReportedFailedProbe = false;
   #hasFailedValidation = false;
   #hasUpdates = false;
+  #hasSpringClient = false;
   /** When the service was last started or reloaded. */
   #loadedAt = -Infinity;
 
@@ -145,7 +148,8 @@ class Agent {
         const warning = initWarning();
         if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
         // Open the port first, so that health probes get a response before the configs are loaded.
-        const port = portSettings && (await this.modules.openPort?.(portSettings, this.#projects));
+        const onSpringRead = (): void => void (this.#hasSpringClient = true);
+        const port = portSettings && (await this.modules.openPort?.(portSettings, this.#projects, onSpringRead));
         if (port) this.#log.info(`Listening on ${port.address}.`);
         signal.addEventListener('abort', () => this.#wakeup.notify());
         void this.#service?.ended.then(() => this.#shutdown.abort());
@@ -166,13 +170,13 @@ class Agent {
   async #watch(signal: AbortSignal): Promise<void> {
     this.#consulPort?.notifyChange();
     this.#unwrittenKeys = new Set(this.#projects.keys());
-    // Without files, nothing records which values a service that outlived the previous agent has.
+    // Nothing records which values a service read from the ports of the previous agent.
     if (this.#files.hasPendingReload || (this.#reloadsAfterEveryChange && !this.#service)) this.#reloads.schedule();
     const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
     void this.#health?.run(signal);
     await Promise.all([this.#syncLoop(), this.#reloads.run(signal)]).finally(() => clearInterval(checkTimer));
     if (this.#reloadsAfterEveryChange)
-      this.#mayRunStaleCandidate = this.#projects.candidatesInUse.length > 0 || !this.#reloads.isDone();
+      this.#mayRunStaleCandidate ||= this.#projects.candidatesInUse.length > 0 || !this.#reloads.isDone();
     // Closing removes the candidates immediately, so the files can be restored while the last reports are sent.
     await Promise.all([this.#projects.close(), this.#restoreFiles()]);
   }
@@ -273,7 +277,7 @@ class Agent {
       this.#log.warn(validationError);
       this.#projects.reportFailure(validationFailure);
       if (result.hasChanged) this.#service?.markOutdated();
-      if (result.hasChanged) this.#reloads.schedule();
+      if (result.hasChanged || (hasUpdates && this.#reloadsAfterEveryChange)) this.#reloads.schedule();
       return result;
     }
     const candidates = this.#projects.candidatesInUse;
@@ -300,10 +304,22 @@ class Agent {
     this.#reportApplied();
   }
 
-  /** Without files, `--signal` and `--reload` are for a service that reads from the agent's ports. */
+  /**
+   * Whether `--signal` and `--reload` are for a service that reads from the agent's ports. With files, `--listen` alone
+   * does not imply that: programs rely on being reloaded only when a file changes.
+   */
   get #reloadsAfterEveryChange(): boolean {
-    const { files, folder, signals, commands } = this.settings;
-    return files.length === 0 && folder === undefined && signals.length + commands.length > 0;
+    const { files, folder, signals, commands, consul } = this.settings;
+    const readsFromPort = (files.length === 0 && folder === undefined) || consul !== undefined || this.#hasSpringClient;
+    return readsFromPort && signals.length + commands.length > 0;
+  }
+
+  /** Whether the service has finished starting. Until then, a failed `--reload` says nothing about the candidates. */
+  get #isServiceUp(): boolean {
+    const startedAt = this.#service?.startedAt;
+    if (startedAt === undefined) return !this.#service && this.#health?.wasEverGood === true;
+    if (this.#health) return this.#health.wasGoodAfter(startedAt);
+    return performance.now() - startedAt >= startupMs;
   }
 
   get #isStopping(): boolean {
@@ -378,12 +394,11 @@ class Agent {
     const health = this.#health;
     return {
       run: async (...args) => {
+        const blamesCandidates = action === this.#service || this.#isServiceUp;
         try {
           return await (health ? health.duringRestart(() => action.run(...args)) : action.run(...args));
         } catch (error) {
-          // A sidecar often starts before its service, which cannot be reloaded until it is up.
-          const isServiceUp = this.#service !== undefined || health?.wasEverGood;
-          if (isServiceUp && !this.#isStopping) this.#projects.rejectCandidates((error as Error).message);
+          if (blamesCandidates && !this.#isStopping) this.#projects.rejectCandidates((error as Error).message);
           throw error;
         }
       },

@@ -73,6 +73,11 @@ export class Service implements ReloadAction {
     return this.#isEnding;
   }
 
+  /** The `performance.now()` time of the last start. */
+  get startedAt(): number | undefined {
+    return this.#instance?.startedAt;
+  }
+
   hasStartedSince(time: number): boolean {
     return this.#instance !== undefined && this.#instance.startedAt > time;
   }

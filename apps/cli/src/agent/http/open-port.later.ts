@@ -9,10 +9,13 @@ const maxConnections = 1_000;
 const maxBodyBytes = 262_144;
 
 /** Serves the configs over HTTP to local programs. */
-export const openPort = (settings: PortSettings, values: AgentValues): Promise<OpenPort> =>
+export const openPort = (settings: PortSettings, values: AgentValues, onSpringRead?: () => void): Promise<OpenPort> =>
   openListener(settings, {
     maxConnections,
-    respond: (request, response) => respond(request, response, values),
+    respond: (request, response) => {
+      if (request.url?.startsWith('/spring/')) onSpringRead?.();
+      return respond(request, response, values);
+    },
     errorReply: ({ url = '' }, error) => errorReply(url.split('?')[0] ?? '', error),
   });
 
