@@ -49,6 +49,8 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0 });
     const verified = await importWith('--put-secrets', '--verify', oldServer.url, '--api-key-file', 'api-key');
     expect(verified).toMatchObject({ code: 0, out: '', err: like(/Nothing to change[^]*Left 3 existing[^]*Verified/) });
+    expect(verified.err).toMatch(/Exception: documents: .* alpha before zeta[^]*matches, with \d+ exceptions?\./);
+    expect(verified.err).not.toContain('no differences');
 
     changeOldSource('vault-docker.properties', { 'db.password': 'rotated-s3cret' });
     changeOldSource('scalars.yml', { 'floats[1]': 1, unicode: undefined });

@@ -34,6 +34,8 @@ export interface Verification {
   /** The number of values that were compared. */
   readonly count: number;
   readonly differences: readonly Difference[];
+  /** Sentences about cases that are known to differ, and that only matter if a service has them. */
+  readonly exceptions?: readonly string[];
 }
 
 /** Reads the project of the API key, else the one named with `--project` or `CG_PROJECT`, else the folder. */
@@ -125,7 +127,7 @@ export function compareTexts(
 
 /** Prints the differences, and exits with 1 if there are any. */
 export function reportVerification({ out }: Context, { label }: VerifyTarget, verification: Verification): void {
-  const { count, differences } = verification;
+  const { count, differences, exceptions = [] } = verification;
   const describe = ({ path, kind }: Difference): string =>
     ({
       changed: `~ ${path}: the values differ`,
@@ -134,13 +136,18 @@ export function reportVerification({ out }: Context, { label }: VerifyTarget, ve
       secret: `! ${path}: not compared, because it uses a secret. Add --api-key-file`,
     })[kind];
   out.differences(verification, differences.map(describe));
+  for (const exception of exceptions) out.message(`Exception: ${exception}`);
   if (differences.length > 0)
     abortCommand(
       'differs',
       `Found ${formatCount(differences.length, 'difference')} in ${formatCount(count, 'value')}.`,
     );
   if (count === 0) abortCommand('differs', 'Nothing was verified, because neither side has any values.');
-  out.message(`Verified ${formatCount(count, 'value')}: ${label} has no differences.`);
+  const outcome =
+    exceptions.length === 0
+      ? 'has no differences.'
+      : `matches, with ${formatCount(exceptions.length, 'exception')}. Check that none applies to your services.`;
+  out.message(`Verified ${formatCount(count, 'value')}: ${label} ${outcome}`);
 }
 
 export function parseHttpUrl(text: string): string {

@@ -48,13 +48,16 @@ export async function verifySpring(
     ...failures,
     `Compared ${formatCount(requests.length, 'combination')} of application and profiles, and ` +
       `${formatCount(result.resources.length, 'text file')}.`,
-    ...(result.conflicts.length > 0
-      ? ['The orders of profiles that the warnings rule out are compared only if you name them with --profiles.']
-      : []),
   ]);
   return {
     count: comparisons.reduce((sum, { count }) => sum + count, 0),
     differences: comparisons.flatMap(({ differences }) => differences),
+    // These are not differences, because most such profiles, such as dev and prod, are never active together.
+    exceptions: result.conflicts.map(
+      ({ fileKey, winner, loser }) =>
+        `${fileKey}: a service that lists the profile ${winner} before ${loser} gets different values. ` +
+        `To see which, add --profiles ${winner},${loser}.`,
+    ),
   };
 }
 
