@@ -48,7 +48,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      # .ci/install gets Helm and other test tools from conda-forge.
+      # .ci/install and the interop tests get Helm, Consul and other tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - if: matrix.part == 'kubernetes'
         name: Allow the user namespaces that bubblewrap needs
