@@ -27,7 +27,7 @@ const limits = { items: 200, bytes: 4_500_000 };
 /** The server's upper bound on the size of an item without its content. */
 const itemOverheadBytes = 1_500;
 
-/** Fails if the items clearly do not fit in one changeset. The server has the last word on those that come close. */
+/** Fails if the items clearly do not fit in one changeset. The server decides borderline cases. */
 export function requireOnePart(items: readonly ChangesetItem[]): void {
   const bytes = items.reduce((sum, item) => sum + Buffer.byteLength(jsonText(item)), 0);
   if (items.length > limits.items || bytes > limits.bytes)
@@ -99,7 +99,7 @@ export async function validateParts(
   ]);
 }
 
-/** Sends the parts in order. If one fails, the command fails and says how far it got. */
+/** Sends the parts in order. If one fails, the command fails and reports which parts were applied. */
 export async function sendParts(
   out: Output,
   parts: readonly Part[],

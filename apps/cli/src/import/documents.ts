@@ -1,4 +1,4 @@
-// A document that is imported as values is written anew for the service. That is only done if it reads the same.
+// A document that is imported as values is regenerated for the service, so it must parse to the same values.
 import { isDeepStrictEqual } from 'node:util';
 import { parseDocument } from 'yaml';
 import {

@@ -21,7 +21,7 @@ export interface ImportNote {
   readonly message: string;
 }
 
-/** What an importer makes of its input. The same input must give the same result. */
+/** The result of converting an input. The same input must give the same result. */
 export interface ImportResult {
   readonly configs: readonly ImportedConfig[];
   /** Warnings about plain-text passwords are added for every importer, and so is the list of referenced secrets. */

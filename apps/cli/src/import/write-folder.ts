@@ -1,4 +1,4 @@
-// Writes an import to disk: all files or none, and never over a change that somebody else made.
+// Writes an import to disk: all files or none, and never over a user's edit.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -12,7 +12,7 @@ import { describeBadTarget, listDirectory } from '../gitops/local-configs';
 import { importFolderName } from '../gitops/proposed-schemas';
 import type { FolderFiles } from './folder-files';
 
-/** Lists what the last import wrote, in the format of `sha256sum`. It tells later edits from changes of the source. */
+/** Lists what the last import wrote, in the format of `sha256sum`. It distinguishes edits from changes to the source. */
 const checksumsName = `${importFolderName}/checksums`;
 
 export interface FolderChanges {

@@ -8,7 +8,7 @@ export interface FileOwner {
 }
 
 /**
- * Tells `orders-docker` (a profile of `orders`) from `api-gateway` (an application). Spring never has to, and the
+ * Distinguishes `orders-docker` (a profile of `orders`) from `api-gateway` (an application). Spring never has to, and the
  * config key is the same either way. This only decides which requests are verified and how folders are merged.
  */
 export function findOwners(documents: readonly SpringDocument[]): ReadonlyMap<string, FileOwner> {

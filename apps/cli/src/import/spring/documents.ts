@@ -11,7 +11,7 @@ import type { PropertyFile } from './repository';
 import { suffixAfter } from './repository';
 import { readYamlDocuments } from './yaml-documents';
 
-/** A property, with what it takes to ask the old server for it. */
+/** A property, with the origin that is needed to request it from the old server. */
 export interface SourcedProperty extends Property {
   readonly file: PropertyFile;
   readonly activation: Activation;
