@@ -57,6 +57,19 @@ describe('replicas that share a database', () => {
     }
   });
 
+  it("all serve a write of another in Spring's protocol", async () => {
+    await createConfig(one, 'orders');
+    const headers = { authorization: `Basic ${btoa(`any:${project.apiKey}`)}` };
+    for (const [index, client] of [two, one].entries()) {
+      const content = { port: index + 2 };
+      await call(client, 'PUT', `/v1/projects/${project.id}/configs/orders`, { expectedVersion: index + 1, content });
+      for (const reader of replicas.clients) {
+        const response = await fetch(`${reader.url}/spring/orders/default`, { headers });
+        expect(await response.json()).toMatchObject({ propertySources: [{ name: 'orders', source: content }] });
+      }
+    }
+  });
+
   it('all resolve a template that one stores, with the value that another sets', async () => {
     const path = `/v1/projects/${project.id}`;
     const setSecret = (client: ApiClient | undefined, value: string) =>

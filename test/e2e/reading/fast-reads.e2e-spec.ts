@@ -178,6 +178,20 @@ describe('a node with a read rate limit', () => {
       expect((await read()).body).toMatchObject({ code: 'rate-limited' });
       expect(fastReadSpy).toHaveBeenCalledTimes(3);
     }));
+
+  it.each([
+    ['raft', {}],
+    ['database', { CONSENSUS: 'database', JWT_SECRETS: `test:${'x'.repeat(32)}` }],
+  ])("counts Spring's requests toward the same limit, with CONSENSUS=%s", (_engine, variables) =>
+    withNode({ RATE_LIMIT_READ: '3', ...variables }, async (node, apiKey) => {
+      const read = (path: string) => node.http('get', `/spring/app/${path}`).auth('any', apiKey);
+      await node.http('get', `/v1/read/${apiKey}/app`).expect(200);
+      // An encoded label takes the route instead of the fast path.
+      for (const path of ['default', 'default/mai%6e'])
+        expect((await read(path).expect(200)).body.propertySources).toMatchObject([{ name: 'app' }]);
+      expect((await read('default').expect(429)).body).toMatchObject({ code: 'rate-limited' });
+    }),
+  );
 });
 
 describe('a cross-origin read', () => {
