@@ -1,4 +1,4 @@
-// Writes an import to disk: all files or none, and never over a change that somebody else made.
+// Writes an import to disk: all files or none, and never over a user's edit.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -15,7 +15,7 @@ import type { FolderFiles } from './folder-files';
 import type { KeptSecret, MergedFile } from './merge-edits';
 import { keepSecrets, mergeEdits } from './merge-edits';
 
-/** Lists what the last import wrote, in the format of `sha256sum`. It tells later edits from changes of the source. */
+/** Lists what the last import wrote, in the format of `sha256sum`. It distinguishes edits from changes to the source. */
 const checksumsName = `${importFolderName}/checksums`;
 /** The texts of the last import as the base of merges. They may contain passwords, so git ignores them. */
 const originalsName = '.cg/imported.json';
