@@ -1,6 +1,6 @@
+import { spawnSync } from 'node:child_process';
 import { eventually } from '../support/eventually';
 import { downloadBackup, tablesContaining } from '../support/stored-values';
-import { overflowLog } from './clients/overflow-log';
 import { createProject } from './clients/workload';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
@@ -9,9 +9,16 @@ import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 
 const leaked = 'hunter2-must-not-survive';
+const isPruned = "content_removed = 'pruned'";
 const snapshotLogLine = 'state replaced by a snapshot from the leader';
 
 const tablesWithLeak = (node: ClusterNode) => tablesContaining((text) => node.query(text), leaked);
+
+/** Searches the Raft log, the snapshots and the spool. `grep` tolerates files that are deleted in the meantime. */
+function filesWithLeak({ dataDir }: ClusterNode): string[] {
+  const { stdout } = spawnSync('grep', ['-rlsF', leaked, dataDir], { encoding: 'utf8' });
+  return stdout.split('\n').filter(Boolean);
+}
 
 async function countRevisions(node: ClusterNode, condition: string): Promise<number> {
   const [row] = await node.query(`SELECT count(*)::integer AS count FROM config_revisions WHERE ${condition}`);
@@ -32,6 +39,7 @@ async function expectErasedEverywhere(cluster: ClusterOfProcesses): Promise<void
   for (const node of cluster.nodes) {
     // With a shared database, this waits until the log is trimmed, although nothing more is written.
     await eventually(`${node.id} has no copy`, async (seen) => seen(await tablesWithLeak(node)).length === 0);
+    await eventually(`${node.id} has no copy in a file`, (seen) => seen(filesWithLeak(node)).length === 0);
     expect((await downloadBackup(node.url, cluster.admin.authorization['authorization'] ?? '')).text).not.toContain(
       leaked,
     );
@@ -58,7 +66,6 @@ async function pruneWithKills(cluster: ClusterOfProcesses): Promise<void> {
   }
   const erase = await aLeak(cluster);
   await admin.do('PUT', `/v1/projects/${projectId}/retention`, { versions: 1, days: 0 });
-  const isPruned = "content_removed = 'pruned'";
   const prunedAtKills: number[] = [];
   for (const threshold of [2, 20]) {
     const leader = await cluster.leader();
@@ -88,34 +95,42 @@ it('pruning and erasure survive kills of the leader', () =>
 it('pruning and erasure survive kills of the lease holder, and leave nothing in the shared log', () =>
   withReplicas(pruneWithKills));
 
-it('a lagging node and a joining node end up pruned and erased after a snapshot', () =>
+it('an erasure purges the log of a quiet cluster, and a lagging and a joining node catch up from snapshots', () =>
   withCluster({ size: 3, variables: { LOG_LEVEL: 'info' } }, async (cluster) => {
     const { admin } = cluster;
     const erase = await aLeak(cluster);
-    const project = await createProject(admin, 'large', ['large']);
-    const path = `/v1/projects/${project.projectId}`;
-    await admin.do('POST', `${path}/configs`, { key: 'large', schemaId: project.schemaId, content: {} });
-    await admin.do('PUT', `${path}/configs/large`, { content: { n: 2 }, expectedVersion: 1 });
+    const { projectId, schemaId } = await createProject(admin, 'jobs', ['job']);
+    const path = `/v1/projects/${projectId}`;
+    const update = (expectedVersion: number) =>
+      admin.do('PUT', `${path}/configs/job`, { content: { expectedVersion }, expectedVersion });
+    const prune = () => admin.do('PUT', `${path}/retention`, { versions: 1, days: 0 });
+    await admin.do('POST', `${path}/configs`, { key: 'job', schemaId, content: {} });
+    await update(1);
     await cluster.waitForConvergence();
-    const [lagging] = (await cluster.followers()) as [ClusterNode];
-    expect(await tablesWithLeak(lagging)).toEqual(['config_revisions']);
+    for (const node of cluster.nodes) expect(filesWithLeak(node)).toEqual([expect.stringMatching(/\.wal$/)]);
+    const leader = await cluster.leader();
+    const [lagging, killed] = (await cluster.followers()) as [ClusterNode, ClusterNode];
+    await eventually('the value is stored', async () => (await tablesWithLeak(lagging)).includes('config_revisions'));
     await lagging.stop();
 
-    // The removals must be in the part of the log that the lagging node never gets.
+    // The removals are in the part of the log that the lagging node never gets.
+    await prune();
+    await eventually('version 1 is pruned', async () => (await countRevisions(leader, isPruned)) === 1);
+    for (let version = 2; version < 10; version += 1) await update(version);
     await erase();
-    await admin.do('PUT', `${path}/retention`, { versions: 1, days: 0 });
-    const leader = await cluster.leader();
-    await eventually(
-      'version 1 is pruned',
-      async () => (await countRevisions(leader, "content_removed = 'pruned'")) === 1,
-    );
-    await overflowLog(admin, project, 'large', 2);
+    await eventually('the erasure is stored', async () => (await tablesWithLeak(killed)).length === 0);
+    // The second start is from a log without entries, unless there was an election.
+    for (let starts = 0; starts < 2; starts += 1) {
+      await killed.kill();
+      await killed.start();
+      for (const node of [leader, killed])
+        await eventually(`${node.id} has purged its log`, (seen) => seen(filesWithLeak(node)).length === 0);
+    }
     await lagging.start();
     await cluster.waitForLog(lagging, snapshotLogLine);
 
-    // The new node fetches the history while it is being pruned.
     const joining = await cluster.join('node-4');
-    await admin.do('PUT', `${path}/retention`, { versions: 1, days: 0 });
+    await prune();
     await joining.start();
     await cluster.waitForLog(joining, snapshotLogLine);
     for (const node of cluster.nodes)

@@ -81,6 +81,18 @@ describe('DatabaseLog', () => {
     ]);
   });
 
+  it('trims up to the last released index although nothing more is written', async () => {
+    const alone = await ReplicaCluster.create(1, { timing: { retentionMs: 0 } });
+    try {
+      const [replica] = alone.replicas as [TestReplica];
+      const proposed = [await replica.propose('first'), await replica.propose('last')];
+      for (const { index } of proposed) replica.log.release(index);
+      await eventually('the log is empty', async () => (await alone.query('SELECT FROM log_entries')).length === 0);
+    } finally {
+      await alone.close();
+    }
+  });
+
   it('distrusts a commit that came with a warning, as when the wait for a standby is cancelled', async () => {
     const [one] = bothReplicas();
     await cluster.query(`CREATE TABLE warned (backend integer);

@@ -36,6 +36,11 @@ export interface DurableLog {
   /** Records that the snapshot is installed. Later entries are kept if the log contains the snapshot's last entry. */
   endInstall(index: number, term: number): Promise<void>;
   read(from: number, maxBytes: number): Promise<LogEntry[]>;
+  /**
+   * Stops writing to the files that hold entries up to `index`. Resolves with the index to `compact` to in order to
+   * remove them all, or with null if there are none.
+   */
+  seal(index: number): Promise<number | null>;
   /** Compacts the log up to `index`. Resolves with the first remaining index. */
   compact(index: number): Promise<number>;
   close(): Promise<void>;
@@ -101,6 +106,10 @@ export class InlineLog implements DurableLog {
 
   read(from: number, maxBytes: number): Promise<LogEntry[]> {
     return this.enqueue(() => this.log.read(from, maxBytes));
+  }
+
+  seal(index: number): Promise<number | null> {
+    return this.enqueue(() => this.log.seal(index));
   }
 
   compact(index: number): Promise<number> {

@@ -63,6 +63,10 @@ export class LogThread implements DurableLog {
     return [...decodeRecords(bytes)].flatMap((record) => (record.type === 'entry' ? [record] : []));
   }
 
+  seal(index: number): Promise<number | null> {
+    return this.request({ op: 'seal', index });
+  }
+
   compact(index: number): Promise<number> {
     return this.request({ op: 'compact', index });
   }

@@ -24,7 +24,7 @@ export type LogRequest =
   | { readonly op: 'begin-install'; readonly mark: SnapshotMark }
   | { readonly op: 'end-install'; readonly index: number; readonly term: number }
   | { readonly op: 'read'; readonly from: number; readonly maxBytes: number }
-  | { readonly op: 'compact'; readonly index: number }
+  | { readonly op: 'seal' | 'compact'; readonly index: number }
   | { readonly op: 'close' };
 
 export interface LogFailure {
@@ -65,6 +65,8 @@ function handle(log: WriteAheadLog, request: LogRequest): Uint8Array | number | 
       return null;
     case 'read':
       return encodeEntries(log.read(request.from, request.maxBytes));
+    case 'seal':
+      return log.seal(request.index);
     case 'compact':
       log.compact(request.index);
       return log.firstIndex;

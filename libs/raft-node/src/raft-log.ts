@@ -43,6 +43,8 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   private readonly view = new LeaderView();
   private phase: 'opened' | 'serving' | 'stopping' | 'ended' = 'opened';
   private running: RunningMember<Result> | undefined;
+  /** The consumer can call `release` and `purge` before the log has started, and may never call them again. */
+  private readonly beforeStart = { releasedIndex: 0, purgedIndex: 0 };
   private stopPromise: Promise<void> | undefined;
   private closePromise: Promise<void> | undefined;
   private fatalError: Error | undefined;
@@ -87,6 +89,8 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
       assertLockHeld: dependencies.unlock.assertLockHeld,
     });
     this.running = running;
+    running.release(this.beforeStart.releasedIndex);
+    running.purger.request(this.beforeStart.purgedIndex);
     await running.start();
     if (running.isOnlyVoter) await this.waitForReplay(running);
     if (this.phase === 'opened') this.phase = 'serving';
@@ -113,7 +117,13 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   }
 
   release(index: number): void {
-    if (this.phase !== 'ended') this.running?.release(index);
+    if (this.running === undefined) this.beforeStart.releasedIndex = index;
+    else if (this.phase !== 'ended') this.running.release(index);
+  }
+
+  purge(index: number): void {
+    if (this.running === undefined) this.beforeStart.purgedIndex = index;
+    else this.running.purger.request(index);
   }
 
   status(): LogStatus {

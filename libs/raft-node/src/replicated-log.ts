@@ -158,6 +158,11 @@ export interface ReplicatedLog<Result> {
   onLeadership(listener: (leadership: Leadership) => void): void;
   /** Reports that a synchronous database commit covers everything up to this index, so the log may be compacted. */
   release(index: number): void;
+  /**
+   * Deletes this node's copies of the entries up to this index soon after they are released, regardless of the retention
+   * limits. The request does not survive a restart. A log that deletes all released entries soon does not need this.
+   */
+  purge?(index: number): void;
   status(): LogStatus;
   /**
    * Transfers leadership if possible, finishes pending proposals, then closes. Later proposals reject with `stopped`.

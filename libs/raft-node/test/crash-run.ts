@@ -35,6 +35,9 @@ class Model {
     if (log.hardState.term !== this.hardState.term || log.hardState.vote !== this.hardState.vote)
       return 'term or vote differ';
     if (log.lastIndex !== this.entries.length) return `the last entry is ${log.lastIndex}, not ${this.entries.length}`;
+    const previous = this.entries[log.firstIndex - 2];
+    if (previous !== undefined && log.termAt(previous.index) !== previous.term)
+      return 'the term before the first entry differs';
     const stored = [...log.entries(log.firstIndex, log.lastIndex)];
     if (stored.length !== log.lastIndex - log.firstIndex + 1) return 'entries are missing in the middle';
     const wrong = stored.find(({ index, term, data }) => {
@@ -57,8 +60,8 @@ export interface CrashRun {
 }
 
 /**
- * Runs a random workload on a log with a simulated disk: appends, overwrites, votes, syncs and compactions, with
- * crashes (power loss, kill or failed sync) at any operation. After each restart, checks that everything acknowledged
+ * Runs a random workload on a log with a simulated disk: appends, overwrites, votes, syncs, seals and compactions,
+ * with crashes (power loss, kill or failed sync) at any operation. After each restart, checks that everything acknowledged
  * is present and that the rest is a prefix of the unsynced writes.
  */
 export function crashRun(seed: number, steps: number, ignoreSyncs = false): CrashRun {
@@ -99,6 +102,13 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
       Math.min(model.entries.length, firstUnsynced - 1, compactedIndex + randomBelow(60)),
     );
     log.compact(compactedIndex);
+  };
+  const purge = (): void => {
+    sync();
+    const compactTo = log.seal(compactedIndex);
+    if (compactTo === null || compactTo > model.entries.length || random() < 0.5) return;
+    compactedIndex = Math.max(compactedIndex, compactTo);
+    log.compact(compactTo);
   };
   const install = (): void => {
     sync();
@@ -147,7 +157,8 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
       if (choice < 0.06) disk.dieAfter(randomBelow(4));
       else if (choice < 0.08) disk.failNext('sync');
       if (choice < 0.55) append();
-      else if (choice < 0.93) sync();
+      else if (choice < 0.9) sync();
+      else if (choice < 0.93) purge();
       else if (choice < 0.98) release();
       else install();
     } catch {

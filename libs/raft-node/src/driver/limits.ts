@@ -18,6 +18,8 @@ export interface LogLimits {
   readonly keptBytes: number;
   /** While a snapshot is being sent, the log retains the entries after it, up to this many bytes. */
   readonly snapshotRetainedBytes: number;
+  /** How long a purge waits, so that members that are only slightly behind do not need a snapshot. */
+  readonly purgeDelayMs: number;
   /** How long `stop` waits for a new leader and for pending proposals. */
   readonly stopMs: number;
 }
@@ -31,6 +33,7 @@ export const DEFAULT_LIMITS: LogLimits = {
   keptEntries: 65_536,
   keptBytes: 64 << 20,
   snapshotRetainedBytes: 512 << 20,
+  purgeDelayMs: 10_000,
   stopMs: 5_000,
 };
 

@@ -25,6 +25,7 @@ import { LeadershipTransfers } from './leadership-transfers';
 import type { LogLimits } from './limits';
 import type { LogCache } from './log-cache';
 import { copyToLogMemory } from './log-memory';
+import { LogPurger } from './log-purger';
 import { LogWriter, type LogWriterOptions, type ObserveWrite } from './log-writer';
 import { MembershipChanges } from './membership-changes';
 import { Proposer } from './proposer';
@@ -95,6 +96,7 @@ export class RunningMember<Result> {
   readonly appliedIndex: Watermark;
   readonly contacts: ContactTracker;
   readonly snapshotTransfers: SnapshotTransfers;
+  readonly purger: LogPurger;
   private readonly writer: LogWriter;
   private readonly commitNotifier: CommitNotifier;
   private readonly batchGate: BatchGate;
@@ -178,6 +180,12 @@ export class RunningMember<Result> {
       { log, cache, maxWriteBytes, install, onPersisted, fail, ...observeOption },
       log.opened.hardState,
     );
+    const compact = (index: number): boolean => {
+      const isCompacted = this.compact(index);
+      if (isCompacted) this.snapshotTransfers.removeUnusedDownloads();
+      return isCompacted;
+    };
+    this.purger = new LogPurger({ log, delayMs: limits.purgeDelayMs, compact, fail });
     this.batchGate = new BatchGate(clock);
     this.commitNotifier = new CommitNotifier({
       send: (message) => transport?.send(message),
@@ -247,16 +255,12 @@ export class RunningMember<Result> {
    * retention limits.
    */
   release(index: number): void {
-    const { cache, log, limits, fail } = this.options;
+    const { cache, limits } = this.options;
     const applied = this.appliedIndex.value;
     this.releasedIndex = Math.max(this.releasedIndex, Math.min(index, applied));
     const retainFrom = cache.bytes > limits.snapshotRetainedBytes ? Infinity : this.snapshotTransfers.retainedIndex;
     const compactTo = cache.compactionIndex(limits, Math.min(this.releasedIndex, retainFrom));
-    const configuration = this.node.configurationAt(applied);
-    const term = cache.term(applied);
-    if (compactTo === undefined || configuration === undefined || term === undefined) return;
-    cache.compact(compactTo, { index: applied, term, configuration });
-    log.compact(compactTo).catch(fail);
+    if (compactTo !== undefined) this.compact(compactTo);
   }
 
   /** Resolves when all writes in progress are on disk. */
@@ -274,6 +278,19 @@ export class RunningMember<Result> {
     this.proposer.end(error);
     for (const component of [this.reads, this.membershipChanges, this.leadershipTransfers, this.appliedIndex])
       component.end(error);
+  }
+
+  /** `index` must be released. Returns false if the log cannot be compacted now, as while a snapshot is installed. */
+  private compact(index: number): boolean {
+    const { cache, log, fail } = this.options;
+    const applied = this.appliedIndex.value;
+    const configuration = this.node.configurationAt(applied);
+    const term = cache.term(applied);
+    if (configuration === undefined || term === undefined) return false;
+    // The files can hold entries that the cache has already dropped.
+    if (index >= cache.firstIndex()) cache.compact(index, { index: applied, term, configuration });
+    log.compact(index).catch(fail);
+    return true;
   }
 
   private flushInput(): void {
@@ -352,6 +369,7 @@ export class RunningMember<Result> {
       for (let ticks = 0; ticks < count; ticks += 1) this.node.tick();
       const now = this.options.clock.monotonic();
       this.snapshotTransfers.tick(now);
+      this.purger.tick(now, this.releasedIndex);
       for (const component of [this.proposer, this.reads, this.membershipChanges, this.leadershipTransfers])
         component.expire(now);
     });

@@ -26,6 +26,7 @@ export class LogState {
   apply(record: LogRecord, location: FrameLocation): void {
     switch (record.type) {
       case 'entry':
+        location.segment.lowestIndex = Math.min(location.segment.lowestIndex ?? Infinity, record.index);
         if (record.index <= this.positions.lastIndex) this.dropConfigurationsFrom(record.index);
         return this.positions.add(record.index, record.term, location);
       case 'hard-state':

@@ -9,6 +9,8 @@ export interface Segment {
   readonly file: OpenFile;
   /** The index of the next entry when the segment was created. All earlier entries are in earlier segments. */
   readonly firstIndex: number;
+  /** The lowest index of any entry in the file, even an overwritten one. An overwrite can put it below `firstIndex`. */
+  lowestIndex?: number;
 }
 
 const SEGMENT_NAME = /^(\d{16})\.wal$/;

@@ -107,7 +107,7 @@ describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
     expect(log.lastIndex).toBe(2);
   });
 
-  it('compacts whole segments, keeps the last entry, and reads from any remaining index', () => {
+  it('compacts whole segments, keeps the active one, and reads from any remaining index', () => {
     const entries = entriesFrom(1, 500);
     for (const entry of entries) {
       log.append([entry]);

@@ -22,8 +22,8 @@ export const DEFAULT_WAL_OPTIONS: WalOptions = { segmentBytes: 16 << 20, frameBy
 
 /**
  * The write-ahead log. It is synchronous and uses no clock or timer. `append` only buffers; `sync` writes everything
- * buffered and makes it durable. The getters reflect only durable state. After an error in `sync` or `compact`, every
- * write throws LogPoisoned and the process must exit.
+ * buffered and makes it durable. The getters reflect only durable state. After an error in `sync`, `seal` or `compact`,
+ * every write throws LogPoisoned and the process must exit.
  */
 export class WriteAheadLog {
   private readonly pending: PendingBatches;
@@ -200,11 +200,22 @@ export class WriteAheadLog {
   }
 
   /**
+   * Stops writing to the segments that hold entries up to `index`. Returns the index to `compact` to in order to remove
+   * them all, or null if there are none.
+   */
+  seal(index: number): number | null {
+    const count = this.segments.findLastIndex(({ lowestIndex = Infinity }) => lowestIndex <= index) + 1;
+    if (count === 0) return null;
+    if (count === this.segments.length) this.poisonOnError(() => this.startNextSegment(0));
+    return Math.max(...this.segments.slice(1, count + 1).map(({ firstIndex }) => firstIndex - 1));
+  }
+
+  /**
    * Removes the segments that have no entries after `index`. That entry must be committed, so that nothing up to it is
-   * overwritten later. The last entry is always kept, because the next one must not have an earlier timestamp.
+   * overwritten later.
    */
   compact(index: number): void {
-    const limit = Math.min(index, this.lastIndex - 1);
+    const limit = Math.min(index, this.lastIndex);
     this.poisonOnError(() => {
       while (this.segments[1] !== undefined && this.segments[1].firstIndex - 1 <= limit) {
         const [oldest] = this.segments.splice(0, 1) as [Segment];

@@ -104,6 +104,11 @@ export class SnapshotReceiver {
     this.request(this.incoming.manifest, 'snapshot/alive', {});
   }
 
+  /** Deletes every download except the current one. Abandoned ones are otherwise kept, so that they can resume. */
+  removeUnusedDownloads(): void {
+    void removeDownloadsExcept(this.options.directory, this.incoming?.manifest.id).catch(() => undefined);
+  }
+
   end(): void {
     this.incoming?.pull.cancel();
   }
@@ -155,7 +160,7 @@ export class SnapshotReceiver {
   private finish(incoming: IncomingSnapshot, outcome: SnapshotOutcome): void {
     this.incoming = undefined;
     this.reportOutcome(incoming.manifest, outcome);
-    void removeDownloadsExcept(this.options.directory, undefined).catch(() => undefined);
+    this.removeUnusedDownloads();
   }
 
   private reportOutcome(manifest: Manifest, outcome: SnapshotOutcome): void {

@@ -93,6 +93,10 @@ export class SnapshotTransfers {
     this.receiver?.onPersisted();
   }
 
+  removeUnusedDownloads(): void {
+    this.receiver?.removeUnusedDownloads();
+  }
+
   tick(now: number): void {
     this.sender?.tick(now);
     this.receiver?.tick(now);
