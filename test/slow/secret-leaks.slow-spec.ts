@@ -14,6 +14,7 @@ import { itUnless } from '../support/skip-reasons';
 import { secretsKeys } from '../support/secret-services';
 import { OtlpReceiver } from '../support/otlp-receiver';
 import { temporaryDirectory } from '../support/postgres-directory';
+import { sendRaw } from '../support/raw-http';
 import { RedisServer, withoutRedis } from '../support/redis-server';
 import type { TestProject } from '../support/remote-world';
 import { logIn, RemoteWorld } from '../support/remote-world';
@@ -174,6 +175,42 @@ it("services get the secret values, and so does the SDK's cache file, which only
 });
 
 describe('secret values do not appear', () => {
+  it("in the errors, log or traces of Spring's protocol, and neither does the password", async () => {
+    const credentials = btoa(`any:${shop.apiKey}`);
+    const traceId = '5bf92f3577b34da6a3ce929d0e0e4736';
+    const read = async (path: string, authorization = `Basic ${credentials}`) => {
+      const headers = { authorization, traceparent: `00-${traceId}-b7ad6b7169203331-01` };
+      const response = await fetch(`${node.url}/spring/${path}`, { headers });
+      return { status: response.status, hasSecret: secretCanary.foundIn(await response.text()).length > 0 };
+    };
+    const world = new RemoteWorld(node.url, await logIn(node.url, adminEmail, adminPassword));
+    const schema = await world.aSchema(true);
+    await world.aConfig(shop, schema, 'application', { db: { $secret: 'db' }, loop: '${db}${loop}' });
+    await world.aConfig(shop, schema, 'good.txt', '${db}');
+    await world.aConfig(shop, schema, 'loop.txt', '${loop}');
+
+    for (const path of ['orders/default', 'orders/default/main/good.txt'])
+      expect(await read(path)).toEqual({ status: 200, hasSecret: true });
+    const failures = [
+      await read('orders/default/main/loop.txt'),
+      await read('orders/default/main/application'),
+      await read('orders/default', `Basic ${btoa(`any:${secretCanary.word}`)}`),
+      await read('orders/default', `Basic ${btoa(`${shop.apiKey}:`)}`),
+    ];
+    expect(failures).toEqual([422, 422, 401, 401].map((status) => ({ status, hasSecret: false })));
+    // A client that uses a proxy sends the whole URL, which may include the credentials.
+    const target = `${node.url.replace('//', `//any:${shop.apiKey}@`)}/spring/orders/default/in-url`;
+    await sendRaw(node.url, `GET ${target} HTTP/1.1\r\nHost: ${new URL(node.url).host}\r\nConnection: close\r\n\r\n`);
+    await read('orders/default/last-label');
+
+    await eventually('the requests are logged', () => node.log.includes('/spring/orders/default/last-label'));
+    await eventually('the requests are traced', () => traces.text.includes('"/spring/:names/:profiles/:label"'));
+    for (const text of [node.log, traces.text]) {
+      expect(secretCanary.foundIn(text)).toEqual([]);
+      expect([shop.apiKey, credentials].filter((password) => text.includes(password))).toEqual([]);
+    }
+  });
+
   it('in any response to a user', () => {
     const { responses } = admin;
     expect(responses.length).toBeGreaterThan(300);
