@@ -27,8 +27,12 @@ const outcomeOf = (reply: Reply): string =>
   reply.type === 'response'
     ? `${reply.status} ${reply.status === 200 ? JSON.stringify(reply.body['content']) : codeOf(reply)}`
     : replyText(reply);
-const read = (query: string): Promise<Reply> =>
-  send(replica.url, { method: 'GET', path: `/v1/read/app?${query}`, headers: { 'x-api-key': apiKey }, timeoutMs });
+const read = (query: string, key = apiKey): Promise<Reply> =>
+  send(replica.url, { method: 'GET', path: `/v1/read/app?${query}`, headers: { 'x-api-key': key }, timeoutMs });
+const localAge = async (): Promise<number> => {
+  const reply = await read('consistency=local');
+  return reply.type === 'response' ? Number(reply.headers['x-config-age']) : NaN;
+};
 const logIn = (): Promise<Reply> =>
   send(replica.url, {
     method: 'POST',
@@ -122,8 +126,14 @@ describe('a read replica in another region', () => {
       const args = ['--url', replica.url, '--out', join(cluster.directory, 'backup.gz'), ...flags];
       return new OperatorCommand('backup-command', args, { BACKUP_TOKEN: token }).ended;
     };
+    const other = await createProject(cluster.admin, 'revoked', []);
+    const otherPath = `/v1/projects/${other.projectId}`;
+    await cluster.admin.do('POST', `${otherPath}/configs`, { key: 'app', schemaId: other.schemaId, content: {} });
     await cutLink();
+    const ageAtCut = await localAge();
     const leader = await cluster.leader();
+    const rotation = { body: {}, timeoutMs };
+    expect(await cluster.admin.send(leader.url, 'POST', `${otherPath}/api-key/regenerate`, rotation)).toMatchObject({ status: 200 });
     const term = (await cluster.status(leader))?.term;
     const index = await update(leader);
 
@@ -131,6 +141,7 @@ describe('a read replica in another region', () => {
       cluster.admin.send(replica.url, method, path, { body: input, timeoutMs });
     const requests = {
       local: read('consistency=local'),
+      revokedKey: read('consistency=local', other.apiKey),
       bounded: read('consistency=local&maxStaleness=500ms'),
       minIndex: read(`consistency=local&minIndex=${index}`),
       linearizable: read('consistency=linearizable'),
@@ -145,6 +156,7 @@ describe('a read replica in another region', () => {
     );
     expect(Object.fromEntries(outcomes)).toEqual({
       local: stale,
+      revokedKey: '200 {}',
       bounded: '503 too-stale',
       minIndex: '503 index-not-reached',
       linearizable: '503 no-leader',
@@ -154,6 +166,7 @@ describe('a read replica in another region', () => {
       refresh: '503 no-leader',
       login: '503 no-leader',
     });
+    expect(await localAge()).toBeGreaterThan(ageAtCut);
     expect(await admin('GET', `${configPath}/revisions?consistency=local`)).toMatchObject({ status: 200 });
     expect(await admin('GET', '/ready')).toMatchObject({
       status: 503,
@@ -167,6 +180,7 @@ describe('a read replica in another region', () => {
     const statuses = await cluster.waitForConvergence();
     expect(statuses.map((status) => status.term)).toEqual(Array(4).fill(term));
     expect(outcomeOf(await read('consistency=linearizable'))).toBe(`200 {"n":${version}}`);
+    expect(outcomeOf(await read('consistency=local', other.apiKey))).toMatch(/invalid-api-key$/);
     await eventually('a login succeeds', async (seen) => seen(outcomeOf(await logIn())).startsWith('200'));
   });
 
