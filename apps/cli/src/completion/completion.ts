@@ -53,7 +53,7 @@ const rollouts =
 const sources: readonly (readonly [CandidateSource, readonly string[]])[] = [
   [projectResources('configs'), ['get', 'set', 'edit', 'history', 'rollback', 'delete', 'watch', 'wait', 'run']],
   [
-    (context) => fetchFirstPage(context, '/v1/projects'),
+    ({ api }) => api.list<Candidate>('/v1/projects'),
     ['project rename', 'project new-key', 'project delete', 'protect', 'safeguards'],
   ],
   [requests, ['approve', 'reject', 'publish', 'withdraw', 'requests show', 'requests update', 'requests expire']],
