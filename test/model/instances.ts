@@ -46,10 +46,19 @@ export class Instances {
     for (const [config, holder] of this.#holders) {
       const { name, key, project, rollout, candidate } = config;
       const candidates = candidate && [{ key, content: toDocument(candidate, project.resolve) }];
-      const expected = rollout ? [{ id: this.scenario.requests.get(rollout.request)!.id, candidates }] : [];
+      // The design does not say where an undo puts a restored list entry.
+      const comparable = (offers: readonly object[]): unknown =>
+        JSON.parse(JSON.stringify(offers), (field, value: unknown) =>
+          field === 'tags' && rollout?.request.options.reverts ? (value as string[]).sort() : value,
+        );
+      const expected = comparable(rollout ? [{ id: this.scenario.requests.get(rollout.request)!.id, candidates }] : []);
       await eventually(
         `the stream of ${name} offers ${JSON.stringify(expected)}`,
-        (seen) => isDeepStrictEqual(seen(holder.offered.map(({ id, candidates }) => ({ id, candidates }))), expected),
+        (seen) =>
+          isDeepStrictEqual(
+            seen(comparable(holder.offered.map(({ id, candidates }) => ({ id, candidates })))),
+            expected,
+          ),
         offerTimeoutMs,
       );
       requireNoOfferAfterEnd(name, holder);

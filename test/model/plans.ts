@@ -107,6 +107,8 @@ export function planPromotion(target: Project, from: Project | undefined): { wri
     const baseVersion = from ? source.baseVersion : (base.writes.at(-1)?.version ?? 0);
     const [old, promoted] = [config.baseVersion, baseVersion].map((version) => base.versions[version]!.content);
     if (baseVersion === 0 || baseVersion === config.baseVersion) continue;
+    // A config that is deleted and was never promoted is not part of the promotion, even if it will return.
+    if (!promoted && config.baseVersion === 0) continue;
     if (source.owned.length > 0) skipped.push(config.key);
     else if (!isSame(old, promoted)) {
       const after = merge(old, promoted, config.content);
