@@ -58,14 +58,14 @@ describe('replicas that share a database', () => {
   });
 
   it("all serve a write of another in Spring's protocol", async () => {
-    await createConfig(one, 'orders');
+    await createConfig(one, 'billing');
     const headers = { authorization: `Basic ${btoa(`any:${project.apiKey}`)}` };
     for (const [index, client] of [two, one].entries()) {
       const content = { port: index + 2 };
-      await call(client, 'PUT', `/v1/projects/${project.id}/configs/orders`, { expectedVersion: index + 1, content });
+      await call(client, 'PUT', `/v1/projects/${project.id}/configs/billing`, { expectedVersion: index + 1, content });
       for (const reader of replicas.clients) {
-        const response = await fetch(`${reader.url}/spring/orders/default`, { headers });
-        expect(await response.json()).toMatchObject({ propertySources: [{ name: 'orders', source: content }] });
+        const response = await fetch(`${reader.url}/spring/billing/default`, { headers });
+        expect(await response.json()).toMatchObject({ propertySources: [{ name: 'billing', source: content }] });
       }
     }
   });

@@ -68,7 +68,8 @@ export const accessProblems: readonly Case[] = [
   missing('an unknown changeset', 'changeset-not-found', (shop) => shop.asAdmin('get', '/v1/changesets/nothing')),
   missing('an unknown revision', 'revision-not-found', (shop) => shop.asAdmin('get', shop.configPath('/revisions/9'))),
   cases(410, 'version-gone')('an erased version', async (shop) => {
-    const path = shop.projectPath(`/configs/${(await shop.world.aConfig(shop.project, shop.schema)).key}`);
+    const { key } = await shop.world.aConfig(shop.project, await shop.world.aSchema());
+    const path = shop.projectPath(`/configs/${key}`);
     await shop.asAdmin('put', path, { content: { port: 2 }, expectedVersion: 1 }).expect(200);
     await shop.asAdmin('post', `${path}/erasures`, { versions: [1] }).expect(200);
     return shop.asAdmin('get', `${path}/revisions/1`);
