@@ -110,6 +110,15 @@ async function anEnvironment({ world, project }: MatrixFixture): Promise<{ reado
   return { projectId: body.id };
 }
 
+const sharedEnvironments = new WeakMap<MatrixFixture, { readonly projectId: string }>();
+
+/** A project has at most 50 environments, so rows that leave theirs usable share one. */
+async function theEnvironment(fixture: MatrixFixture): Promise<{ readonly projectId: string }> {
+  const environment = sharedEnvironments.get(fixture) ?? (await anEnvironment(fixture));
+  sharedEnvironments.set(fixture, environment);
+  return environment;
+}
+
 /** An environment with the project's roles and a config that is behind its base. */
 async function aConfigBehindBase(fixture: MatrixFixture): Promise<Call> {
   const { world, project } = fixture;
@@ -126,7 +135,7 @@ const environments: Readonly<Record<string, Row>> = {
   createEnvironment: row(may.projectAdmins, () => ({ body: { name: unique('environment') } })),
   promote: row(may.editors, aConfigBehindBase),
   'promote as a dry run': row(may.members, async (fixture) => ({
-    parameters: await anEnvironment(fixture),
+    parameters: await theEnvironment(fixture),
     body: { dryRun: true },
   })),
   listOverrides: row(may.members, async (fixture) => {
@@ -134,7 +143,7 @@ const environments: Readonly<Record<string, Row>> = {
     return { parameters };
   }),
   'updateProject that is an environment': row(may.projectAdmins, async (fixture) => ({
-    parameters: await anEnvironment(fixture),
+    parameters: await theEnvironment(fixture),
     body: { description: unique('text') },
   })),
   'deleteProject that is an environment': row(
