@@ -38,7 +38,7 @@ const checkIntervalMs = 2_000;
  * to be validated stay out of its way for this long.
  */
 const readingTimeMs = 1_000;
-/** Without `--health`, a service may still be starting for this long, and unable to reload. */
+/** Without `--health`, a service that reads from a port, typically a JVM, gets this long to start. */
 const startupMs = 60_000;
 const validationFailure = '--validate failed, so its files stay as they were';
 
@@ -319,7 +319,7 @@ class Agent {
     const startedAt = this.#service?.startedAt;
     if (startedAt === undefined) return !this.#service && this.#health?.wasEverGood === true;
     if (this.#health) return this.#health.wasGoodAfter(startedAt);
-    return performance.now() - startedAt >= startupMs;
+    return !this.#reloadsAfterEveryChange || performance.now() - startedAt >= startupMs;
   }
 
   get #isStopping(): boolean {
