@@ -33,7 +33,7 @@ export interface Dependency {
   readonly message: string;
 }
 
-/** What the proposer found in the history, which `apply` cannot read. */
+/** The results of the history queries that the proposer ran, because `apply` cannot read the history. */
 export interface CheckedRemoval extends ConfigName {
   /** The log indexes of the change request items that hold copies of the contents, and are no longer in use. */
   readonly itemIndexes: readonly number[];
