@@ -16,6 +16,7 @@ import { ProblemsController } from './common/problems/problems.controller';
 import { ComparisonModule } from './comparison/comparison.module';
 import { configAuditLookup } from './configs/config-audit-lookup';
 import { ConsoleModule } from './console/console.module';
+import { ConfigsModule } from './configs/configs.module';
 import { ConsensusModule } from './consensus/consensus.module';
 import type { ConsensusOptions } from './consensus/consensus.options';
 import { ConsensusService } from './consensus/consensus.service';
@@ -44,8 +45,8 @@ export interface AppOptions {
   readonly windowLength?: ConsensusOptions['windowLength'];
 }
 
-/** Modules without tables of their own. Express matches routes in order, so the busiest ones come first. */
-const hotPathModules = [HealthModule, ReadModule];
+/** Express matches routes in order, so the busiest ones come first. */
+const hotPathModules = [HealthModule, ReadModule, ConfigsModule];
 const remainingModules = [
   TransferModule,
   ComparisonModule,

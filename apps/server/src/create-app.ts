@@ -8,6 +8,8 @@ import { AccessTokenSecrets } from './auth/access-token-secrets';
 import { AdminAuthentication } from './auth/admin-authentication';
 import { maxBodyBytes as maxChangesetBytes } from './changesets/changeset-size';
 import { corsOptions } from './common/http/cors';
+import { ExpressServerAdapter } from './common/http/express-server.adapter';
+import './common/http/release-finished-requests';
 import { accessLog } from './common/http/middleware/access-log.middleware';
 import { compressionMiddleware } from './common/http/middleware/compression.middleware';
 import { contextMiddleware } from './common/http/middleware/context.middleware';
@@ -40,14 +42,18 @@ import { tracesTarget } from './common/settings/otlp-target';
 
 /** Creates the application, ready to be initialized. Used by both `main` and the tests. */
 export async function createApp(options: AppOptions): Promise<NestExpressApplication> {
-  const app = await NestFactory.create<NestExpressApplication>(await AppModule.with(options), {
-    // Errors thrown before the logger exists are printed by the caller, as one line.
-    logger: false,
-    bodyParser: false,
-    abortOnError: false,
-    forceCloseConnections: false,
-    ...(terminatesTls(options.settings) && { httpsOptions: tlsOptionsOf(options.settings) }),
-  });
+  const app = await NestFactory.create<NestExpressApplication>(
+    await AppModule.with(options),
+    new ExpressServerAdapter(),
+    {
+      // Errors thrown before the logger exists are printed by the caller, as one line.
+      logger: false,
+      bodyParser: false,
+      abortOnError: false,
+      forceCloseConnections: false,
+      ...(terminatesTls(options.settings) && { httpsOptions: tlsOptionsOf(options.settings) }),
+    },
+  );
   const logger = await app.resolve<unknown, PinoLogger>(PinoLogger);
   app.useLogger(new QuietLogger(logger, {}));
   for (const warning of options.settings.warnings) logger.warn(warning);

@@ -50,8 +50,8 @@ export const featureTags: Readonly<Record<string, string>> = Object.assign({}, .
 export const createRegistry = (): CommandRegistry => new CommandRegistry(...features);
 
 /**
- * Loads the features' modules in reverse order, because Express matches routes in order: configs get the most
- * requests, so their routes come before those of projects, roles and users.
+ * Loads the features' modules in reverse order, because Express matches routes in order, and those of
+ * projects, roles and users get the fewest requests.
  */
 export const loadFeatureModules = (): Promise<readonly Type[]> =>
   Promise.all(features.toReversed().flatMap(({ module }) => (module ? [module()] : [])));

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { prepareDataDirectory } from '../common/data-directory';
 import { explainPermissionError, findNonRootOwner } from '../common/directory-owner';
+import { disablePretenuring } from '../common/garbage-collection';
 import { requireUsableForNode } from '../common/node-directory';
 import { parseSettings } from '../common/settings/settings';
 import { printText } from '../common/print';
@@ -11,6 +12,7 @@ import { StopSignals } from '../stop-signals';
 /** Starts a node in this process, configured from the environment variables. */
 export async function start(): Promise<void> {
   const signals = new StopSignals();
+  disablePretenuring();
   if (process.env['npm_lifecycle_event'] === 'npx') exitWithParent();
   process.on('unhandledRejection', (error) => exitWithError('unhandled rejection', error));
   process.on('uncaughtException', (error) => exitWithError('uncaught exception', error));

@@ -106,7 +106,7 @@ function setEtag(request: ContextRequest, response: Response, etag: string): voi
 function toJson(body: unknown, response: Response): unknown {
   if (typeof body !== 'object' || body === null || body instanceof StreamableFile) return body;
   if (isLargeResponse(body)) return streamResponse(body);
-  response.type('json');
+  response.setHeader('Content-Type', 'application/json; charset=utf-8');
   return jsonText(body);
 }
 

@@ -11,6 +11,19 @@ const validatorOptions = { forbidUnknownValues: false } as const;
 const primitives = new Set<unknown>([String, Number, Boolean, Array, Object, undefined]);
 
 /**
+ * For each object, class-validator searches all DTO classes for inherited rules. A class's rules are fixed once it is
+ * defined, and this pipe is the only caller and always passes the same options, so the result is cached by class.
+ */
+const storage = getMetadataStorage();
+const findRules = storage.getTargetValidationMetadatas.bind(storage);
+const rulesCache = new WeakMap<object, ReturnType<typeof findRules>>();
+storage.getTargetValidationMetadatas = (dto, ...options) => {
+  let rules = rulesCache.get(dto);
+  if (!rules) rulesCache.set(dto, (rules = findRules(dto, ...options)));
+  return rules;
+};
+
+/**
  * Validates bodies and queries against their DTO and rejects unknown fields. A body is shallow-copied rather than
  * transformed: its values already have JSON types, and deep-copying a config's content would be slow and could alter
  * it.
@@ -57,7 +70,7 @@ function knownFields(dto: Type<object>): KnownFields {
   const cached = knownFieldsCache.get(dto);
   if (cached) return cached;
   const allowedFields = new Map<string, number | undefined>();
-  for (const rule of getMetadataStorage().getTargetValidationMetadatas(dto, '', false, false)) {
+  for (const rule of storage.getTargetValidationMetadatas(dto, '', false, false)) {
     const maxItems = rule.name === 'arrayMaxSize' ? Number(rule.constraints[0]) : undefined;
     allowedFields.set(rule.propertyName, allowedFields.get(rule.propertyName) ?? maxItems);
   }

@@ -25,6 +25,7 @@ export class State implements StateView {
   readonly hash = new RowHash();
   #clusterVersion = 1;
   readonly #tables = new Map<string, Table>();
+  readonly #referencesFrom = new Map<string, readonly ReferenceDefinition[]>();
   readonly #views = new Map<string, TableView<object>>();
   readonly #unfilteredViews = new Map<string, TableView<object>>();
 
@@ -36,6 +37,10 @@ export class State implements StateView {
       if (definition.kind === 'history') continue;
       const table = new Table(definition as unknown as TableDefinition<VersionedRow, string>);
       this.#tables.set(definition.name, table);
+      this.#referencesFrom.set(
+        definition.name,
+        references.filter(({ from }) => from.name === definition.name),
+      );
     }
     const hidden = new HiddenRows(this.#tables, references);
     for (const [name, table] of this.#tables) {
@@ -73,6 +78,10 @@ export class State implements StateView {
     const table = this.#tables.get(name);
     if (!table) throw new Error(`table ${name} is not registered as a current table`);
     return table;
+  }
+
+  referencesFrom(name: string): readonly ReferenceDefinition[] {
+    return this.#referencesFrom.get(name) ?? [];
   }
 
   get tables(): Iterable<Table> {

@@ -115,11 +115,13 @@ export const isTooLongToIndex = (text: string): boolean =>
 const separator = '\u0000';
 
 export function encodeKey(values: readonly unknown[]): string {
-  return values.length === 1 ? String(values[0]) : values.map(String).join(separator);
+  let key = values.length === 0 ? '' : String(values[0]);
+  for (let position = 1; position < values.length; position++) key += separator + String(values[position]);
+  return key;
 }
 
 /**
- * Equivalent to `encodeKey` on these columns, but without intermediate arrays, because every row access calls it. An
+ * Equivalent to `encodeKey` on these columns, but without an intermediate array, because every row access calls it. An
  * added column that is missing from the row counts as null.
  */
 export function keyOf(row: object, columns: readonly string[]): string {

@@ -60,7 +60,8 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   }
 
   get(key: string): Row | undefined {
-    return this.#rowAt(this.#byKey.get(key));
+    // Many tables are empty, and looking up a new string means hashing it.
+    return this.#byKey.size === 0 ? undefined : this.#rowAt(this.#byKey.get(key));
   }
 
   byUnique(name: string, value: string): Row | undefined {
@@ -82,6 +83,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   /** Like `byIndex`, for readers that rarely need the row itself. Does not compare keys while iterating. */
   *walk(name: string, value: string, range: KeyRange = {}): Generator<VisitedRow<Row>> {
     const { slots } = this.#index(name);
+    if (slots.size === 0) return;
     const { low, high } = boundsOf(value, range);
     if (low >= high) return;
     const end = slots.getPairOrNextHigher(high)?.[1];
@@ -104,6 +106,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
 
   /** Returns the name of a unique index in which another row already has this row's values. */
   findUniqueConflict(row: Row): string | undefined {
+    if (this.#uniqueIndexes.length === 0) return undefined;
     const existingSlot = this.#byKey.get(this.keyOf(row));
     return this.#uniqueIndexes.find(({ columns, slots }) => {
       if (hasNull(row, columns)) return false;

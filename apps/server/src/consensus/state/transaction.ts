@@ -221,8 +221,7 @@ export class Transaction implements WritableState {
       reject('validation-failed', `The value of ${oversizedColumn} is longer than ${maxIndexedBytes} bytes.`);
     const conflict = table.findUniqueConflict(row);
     if (conflict) throw new Error(`the unique index ${conflict} of ${table.definition.name} already holds this value`);
-    for (const reference of this.state.references) {
-      if (reference.from.name !== table.definition.name) continue;
+    for (const reference of this.state.referencesFrom(table.definition.name)) {
       const columns = reference.from.indexes[reference.index] ?? [];
       if (hasNull(row, columns)) continue;
       const parent = keyOf(row, columns);
