@@ -11,8 +11,12 @@ const names = ['node-1', 'node-2', 'node-3'];
 export class BenchCluster {
   private constructor(readonly nodes: readonly NodeProcess[]) {}
 
-  /** Starts Raft nodes, each with its own data directory and embedded PostgreSQL. */
-  static async start(directory: string, variables: Readonly<Record<string, string>> = {}): Promise<BenchCluster> {
+  /** Starts Raft nodes, each with its own data directory and embedded PostgreSQL. `script` selects another build. */
+  static async start(
+    directory: string,
+    variables: Readonly<Record<string, string>> = {},
+    script?: string,
+  ): Promise<BenchCluster> {
     const members = await Promise.all(names.map(async (id) => ({ id, raft: `127.0.0.1:${await freePort()}` })));
     const peers = members.map(({ id, raft }) => `${id}=${raft}`).join();
     return BenchCluster.#startAll(
@@ -25,6 +29,7 @@ export class BenchCluster {
         CLUSTER_SECRET: 'a long secret of the benchmark',
         ...variables,
       })),
+      script,
     );
   }
 
@@ -44,19 +49,24 @@ export class BenchCluster {
   static async #startAll(
     directory: string,
     nodeVariables: readonly (Readonly<Record<string, string>> & { readonly NODE_ID: string })[],
+    script?: string,
   ): Promise<BenchCluster> {
     const nodes = await Promise.all(
       nodeVariables.map(async (variables) => {
         const [port, dataDir] = [String(await freePort()), join(directory, variables.NODE_ID)];
         mkdirSync(dataDir, { mode: 0o711, recursive: true });
-        return new NodeProcess(`http://127.0.0.1:${port}`, {
-          DATA_DIR: dataDir,
-          PORT: port,
-          API_ADVERTISE: `http://127.0.0.1:${port}`,
-          NODE_OPTIONS: process.env.SERVER_OPTIONS ?? '',
-          ...defaults,
-          ...variables,
-        });
+        return new NodeProcess(
+          `http://127.0.0.1:${port}`,
+          {
+            DATA_DIR: dataDir,
+            PORT: port,
+            API_ADVERTISE: `http://127.0.0.1:${port}`,
+            NODE_OPTIONS: process.env.SERVER_OPTIONS ?? '',
+            ...defaults,
+            ...variables,
+          },
+          script,
+        );
       }),
     );
     const cluster = new BenchCluster(nodes);

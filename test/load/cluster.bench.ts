@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buildRelease } from '../cluster/builds/released-build';
 import { EtcdCluster } from './etcd-cluster';
 import { connections, HttpLoads } from './http-loads';
 import { prepareTarget } from './http-target';
@@ -10,7 +11,7 @@ import { printStats, quantilesOf } from './load-run';
 import { BenchCluster } from './bench-cluster';
 
 /**
- * Compares durable HTTP updates on three fully enabled nodes with a three-member etcd cluster. Both use the same
+ * Compares durable HTTP updates on three fully enabled nodes with a three-member etcd cluster and with release 0.3.0. All use the same
  * documents, number of keep-alive connections and disk, and alternate within one run: once against the leader and once
  * spread over all nodes. Also measures a mixed admin load and the bare Raft log. `npm run bench -- cluster [rounds
  * seconds [load name filters]]`
@@ -18,9 +19,11 @@ import { BenchCluster } from './bench-cluster';
 const [rounds = '5', seconds = '5', ...filters] = process.argv.slice(2);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
+const release = '0.3.0';
 const names = {
   atLeader: 'config update, at the leader',
   spread: 'config update, spread over the nodes',
+  releaseAtLeader: `config update in ${release}, at the leader`,
   etcdAtLeader: 'etcd put, at the leader',
   etcdSpread: 'etcd put, spread over the members',
   mixed: 'mixed admin, a quarter PUT, spread',
@@ -58,8 +61,9 @@ function printRatio(results: Results, ours: string, other: string): void {
     quantilesOf(ourRounds.map((one, round) => value(one, theirRounds[round]!)))(0.5).toFixed(2);
   const cpu = ({ cpu, databaseCpu }: LoadStats): number => cpu + databaseCpu;
   print(
-    `${ours} / ${other}: ${ratio((one, theirs) => one.perSecond / theirs.perSecond)} by rate (target 0.50 and above), ` +
-      `${ratio((one, theirs) => cpu(theirs) / cpu(one))} by CPU time of all processes`,
+    `${ours} / ${other}: ${ratio((one, theirs) => one.perSecond / theirs.perSecond)} by rate, ` +
+      `${ratio((one, theirs) => one.cpu / theirs.cpu)} by CPU time of the nodes, ` +
+      `${ratio((one, theirs) => cpu(one) / cpu(theirs))} with their databases`,
   );
 }
 
@@ -76,7 +80,12 @@ async function main(): Promise<void> {
   if (etcd === undefined)
     print('etcd is not installed (Debian: apt-get install etcd-server), so it is left out of the comparison.');
   const cluster = await BenchCluster.start(directory);
+  let released: BenchCluster | undefined;
   try {
+    released = await BenchCluster.start(join(directory, 'released'), {}, buildRelease(release, directory));
+    const releasedTarget = await prepareTarget(released.nodes[0]!, connections);
+    const releasedLeader = await released.leader(releasedTarget.authorization);
+    const releasedLoads = new HttpLoads(releasedTarget, Number(seconds), [releasedLeader.url], released.pids);
     const target = await prepareTarget(cluster.nodes[0]!, connections);
     const leader = await cluster.leader(target.authorization);
     const { urls, pids } = cluster;
@@ -84,6 +93,7 @@ async function main(): Promise<void> {
     const etcdLeader = await etcd?.leaderUrl();
     const results = await measure({
       [names.atLeader]: () => new HttpLoads(target, Number(seconds), [leader.url], pids).updates(),
+      [names.releaseAtLeader]: () => releasedLoads.updates(),
       ...(etcd && { [names.etcdAtLeader]: () => etcd.puts(Number(seconds), [etcdLeader!]) }),
       [names.spread]: () => loads.updates(),
       ...(etcd && { [names.etcdSpread]: () => etcd.puts(Number(seconds), etcd.urls) }),
@@ -91,11 +101,13 @@ async function main(): Promise<void> {
     });
     printStats(Object.fromEntries(Object.entries(results).map(([name, all]) => [name, medianOf(all)])));
     printRatio(results, names.atLeader, names.etcdAtLeader);
+    printRatio(results, names.releaseAtLeader, names.etcdAtLeader);
+    printRatio(results, names.atLeader, names.releaseAtLeader);
     printRatio(results, names.spread, names.etcdSpread);
     const p95 = results[names.mixed]?.map((figures) => figures.p95);
     if (p95) print(`${names.mixed}: p95 ${quantilesOf(p95)(0.5).toFixed(1)} ms (target below 100)`);
   } finally {
-    await Promise.all([cluster.stop(), etcd?.stop()]);
+    await Promise.all([cluster.stop(), released?.stop(), etcd?.stop()]);
     rmSync(directory, { recursive: true, force: true });
   }
   if (filters.length === 0) printBareLog();
