@@ -11,6 +11,10 @@ export class AddRetention1798700000000 implements MigrationInterface {
       await queryRunner.query(`
         ALTER TABLE ${table} ADD COLUMN content_removed text;
         COMMENT ON COLUMN ${table}.content_removed IS 'pruned or erased, if the values in this row were removed.'`);
+    // Indexing prefixes sets no limit on the length of what older builds write.
+    await queryRunner.query(`
+      CREATE INDEX request_items_unpruned ON request_items (left(project_id, 100), left(key, 200), expected_version)
+        WHERE content_removed IS NULL`);
     await queryRunner.query(`
       CREATE TABLE retention_policies (
         project_id text NOT NULL PRIMARY KEY,
@@ -50,6 +54,7 @@ export class AddRetention1798700000000 implements MigrationInterface {
 
   async down(queryRunner: QueryRunner): Promise<void> {
     await queryRunner.query('DROP TABLE content_removals, removed_versions, retention_policies');
+    await queryRunner.query('DROP INDEX request_items_unpruned');
     for (const table of redactedTables) await queryRunner.query(`ALTER TABLE ${table} DROP COLUMN content_removed`);
   }
 }

@@ -146,8 +146,8 @@ function keyRow(table: EntityMetadata): readonly string[] {
     joinSorted(table.foreignKeys.map(foreignKey)),
     joinSorted(table.uniques.map(({ columns }) => columnNames(columns))),
     joinSorted(
-      table.indices.map(({ columns, synchronize, where }) => {
-        if (!synchronize) return `${columnNames(columns)} (custom index, defined in its migration)`;
+      table.indices.map(({ name, columns, synchronize, where }) => {
+        if (!synchronize) return `${code(name)} (custom index, defined in its migration)`;
         return `${columnNames(columns)}${where ? ` (where ${where})` : ''}`;
       }),
     ),

@@ -42,9 +42,11 @@ const pieceEndSql = `SELECT max(version) AS last FROM (
     WINDOW ordered AS (ORDER BY version)
   ) AS revision WHERE replaced_at <= $5 AND coalesce(bytes_before, 0) < ${maxBytes}`;
 
+/** The prefixes and the order match the index `request_items_unpruned`, without which each piece would scan the table. */
 const itemsSql = `SELECT index FROM request_items
-  WHERE project_id = $1 AND key = $2 AND expected_version <= $3 AND content_removed IS NULL
-    AND index <= $4 AND index <> ALL ($5) LIMIT ${maxItems}`;
+  WHERE left(project_id, 100) = left($1, 100) AND left(key, 200) = left($2, 200)
+    AND project_id = $1 AND key = $2 AND expected_version <= $3 AND content_removed IS NULL
+    AND index <= $4 AND index <> ALL ($5) ORDER BY expected_version LIMIT ${maxItems}`;
 
 /**
  * Prunes the contents that retention policies no longer keep. A pass starts every five minutes, and whenever a policy

@@ -1,8 +1,9 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
+import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import { contentRemoved, safeInteger } from '../../database/columns';
 import type { RemovalReason } from '../../database/columns';
 
 @Entity({ name: 'request_items', comment: 'The config changes that change requests propose; append-only.' })
+@Index('request_items_unpruned', { synchronize: false })
 export class RequestItemEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index at which the change request was opened or edited.' })
   readonly index: number;
