@@ -117,7 +117,10 @@ export class SimulatedYear {
   }
 
   async #createConfigs(): Promise<void> {
-    await eventually('the cluster version is raised', () => this.#consensus.state.clusterVersion >= newestClusterVersion);
+    await eventually(
+      'the cluster version is raised',
+      () => this.#consensus.state.clusterVersion >= newestClusterVersion,
+    );
     const schema = { schemaId, name: 'any', description: null, content: '{}', draft: '2020-12' };
     await this.#execute(createSchema, { ...schema, schemaUri: null, references: [], closure: [] });
     for (const [n, id] of [projectId, otherProjectId].entries()) {

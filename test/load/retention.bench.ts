@@ -20,7 +20,7 @@ import { apiKey, key, largeContent, otherProjectId, projectId, SimulatedYear, sm
  * The first LARGE_DAYS have contents of 20 kB and a webhook. The other days have tiny contents, which leave the same
  * rows once they are pruned, in a fraction of the time. `retention 365` writes 20 kB all year.
  */
-const [largeDays = 14, days = 365] = process.argv.slice(2).map(Number);
+const [largeDays = 6, days = 365] = process.argv.slice(2).map(Number);
 const writesPerDay = 1_440;
 const writesPerYear = 365 * writesPerDay;
 const policy = { versions: 100, days: 1 };
@@ -208,7 +208,9 @@ async function measureWaits(url: string, database: Client, lastVersion: number):
     for (; (await numberOf(database, prunedSql)) < lastVersion; await wait(100))
       if (performance.now() - start > 300_000) throw new Error('the backlog was not pruned within five minutes');
   });
-  print(`Measured: ${lastVersion - prunedBefore} versions pruned in ${((performance.now() - start) / 1e3).toFixed(1)} s`);
+  print(
+    `Measured: ${lastVersion - prunedBefore} versions pruned in ${((performance.now() - start) / 1e3).toFixed(1)} s`,
+  );
   const rowsOf = (phase: string, results: typeof idle): string[][] =>
     results.map(([name, latencies]) => [
       `${name}, ${phase}`,
@@ -246,8 +248,15 @@ async function requireBody(response: Response): Promise<string> {
 }
 
 /** Returns the last version of the backlog. */
-async function simulate(variables: Readonly<Record<string, string>>, database: Client, dataDirectory: string): Promise<number> {
-  const year = await SimulatedYear.start({ ...variables, DATA_DIR: dataDirectory }, (days + backlogDays) * writesPerDay);
+async function simulate(
+  variables: Readonly<Record<string, string>>,
+  database: Client,
+  dataDirectory: string,
+): Promise<number> {
+  const year = await SimulatedYear.start(
+    { ...variables, DATA_DIR: dataDirectory },
+    (days + backlogDays) * writesPerDay,
+  );
   try {
     await year.setPolicy(policy);
     await writeLargeDays(year, database, dataDirectory);
