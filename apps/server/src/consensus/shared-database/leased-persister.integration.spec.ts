@@ -18,6 +18,8 @@ class Replica {
   readonly fatalErrors: Error[] = [];
   readonly reloadReasons: string[] = [];
   readonly warnings: string[] = [];
+  /** The log is trimmed only up to this index. */
+  releasedIndex = 0;
   holdsLease = false;
   state!: SharedState;
 
@@ -32,7 +34,7 @@ class Replica {
       {
         onFatal: (error) => this.fatalErrors.push(error),
         onBehind: (reason) => this.reloadReasons.push(reason),
-        onDurable: () => undefined,
+        onDurable: (index) => (this.releasedIndex = index),
         log: { warn: recordWarning, error: recordWarning },
         hashCheckpoints: new HashCheckpoints(),
         observation: new NodeObservation(),
@@ -104,6 +106,25 @@ describe('LeasedPersister', () => {
     two.setLease(true);
     one.state.apply([third]);
     await expectConsistent();
+  });
+
+  it.each([
+    ['was running', false],
+    ['has restarted', true],
+  ])('releases the log after a failover without a further write, if the new writer %s', async (_, hasRestarted) => {
+    const [one, two] = both();
+    one.setLease(true);
+    const batch = entries(2);
+    for (const { state } of replicas) state.apply(batch);
+    await one.state.waitForFlush(index);
+    await one.state.persister.stop();
+    if (hasRestarted) {
+      await two.state.persister.stop();
+      two.releasedIndex = 0;
+      await two.start();
+    }
+    two.setLease(true);
+    await eventually('the log is released', (seen) => seen(two.releasedIndex) === index);
   });
 
   it('writes everything exactly once when two replicas believe that they hold the lease', async () => {

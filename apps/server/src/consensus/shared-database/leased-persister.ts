@@ -242,7 +242,8 @@ export class LeasedPersister {
     this.#lastError = null;
     this.#tablesIndex = index;
     this.#flushWaiters.resolveUpTo(index);
-    if (!isDurable || index <= this.#durableIndex) return;
+    // An equal index is reported too. It may be the one that the state was loaded at, and no write may ever follow it.
+    if (!isDurable || index < this.#durableIndex) return;
     this.#durableIndex = index;
     const remainingGroups = this.#groups.filter(({ position }) => position.index > index);
     this.#groups = remainingGroups;
