@@ -98,11 +98,18 @@ describe('development commands', () => {
       // Rotate the API key while the service keeps using the old one.
       await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).expect(200);
       await shell.cg('set', 'app#/port', '3');
+      const erasures = `/v1/projects/${project.id}/configs/app/erasures`;
+      await world
+        .asAdmin('post', erasures)
+        .send({ versions: [2] })
+        .expect(200);
       const staleReport = await eventually('the old key is rejected', async () => {
         const { err } = await shell.cg('wait', 'app', '--timeout', '100ms');
         return err.includes('is lost') ? undefined : err;
       });
       expect(staleReport).toMatch(/ {2}shop \S+ is stuck on an older version: its API key was rotated/);
+      // The instance has version 2, although its content is gone.
+      expect(await shell.cg('wait', 'app', '--version', '2', '--timeout', '4m')).toMatchObject({ code: 0 });
     } finally {
       await client.close();
     }

@@ -1,12 +1,16 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import type { Api } from '../api/api';
+import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { formatCount } from '../command-line/output';
 import { escapeControls, hangingIndent } from '../command-line/terminal-text';
+import type { Project } from '../projects/find-project';
 import { requireKey } from './config-path';
+import { listRevisions } from './revisions';
 import { configUrlPath, requireConfig } from './stored-config';
 
 /**
@@ -38,9 +42,7 @@ export const waitCommand = (): Command =>
       withContext(async ({ api, out, currentProject, progress }, key: string, { version, timeout }: Options) => {
         const project = await currentProject();
         const targetVersion = version ?? (await requireConfig(api, project, requireKey(key))).version;
-        const { modIndex } = await api.get<ApiSchemas['RevisionDto']>(
-          `${configUrlPath(project, key)}/revisions/${targetVersion}`,
-        );
+        const modIndex = await findLogIndex(api, project, key, targetVersion);
         const deadline = Date.now() + timeout;
         await progress.during(`Waiting for all instances to apply version ${targetVersion} of ${key}`, async () => {
           for (;;) {
@@ -65,6 +67,18 @@ export const waitCommand = (): Command =>
         });
       }),
     );
+
+/** A version whose content was pruned or erased can no longer be read, but it is still listed. */
+async function findLogIndex(api: Api, project: Project, key: string, version: number): Promise<number> {
+  try {
+    return (await api.get<ApiSchemas['RevisionDto']>(`${configUrlPath(project, key)}/revisions/${version}`)).modIndex;
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'version-gone')
+      for await (const revision of listRevisions(api, project, key, { content: false }))
+        if (revision.version === version) return revision.modIndex;
+    throw error;
+  }
+}
 
 /**
  * Lists the reasons why some instances may not have the version yet. An instance only counts as updated once it has
