@@ -1,5 +1,5 @@
-import type { Locator, Page } from 'playwright-core';
-import type { ConsoleUser } from '../../support/console-page';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { ConsoleUser } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import { eventually } from '../../support/eventually';
 import { replace, ValueChanges } from '../../support/value-changes';
@@ -7,11 +7,12 @@ import type { World } from '../../support/world';
 
 describeConsole('retention and erasure in the console', () => {
   let world: World;
+  let browser: Browser;
   let user: ConsoleUser;
   let page: Page;
   let menu: ValueChanges;
 
-  setUpConsole((setup) => ({ world, user, page } = setup));
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
   beforeEach(async () => {
     menu = new ValueChanges(world, await world.aProject());
     await menu.create({ n: 1 }, (await world.aSchema({})).id);
@@ -45,6 +46,31 @@ describeConsole('retention and erasure in the console', () => {
     await page.getByText('Changes unavailable: version 1 was pruned').waitFor();
     await page.getByRole('alert').getByText('It cannot be recovered').waitFor();
     expect(await button('Roll back to version 1').count()).toBe(0);
+  });
+
+  it('offers retention and erasure to a system administrator, but not to an admin of the project', async () => {
+    await menu.put({ n: 2 });
+    const member = await ConsoleUser.signedIn(browser, {
+      url: world.url,
+      admin: await world.aMember(menu.project, 'admin'),
+    });
+    const countControls = async (viewer: ConsoleUser): Promise<readonly number[]> => {
+      await viewer.open(`${projectPath()}/configs/menu?tab=history`);
+      const link = (name: string) => viewer.page.getByRole('link', { name, exact: true, includeHidden: true });
+      // These need the user's permissions, so the other controls have been rendered by then.
+      await viewer.page.getByRole('button', { name: 'Roll back to version 1' }).waitFor();
+      await link('Webhooks').waitFor({ state: 'attached' });
+      return [await link('Retention').count(), await viewer.page.getByRole('button', { name: /^Erase/ }).count()];
+    };
+    try {
+      expect(await countControls(user)).toEqual([1, 1]);
+      expect(await countControls(member)).toEqual([0, 0]);
+      await member.open(`${projectPath()}/retention`);
+      await member.page.getByText(/system administrator/).waitFor();
+      expect(await member.page.getByLabel('Prune old versions').count()).toBe(0);
+    } finally {
+      await member.close();
+    }
   });
 
   it('explains a draft whose base version was erased', async () => {
