@@ -40,12 +40,14 @@ export class AddRetention1798700000000 implements MigrationInterface {
         key text COLLATE "C" NOT NULL,
         reason text NOT NULL,
         item_indexes text NOT NULL,
+        environment_ids text NOT NULL,
         PRIMARY KEY (index, first_version)
       );
       CREATE INDEX content_removals_erased ON content_removals (project_id, key, index) WHERE reason = 'erased';
       COMMENT ON TABLE content_removals IS 'Each pruning or erasure of a range of versions; append-only.';
       COMMENT ON COLUMN content_removals.reason IS 'pruned or erased.';
-      COMMENT ON COLUMN content_removals.item_indexes IS 'JSON list of the log indexes of the request_items that lose their values too.'`);
+      COMMENT ON COLUMN content_removals.item_indexes IS 'JSON list of the log indexes of the request_items that lose their values too.';
+      COMMENT ON COLUMN content_removals.environment_ids IS 'JSON list of the environments whose request_items at these indexes lose their values as well.'`);
   }
 
   async down(queryRunner: QueryRunner): Promise<void> {

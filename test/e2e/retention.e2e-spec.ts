@@ -1,5 +1,6 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
 import { writeBackup } from '../../apps/server/src/backup/write-backup';
 import { historyFile, installSnapshot } from '../../apps/server/src/consensus/snapshots/install-snapshot';
 import { readHistory } from '../../apps/server/src/consensus/snapshots/read-history';
@@ -69,6 +70,11 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
   async function prune(versions: number, days = 0): Promise<void> {
     await setPolicy({ versions, days }).expect(200);
     await world.app.get(HistoryPruner).prune();
+  }
+
+  function startBackup(spool: string): AsyncGenerator<string, void> {
+    const origin = { clusterId: 'c', nodeId: 'n', release: '0', takenAt: '', spool };
+    return writeBackup(world.app.get(NodeDatabase).dataSource, createRegistry().tables, origin);
   }
 
   async function anEnvironment(): Promise<ValueChanges> {
@@ -308,6 +314,26 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expect(await get('/v1/audit/verify')).toMatchObject({ valid: true });
   });
 
+  it('erases a value from a promotion that was never published, and from no other change request of the environment', async () => {
+    const leaked = unique('hunter2-promoted');
+    const staging = await anEnvironment();
+    const other = await staging.open([replace('/n', 'unrelated')], { publishAt: inAnHour() });
+    await withdraw(other);
+    await requests.protect(staging.project).expect(200);
+    await write({ password: leaked });
+    const request = { title: 'Promote', promotion: { projectId: staging.project.id } };
+    const { body: promotion } = await post('/v1/requests', request).expect(201);
+    await write({ n: 3 });
+    await expectRefusal(2, 'request');
+    await withdraw(promotion.id);
+
+    expect((await erase([2]).expect(200)).body).toMatchObject({ isSearchComplete: true, remainingCopies: [] });
+    for (const value of [leaked, promotion.hash])
+      expect((await tablesWith(value)).filter((table) => table !== 'log_entries')).toEqual([]);
+    expect((await staging.request(promotion.id)).items).toMatchObject([{ contentRemoved: 'erased', content: null }]);
+    expect((await staging.request(other)).items).toMatchObject([{ content: { n: 'unrelated' } }]);
+  });
+
   it('erases all versions or none', async () => {
     await write({ n: 2 });
     expectProblem(await erase([1, 2]), 409, 'version-in-use');
@@ -352,18 +378,55 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     await database.drop();
   });
 
+  it('fails a backup that overlaps with an erasure while no project has a policy', async () => {
+    for (const { project_id: id } of await queryOnce(world.databaseUrl, 'SELECT project_id FROM retention_policies'))
+      await world
+        .asAdmin('put', `/v1/projects/${String(id)}/retention`)
+        .send({ versions: null, days: null })
+        .expect(200);
+    await write({ n: 2 });
+    await revisions();
+    const spool = temporaryDirectory();
+    const backup = startBackup(spool.path);
+    await backup.next();
+    await erase([1]).expect(200);
+    await expect(readText(backup)).rejects.toThrow('take it again');
+    spool.remove();
+  });
+
+  it('restores a backup with pruned and erased versions', async () => {
+    await write({ n: 2 }, { n: 3 });
+    await prune(1);
+    await erase([2]).expect(200);
+    const { file } = await downloadBackup(world.url, `Bearer ${world.admin.accessToken}`);
+    const restored = await aWorld(engines[engine]);
+    try {
+      await restored.asAdmin('post', '/v1/cluster/restore').type('application/gzip').send(file).expect(200);
+      const admin = await restored.logIn(world.admin.email, world.admin.password);
+      const { body } = await restored.as(admin, 'get', `${menu.path}/revisions`).expect(200);
+      expect(body.items).toMatchObject([
+        { content: { n: 3 } },
+        { contentRemoved: 'erased' },
+        { contentRemoved: 'pruned' },
+      ]);
+      const rollback = restored.as(admin, 'post', `${menu.path}/rollback`);
+      expectProblem(await rollback.send({ targetVersion: 1, expectedVersion: 3 }), 410, 'version-gone');
+      expect((await restored.as(admin, 'get', '/v1/audit/verify')).body).toMatchObject({ valid: true });
+    } finally {
+      await restored.close();
+    }
+  });
+
   it('keeps a backup consistent while pruning goes on', async () => {
     await write({ n: 'in the backup' });
     await prune(1);
     const spool = temporaryDirectory();
-    const origin = { clusterId: 'c', nodeId: 'n', release: '0', takenAt: '', spool: spool.path };
-    const backup = writeBackup(world.app.get(NodeDatabase).dataSource, createRegistry().tables, origin);
+    const backup = startBackup(spool.path);
     await backup.next();
     await write({ n: 3 });
     await prune(1);
     expect(await keptVersions()).toEqual([3]);
-    let text = '';
-    for await (const part of backup) text += part;
+    const text = await readText(backup);
     spool.remove();
     expect(
       text.split('\n').filter((line) => line.includes('config_revisions') && line.includes('in the backup')),

@@ -61,20 +61,28 @@ const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem} AS
     WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL ${nearest('index')}
   ) AS item`;
 
-/** Selects the items that were written against one of the versions, or that restored or produced it. */
+/** Selects the items that were written against one of the versions, or that restored, produced or promoted it. */
 const derivedItemsSql = `SELECT index FROM request_items AS item
   WHERE project_id = $1 AND key = $2 AND content_removed IS NULL AND (
     expected_version = ANY ($3) OR expected_version + 1 = ANY ($3) OR target_version = ANY ($3)
     OR patch IS NOT NULL AND EXISTS (
       SELECT FROM changesets JOIN changeset_items AS published USING (index)
-      WHERE changesets.id = ${requestIdOfItem} AND published.project_id = $1 AND published.key = $2 AND published.version = ANY ($3)))`;
+      WHERE changesets.id = ${requestIdOfItem} AND published.project_id = $1 AND published.key = $2 AND published.version = ANY ($3)))
+  UNION SELECT index FROM request_items
+  WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL AND base_version = ANY ($3)`;
 
 export async function findDerivedItems(
   transaction: EntityManager,
   { projectId, key }: ConfigName,
   versions: readonly number[],
+  environmentIds: readonly string[],
 ): Promise<readonly number[]> {
-  const rows = await transaction.query<{ index: string }[]>(derivedItemsSql, [projectId, key, versions]);
+  const rows = await transaction.query<{ index: string }[]>(derivedItemsSql, [
+    projectId,
+    key,
+    versions,
+    environmentIds,
+  ]);
   return rows.map(({ index }) => Number(index));
 }
 

@@ -57,6 +57,7 @@ export class ErasuresService {
     requireVersions(state, config, versions);
     const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
     const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
+    const environmentIds = environmentIdsOf(state, projectId);
     const findDependencies = searchDependencies(state, config, new Date(now).toISOString());
     const unpublished = activeRequestsOf(state, projectId).filter((request) => request.state !== 'published');
     const itemsInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
@@ -67,7 +68,7 @@ export class ErasuresService {
       async (transaction) => ({
         deletion: (await transaction.query<{ version: number }[]>(deletionsSql, [projectId, key, versions])).at(0),
         dependencies: (await findDependencies(transaction)).filter(({ version }) => versions.includes(version)),
-        derivedItems: await findDerivedItems(transaction, config, versions),
+        derivedItems: await findDerivedItems(transaction, config, versions, environmentIds),
         copies: await findCopies(transaction, config, versions, projectIds),
       }),
     );
@@ -76,7 +77,10 @@ export class ErasuresService {
     const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
       (index) => index <= checkedIndex && !itemsInUse.has(index),
     );
-    const items = copies.items.filter((item) => item.projectId !== projectId || !itemIndexes.includes(item.index));
+    const clearedProjectIds = [projectId, ...environmentIds];
+    const items = copies.items.filter(
+      (item) => !clearedProjectIds.includes(item.projectId) || !itemIndexes.includes(item.index),
+    );
     const onePerKind = new Map(dependencies.map((each) => [`${each.version} ${each.kind}`, each]));
     return {
       payload: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },

@@ -53,4 +53,11 @@ export class ContentRemovalEntity {
     comment: 'JSON list of the log indexes of the request_items that lose their values too.',
   })
   readonly itemIndexes: string;
+
+  @Column({
+    name: 'environment_ids',
+    type: 'text',
+    comment: 'JSON list of the environments whose request_items at these indexes lose their values as well.',
+  })
+  readonly environmentIds: string;
 }

@@ -126,7 +126,18 @@ export function removeContents(
   const merged = mergeRanges([...removedRangesOf(state, { projectId, key }), ...ranges]);
   state.of(removedVersions).put({ projectId, key, ranges: JSON.stringify(merged), modIndex: index });
   for (const [position, [firstVersion, lastVersion]] of ranges.entries()) {
-    const items = JSON.stringify(position === 0 ? itemIndexes : []);
-    state.append(contentRemovals, { index, firstVersion, lastVersion, projectId, key, reason, itemIndexes: items });
+    const items = position === 0 ? itemIndexes : [];
+    // An environment prunes its change requests by its own policy.
+    const environmentIds = reason === 'erased' && items.length > 0 ? environmentIdsOf(state, projectId) : [];
+    state.append(contentRemovals, {
+      index,
+      firstVersion,
+      lastVersion,
+      projectId,
+      key,
+      reason,
+      itemIndexes: JSON.stringify(items),
+      environmentIds: JSON.stringify(environmentIds),
+    });
   }
 }

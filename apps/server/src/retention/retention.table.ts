@@ -23,7 +23,8 @@ export const retentionProjectRef: ReferenceDefinition<RetentionPolicyEntity, Pro
 export const redactedHash = '0'.repeat(64);
 
 /** `erased` replaces `pruned` but not the reverse, so the result does not depend on the order of the removals. */
-const ofConfig = `project_id = $1 AND key = $2 AND (content_removed IS NULL OR content_removed = 'pruned' AND $5 = 'erased')`;
+const ofKey = `key = $2 AND (content_removed IS NULL OR content_removed = 'pruned' AND $5 = 'erased')`;
+const ofConfig = `project_id = $1 AND ${ofKey}`;
 const indexOfVersion = (version: string): string =>
   `(SELECT mod_index FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ${version})`;
 
@@ -39,7 +40,7 @@ const redactionSql = `WITH revisions AS (
     WHERE ${ofConfig} AND version BETWEEN $3::integer AND $4::integer AND operation <> 'delete'
   ), items AS (
     UPDATE request_items SET content = NULL, patch = NULL, guards = NULL, content_removed = $5
-    WHERE ${ofConfig} AND index = ANY ($6::bigint[])
+    WHERE (project_id = $1 OR project_id = ANY ($8::text[])) AND ${ofKey} AND index = ANY ($6::bigint[])
   ), hashes AS (
     UPDATE closed_requests SET hash = '${redactedHash}' WHERE content_index = ANY ($6)
       AND opened_index = ANY (ARRAY(SELECT opened_index FROM request_events WHERE index = ANY ($6)))
@@ -48,12 +49,24 @@ const redactionSql = `WITH revisions AS (
   WHERE ${ofConfig} AND index >= ${indexOfVersion('$3')} AND index < $7::bigint
     AND ($5 = 'erased' OR index <= ${indexOfVersion('$4 + 1')})`;
 
+/** Converts a JSON list of numbers or IDs to a PostgreSQL array. */
+const toArray = (list: string): string => `{${list.slice(1, -1)}}`;
+
 export const contentRemovals = defineHistory<ContentRemovalEntity>({
   name: 'content_removals',
   entity: ContentRemovalEntity,
   key: ['index', 'firstVersion'],
-  redactionOf: ({ projectId, key, firstVersion, lastVersion, reason, itemIndexes, index }) => ({
+  redactionOf: ({ projectId, key, firstVersion, lastVersion, reason, itemIndexes, index, environmentIds }) => ({
     text: redactionSql,
-    values: [projectId, key, firstVersion, lastVersion, reason, `{${itemIndexes.slice(1, -1)}}`, index].map(String),
+    values: [
+      projectId,
+      key,
+      firstVersion,
+      lastVersion,
+      reason,
+      toArray(itemIndexes),
+      index,
+      toArray(environmentIds),
+    ].map(String),
   }),
 });
