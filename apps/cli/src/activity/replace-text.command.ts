@@ -41,12 +41,12 @@ export const replaceCommand = (): Command =>
         const projectIds = options.everywhere ? undefined : [(await context.currentProject()).id];
         const pages = await fetchPages(context.api, { find, replace, projectIds, whole: options.whole });
         const proposal = mergePages(pages);
-        const title = `Replace ${formatShortValue(find)} with ${formatShortValue(replace)}`;
         const exception = replace.includes(find) ? `, except as part of ${formatShortValue(replace)}` : '';
         const emptyMessage = `No value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}${exception}.`;
         try {
           await applyProposal(context, options, {
-            title,
+            // A title cannot be erased from the audit log, and either text may be a password.
+            title: 'Find and replace',
             proposal,
             batches: pages,
             needsConfirmation: true,

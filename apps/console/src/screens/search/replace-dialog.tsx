@@ -115,7 +115,8 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
               return proposal;
             }}
             intro={<PartialMatches matches={partialMatches[JSON.stringify(submitted)] ?? []} />}
-            title={`Replace ${submitted.find} with ${submitted.replace || 'nothing'}`}
+            // A title cannot be erased from the audit log, and either text may be a password.
+            title="Find and replace"
             submitLabel="Replace in"
             undoLabel="replacement"
             successMessage={(subject) => `Replaced ${submitted.find} in ${subject}.`}
