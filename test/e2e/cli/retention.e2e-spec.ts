@@ -1,7 +1,10 @@
 import { CommandLine, like } from '../../support/command-line';
 import { eventually } from '../../support/eventually';
+import { queryOnce } from '../../support/postgres-directory';
 import { sharedWorld } from '../../support/shared-node';
+import { tablesContaining } from '../../support/stored-values';
 import { replace, ValueChanges } from '../../support/value-changes';
+import { unique } from '../../support/world';
 import type { World } from '../../support/world';
 
 let world: World;
@@ -79,6 +82,24 @@ it('erase asks first, and exits with 1 until no copy remains', async () => {
   });
   expect(await shell.cg('erase', 'menu', '3', '--yes')).toMatchObject({ code: 1, out: like(/was incomplete/) });
   expect((await shell.cg('requests', 'show', request)).out).toMatch(/changes unavailable: a version was erased/);
+});
+
+it('replace leaves no copy that erase cannot reach', async () => {
+  const [leaked, next] = [unique('leaked'), unique('next')];
+  await write({ password: leaked });
+  expect(await shell.cg('replace', leaked, next, '--yes')).toMatchObject({ code: 0 });
+  await write({ n: 4 });
+  await erase(2, 3);
+  for (const value of [leaked, next])
+    expect(await tablesContaining((text) => queryOnce(world.databaseUrl, text), value)).toEqual([]);
+});
+
+it('token create refuses to limit a backup token to a project', async () => {
+  expect(await shell.cg('token', 'create', 'nightly', '--backup', '-p', menu.project.name)).toMatchObject({
+    code: 2,
+    out: '',
+    err: like(/contains all projects/),
+  });
 });
 
 it('history, activity, get, undo, rollback and restore say that a version was erased', async () => {

@@ -68,7 +68,13 @@ const createCommand = (): Command =>
       ]),
     )
     .action(
-      withContext(async ({ api, out, currentProject }, name: string, { days, role, everywhere, backup }: Options) => {
+      withContext(async (context, name: string, { days, role, everywhere, backup }: Options) => {
+        const { api, out, currentProject, projectFlag } = context;
+        if (backup && projectFlag !== undefined)
+          abortCommand(
+            'failed',
+            'A backup contains all projects, so a backup token cannot be limited to one. Omit --project.',
+          );
         const project = everywhere || backup ? undefined : await currentProject();
         const body = { name, expiresInDays: days, projectId: project?.id, role, scope: backup && 'backup' };
         const created = await api.change<ApiSchemas['CreatedTokenDto']>('POST', await tokensPath(api, undefined), body);
