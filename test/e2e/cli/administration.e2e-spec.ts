@@ -144,7 +144,10 @@ it('project delete previews what it removes, and project restore restores all of
     err: like(/It has 1 config\.\n.*production: 1 config, no running instances/),
   });
   const deleted = await shell.cg('project', 'delete', project.name, '--yes');
-  expect(deleted).toMatchObject({ code: 0, err: like(/To restore it before .*, run: cg project restore/) });
+  expect(deleted).toMatchObject({
+    code: 0,
+    err: like(/To restore it before .*, run: cg project restore.*\nIts history stays/),
+  });
   expect(await shell.cg('list', '-p', project.name)).toMatchObject({
     code: 2,
     err: like(/Project ".*" was not found/),

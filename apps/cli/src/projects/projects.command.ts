@@ -161,6 +161,9 @@ const deleteCommand = (): Command =>
         out.message(
           `Deleted ${description}.${describeRestore(preview, `project restore ${project.id}${targetFlags}`)}`,
         );
+        out.message(
+          'Its history stays in the database and in backups. To erase or prune it, restore the project first.',
+        );
       }),
     );
 
