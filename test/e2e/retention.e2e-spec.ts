@@ -308,6 +308,43 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expect(await get('/v1/audit/verify')).toMatchObject({ valid: true });
   });
 
+  it('finds a password in a URL whose other parts have changed', async () => {
+    const urls = ['shop:s3cret-pw@db-1', 'shop:s3cret-pw@db-2', 'shop@db-3', 'shop@db-4'];
+    await write(...urls.map((url) => ({ url: `postgres://${url}/orders-2026` })));
+    expect((await erase([2]).expect(200)).body).toMatchObject({
+      isSearchComplete: true,
+      remainingCopies: [{ version: 3, match: 'value' }],
+    });
+  });
+
+  it.each([
+    ['is still in the current version', 'leaked-password', 'leaked-password'],
+    ['is short', 'hunter2', 'replaced'],
+    ['is a number', 1234567890, 0],
+  ])('reports an incomplete search if the value %s', async (_case, leaked, current) => {
+    await write({ password: leaked }, { password: leaked, n: 3 }, { password: current, n: 4 });
+    expect((await erase([2]).expect(200)).body.isSearchComplete).toBe(false);
+  });
+
+  it('erases a value from the error with which an instance halted a rollout', async () => {
+    const leaked = unique('hunter2-rejected');
+    const rollouts = new Rollouts(world, menu.project);
+    await rollouts.connect({ instance: 'pod', keys: menu.key });
+    const id = await menu.open([replace('/n', leaked)], { stages: longStages });
+    await rollouts.start(id);
+    const [holder] = await rollouts.holdersOf(id);
+    await holder?.reject(`cannot log in with ${leaked}`);
+    await rollouts.waitFor(id, { state: 'halted' });
+    await rollouts.close();
+    await withdraw(id);
+    await write({ n: 2 });
+    await revisions();
+    expect(await tablesWith(leaked)).toContain('rollout_events');
+    await erase([1]).expect(200);
+    expect((await tablesWith(leaked)).filter((table) => table !== 'log_entries')).toEqual([]);
+    expect(await rollouts.get(id)).toMatchObject({ state: 'halted', reason: expect.stringContaining('erased') });
+  });
+
   it('erases all versions or none', async () => {
     await write({ n: 2 });
     expectProblem(await erase([1, 2]), 409, 'version-in-use');

@@ -107,7 +107,7 @@ describeConsole('retention and erasure in the console', () => {
     await world.asAdmin('delete', `${menu.path}?expectedVersion=5`).expect(204);
     await user.open(`${projectPath()}/configs/menu`);
     await button('Erase version 5').click();
-    await page.getByText('The search found no copy').waitFor();
+    await page.getByText('The search for copies was incomplete').waitFor();
     await button('Erase permanently').click();
     await button('Done').click();
     await page.getByText('It cannot be restored here, because version 5 was erased').waitFor();

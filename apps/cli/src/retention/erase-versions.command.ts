@@ -96,10 +96,13 @@ function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: strin
 const describeSearchLimits = ({ remainingCopies, isSearchComplete }: Erasure): readonly string[] => [
   ...(isSearchComplete
     ? []
-    : ['The search for copies was incomplete: a content was already gone, or there was too much to search.']),
+    : [
+        'The search for copies was incomplete, so check the other versions and the environments yourself.',
+        'Either the value is still in the current version or too short to search for, a content was already gone, or there was too much to search.',
+      ]),
   ...(isSearchComplete && remainingCopies.length === 0
     ? ['The search found no copy of the replaced values under this key, in the project or its environments.']
     : []),
-  'Check the current version yourself: a value that it still has is not reported. Nor are other keys, or values under 8 characters.',
+  'Check the current version yourself: a value that it still has is not reported. Nor are other keys, notes, titles, or values under 8 characters.',
   'Backups, the Raft log and client caches can keep copies, so revoke a leaked credential. See docs/operate/retention.md.',
 ];

@@ -4,7 +4,7 @@ import type { ConfigName } from './retention.rules';
 /** Shorter strings would match unrelated values. */
 const minValueLength = 8;
 /** These limits bound the text that one erasure scans. */
-const maxValues = 50;
+const maxValues = 100;
 const maxRowsPerTable = 1_000;
 
 /** A row with the same content as an erased version, or with one of its values. */
@@ -24,8 +24,9 @@ export interface ContentCopies {
 const erasedContents = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)';
 
 /**
- * Selects the strings, and the lines of texts, that the versions have and the current version lacks. A leaked value is
- * among them once it has been replaced. PostgreSQL does the work, so that large contents do not block the event loop.
+ * Selects the strings, the lines of texts, and their parts between separators, that the versions have and the current
+ * version lacks. A leaked value is among them once it has been replaced, also as the password in a URL. Parts made only
+ * of letters are mostly ordinary words. PostgreSQL does the work, so that large contents do not block the event loop.
  */
 const valuesSql = String.raw`WITH lines AS (
     SELECT is_current, btrim(line) AS line FROM (
@@ -34,8 +35,12 @@ const valuesSql = String.raw`WITH lines AS (
     ) AS source,
     regexp_matches(content, '"((?:[^"\\]|\\.)*)"(:?)', 'g') AS string,
     unnest(string_to_array(string[1], '\n')) AS line WHERE string[2] = ''
+  ), parts AS (
+    SELECT is_current, part[1] AS line FROM lines, regexp_matches(line, '[^\s:@/=,;&?<>"''\\]{${minValueLength},}', 'g') AS part
+    WHERE part[1] ~ '[^[:alpha:]_]'
   )
-  SELECT line FROM lines WHERE length(line) >= ${minValueLength} GROUP BY line HAVING NOT bool_or(is_current)
+  SELECT line FROM (TABLE lines UNION ALL TABLE parts) AS candidate
+  WHERE length(line) >= ${minValueLength} GROUP BY line HAVING NOT bool_or(is_current)
   LIMIT ${maxValues + 1}`;
 
 const matchOf = (text: string): string => `CASE WHEN content IN (${erasedContents}) THEN 'content'
@@ -95,6 +100,8 @@ export async function findCopies(
     versions: revisions.filter((row) => row.match !== null),
     items: items.filter((row) => row.match !== null).map((row) => ({ ...row, index: Number(row.index) })),
     values,
-    isComplete: lines.length <= maxValues && Math.max(revisions.length, items.length) < maxRowsPerTable,
+    // Without a value to search for, the leaked one is short, is not a string, or is still in the current version.
+    isComplete:
+      lines.length > 0 && lines.length <= maxValues && Math.max(revisions.length, items.length) < maxRowsPerTable,
   };
 }

@@ -85,8 +85,8 @@ export class RemainingCopyDto {
   @ApiProperty({
     enum: ['content', 'value'],
     description:
-      '`content`: equal to an erased version. `value`: contains a string or line of at least 8 characters that an ' +
-      'erased version has and the current version lacks.',
+      '`content`: equal to an erased version. `value`: contains a string, a line or a part of one, of at least 8 ' +
+      'characters, that an erased version has and the current version lacks.',
   })
   readonly match: 'content' | 'value';
 
@@ -113,8 +113,8 @@ export class ErasureDto {
   @ApiProperty({
     example: true,
     description:
-      'False if there may be more copies: a content was already gone, or there were more than 50 values or 1,000 ' +
-      'versions or change requests to search.',
+      'False if there may be more copies: a content was already gone, there was no value to search for, or there ' +
+      'were more than 100 values or 1,000 versions or change requests.',
   })
   readonly isSearchComplete: boolean;
 

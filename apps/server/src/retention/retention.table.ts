@@ -31,6 +31,7 @@ const indexOfVersion = (version: string): string =>
  * Clears every history column that holds values of the versions:
  *
  * - The hash of a closed change request is unsalted, so it could confirm a guess.
+ * - The reason for an automatic halt quotes an instance's error, which can quote the config.
  * - A takeover is used only to undo its write. Temporary changes pass original values on to each other, so an erased
  *   value can be in any later takeover.
  */
@@ -43,6 +44,10 @@ const redactionSql = `WITH revisions AS (
   ), hashes AS (
     UPDATE closed_requests SET hash = '${redactedHash}' WHERE content_index = ANY ($6)
       AND opened_index = ANY (ARRAY(SELECT opened_index FROM request_events WHERE index = ANY ($6)))
+  ), halts AS (
+    UPDATE rollout_events SET reason = 'The reason was erased, because it may have quoted an erased value.'
+    WHERE $5 = 'erased' AND type = 'halted' AND actor_id IS NULL AND index < $7::bigint
+      AND request_id = ANY (ARRAY(SELECT request_id FROM request_events WHERE index = ANY ($6) AND type IN ('opened', 'edited')))
   )
   UPDATE takeovers SET inverse = NULL, content_removed = $5
   WHERE ${ofConfig} AND index >= ${indexOfVersion('$3')} AND index < $7::bigint

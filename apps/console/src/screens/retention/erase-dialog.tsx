@@ -134,15 +134,17 @@ function RemainingCopies({ erasure, configKey }: { readonly erasure: Erasure; re
       )}
       {!isSearchComplete && (
         <Alert color="orange" role="alert" title="The search for copies was incomplete">
-          A content was already gone, or there was too much to search. Check the other versions yourself.
+          Either the value is still in the current version or too short to search for, a content was already gone, or
+          there was too much to search. Check the other versions and the environments yourself.
         </Alert>
       )}
       {isSearchComplete && copies.length === 0 && (
         <Text>The search found no copy of the replaced values under this key, in the project or its environments.</Text>
       )}
       <Text size="sm" c="dimmed">
-        Check the current version yourself: a value that it still has is not reported. Nor are other keys, or values
-        under 8 characters. Backups, the Raft log and client caches can keep copies, so revoke a leaked credential.
+        Check the current version yourself: a value that it still has is not reported. Nor are other keys, notes,
+        titles, or values under 8 characters. Backups, the Raft log and client caches can keep copies, so revoke a
+        leaked credential.
       </Text>
     </>
   );

@@ -28,7 +28,7 @@ export interface EraseVersions extends CheckedRemoval {
 export function requireVersions(state: StateView, config: ConfigName, versions: readonly number[]): void {
   requireProject(state, config.projectId);
   const lastVersion = lastVersionOf(state, config);
-  if (lastVersion === 0) reject('config-not-found');
+  if (lastVersion === 0) reject('config-not-found', `The project has never had a config ${config.key}.`);
   const unknown = versions.find((version) => version > lastVersion);
   if (unknown !== undefined) reject('revision-not-found', `Config ${config.key} has no version ${unknown}.`);
 }
