@@ -53,7 +53,12 @@ export function DeleteProject({ project }: { project: Project }) {
           name={name}
           onConfirm={() => remove.mutate(undefined)}
           onClose={dialog.close}
-        />
+        >
+          <p>
+            Its history, with all config values, stays in the database and in backups. Once the project can no longer be
+            restored, that history cannot be erased or pruned. Have a system administrator erase leaked values first.
+          </p>
+        </DeletionDialog>
       )}
     </>
   );
