@@ -84,6 +84,25 @@ it('erase asks first, and exits with 1 until no copy remains', async () => {
   expect((await shell.cg('requests', 'show', request)).out).toMatch(/changes unavailable: a version was erased/);
 });
 
+it('erase --find reports a short value that is still current, and does not store it', async () => {
+  await write({ pin: 'a"1', host: 'old.example.com' }, { pin: 'a"1', host: 'new.example.com' });
+  const find = (value: string, version: string) =>
+    shell.with({}, `${value}\n`, 'erase', 'menu', version, '--find', '--yes');
+  await post(`${menu.path}/erasures`, { versions: [2], find: 'a"1' }).expect(400);
+  expect(await find('', '2')).toMatchObject({ code: 2, err: like(/is empty/) });
+  expect(await statusOf(2)).toBe(200);
+
+  expect(await find('a"1', '2')).toMatchObject({
+    code: 1,
+    out: like(/Erased version 2 .*version 3 has .*still read/s),
+  });
+  expect(await statusOf(2)).toBe(410);
+
+  const absent = unique('absent');
+  expect(await find(absent, '2')).toMatchObject({ code: 0, out: like(/found no copy of your value/) });
+  expect(await tablesContaining((text) => queryOnce(world.databaseUrl, text), absent)).toEqual([]);
+});
+
 it('replace leaves no copy that erase cannot reach', async () => {
   const [leaked, next] = [unique('leaked'), unique('next')];
   await write({ password: leaked });

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
-import { requireConfirmation } from '../auth/prompt';
+import { promptFor, readLine, requireConfirmation } from '../auth/prompt';
 import { shortId } from '../change-requests/change-request';
 import { defineCommand, parsePositiveInteger, withContext } from '../command-line/command';
-import { exitCodes } from '../command-line/command-error';
+import { abortCommand, exitCodes } from '../command-line/command-error';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-path';
@@ -15,6 +15,7 @@ type Copy = ApiSchemas['RemainingCopyDto'];
 
 interface Options {
   readonly dryRun?: true;
+  readonly find?: true;
   readonly yes?: true;
 }
 
@@ -23,6 +24,8 @@ export const eraseCommand = (): Command =>
     '# See where copies would remain',
     'cg erase database 2 3 --dry-run',
     'cg erase database 2 3 --yes',
+    '# Also search for the leaked value itself',
+    'cg erase database 2 3 --find --yes < leaked.txt',
   ])
     .argument('<key>', 'Config key. The config may be deleted')
     .argument('<versions...>', 'Up to 100 versions, as listed by cg history', (text, earlier: number[] = []) => [
@@ -30,33 +33,47 @@ export const eraseCommand = (): Command =>
       parsePositiveInteger(text),
     ])
     .option('--dry-run', 'List the copies that would remain, and erase nothing')
+    .option('--find', 'Also search for a value, read from a hidden prompt or the first line of standard input')
     .option('--yes', 'Confirm the erasure')
     .addHelpText(
       'after',
       '\nRequires a system administrator. Exits with 1 if the versions were erased, but copies remain or the search for them was incomplete.',
     )
     .action(
-      withContext(async (context, key: string, versions: readonly number[], { dryRun, yes }: Options) => {
+      withContext(async (context, key: string, versions: readonly number[], { dryRun, find, yes }: Options) => {
         const { api, out, currentProject, profile } = context;
         const project = await currentProject();
         const path = `${configUrlPath(project, requireKey(key))}/erasures`;
         const projectLabel = await qualifiedName(api, project);
         const profileFlag = profile === 'default' ? '' : ` --profile ${quoteForShell(profile)}`;
+        const value = find && (await readValueToFind());
+        const search = () =>
+          api.change<Erasure>('POST', path, { versions, dryRun: true, ...(find && { find: value }) });
         const describe = (erasure: Erasure): readonly string[] => [
           `${erasure.dryRun ? 'This would permanently erase' : 'Erased'} ${formatVersions(erasure.versions)} of ${key} in ${projectLabel}.`,
           ...describeCopies(erasure, key, profileFlag),
-          ...describeSearchLimits(erasure),
+          ...describeSearchLimits(erasure, find === true),
         ];
         if (dryRun || !yes) {
-          const preview = await api.change<Erasure>('POST', path, { versions, dryRun: true });
+          const preview = await search();
           if (dryRun) return out.object(preview, describe(preview));
           await requireConfirmation('Erase permanently?', describe(preview));
         }
-        const erasure = await api.change<Erasure>('POST', path, { versions });
+        // Only a dry run accepts the value, so its findings replace those of the erasure.
+        const findings = find && { ...(await search()), dryRun: false };
+        const result = await api.change<Erasure>('POST', path, { versions });
+        const erasure = findings ?? result;
         out.object(erasure, describe(erasure));
         if (erasure.remainingCopies.length > 0 || !erasure.isSearchComplete) process.exitCode = exitCodes.differs;
       }),
     );
+
+async function readValueToFind(): Promise<string> {
+  const value = await (process.stdin.isTTY === true
+    ? promptFor('Value to find', { option: 'standard input', isSecret: true })
+    : readLine());
+  return value === '' ? abortCommand('failed', 'The value to find is empty. Nothing was erased.') : value;
+}
 
 const formatVersions = (versions: readonly number[]): string =>
   `${versions.length === 1 ? 'version' : 'versions'} ${versions.join(', ')}`;
@@ -93,16 +110,25 @@ function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: strin
 }
 
 /** An empty search result does not prove that a value is gone, so every report states what was not searched. */
-const describeSearchLimits = ({ remainingCopies, isSearchComplete }: Erasure): readonly string[] => [
+const describeSearchLimits = ({ remainingCopies, isSearchComplete }: Erasure, hasValue: boolean): readonly string[] => [
   ...(isSearchComplete
     ? []
     : [
         'The search for copies was incomplete, so check the other versions and the environments yourself.',
-        'Either the value is still in the current version or too short to search for, a content was already gone, or there was too much to search.',
+        hasValue
+          ? 'There were too many versions or change requests to search.'
+          : 'Either the value is still in the current version or too short to search for, a content was already gone, or there was too much to search.',
       ]),
   ...(isSearchComplete && remainingCopies.length === 0
-    ? ['The search found no copy of the replaced values under this key, in the project or its environments.']
+    ? [
+        `The search found no copy of ${hasValue ? 'your value' : 'the replaced strings of 8 or more characters'} under this key, in the project or its environments.`,
+      ]
     : []),
-  'Check the current version yourself: a value that it still has is not reported. Nor are other keys, notes, titles, or values under 8 characters.',
+  ...(hasValue
+    ? []
+    : [
+        'Not searched: shorter values, numbers, and values that the current version still has. To search for the leaked value itself, add --find.',
+      ]),
+  'Other keys, notes, titles and encoded forms of a value are never searched.',
   'Backups, the Raft log and client caches can keep copies, so revoke a leaked credential. See docs/operate/retention.md.',
 ];

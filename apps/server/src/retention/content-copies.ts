@@ -89,9 +89,11 @@ export async function findCopies(
   { projectId, key }: ConfigName,
   versions: readonly number[],
   projectIds: readonly string[],
+  find?: string,
 ): Promise<ContentCopies> {
   const lines = await transaction.query<{ line: string }[]>(valuesSql, [projectId, key, versions]);
   const values = lines.slice(0, maxValues).map(({ line }) => line);
+  if (find !== undefined) values.push(JSON.stringify(find).slice(1, -1));
   const parameters = [projectId, key, versions, projectIds, values];
   type Searched<Row> = (Row | { readonly match: null })[];
   const revisions = await transaction.query<Searched<Copy & { version: number }>>(versionsSql, parameters);
@@ -102,6 +104,7 @@ export async function findCopies(
     values,
     // Without a value to search for, the leaked one is short, is not a string, or is still in the current version.
     isComplete:
-      lines.length > 0 && lines.length <= maxValues && Math.max(revisions.length, items.length) < maxRowsPerTable,
+      (find !== undefined || (lines.length > 0 && lines.length <= maxValues)) &&
+      Math.max(revisions.length, items.length) < maxRowsPerTable,
   };
 }

@@ -29,12 +29,14 @@ export class ErasuresService {
   /** Returns once the contents are gone from this node's database. */
   async erase(
     config: ConfigName,
-    { versions, dryRun = false }: EraseDto,
+    { versions, dryRun = false, find }: EraseDto,
     context: RequestContext,
   ): Promise<ErasureDto> {
     this.consensus.requireSupported(eraseVersions);
+    if (find !== undefined && !dryRun)
+      reject('validation-failed', { errors: [{ pointer: '/find', message: 'requires dryRun' }] });
     for (;;) {
-      const { payload, response } = await this.#plan(config, versions, context);
+      const { payload, response } = await this.#plan(config, versions, context, find);
       try {
         if (dryRun) {
           const outcome = this.consensus.dryRun(eraseVersions, payload, context);
@@ -51,7 +53,7 @@ export class ErasuresService {
     }
   }
 
-  async #plan(config: ConfigName, versions: readonly number[], { deadline }: RequestContext) {
+  async #plan(config: ConfigName, versions: readonly number[], { deadline }: RequestContext, find?: string) {
     const { projectId, key } = config;
     const { state, now, appliedIndex: checkedIndex } = this.consensus;
     requireVersions(state, config, versions);
@@ -61,7 +63,7 @@ export class ErasuresService {
     const unpublished = activeRequestsOf(state, projectId).filter((request) => request.state !== 'published');
     const itemsInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
     const removed = removedRangesOf(state, config);
-    const { deletion, dependencies, derivedItems, copies } = await this.history.at(
+    const { deletion, dependencies, derivedItems, copies, found } = await this.history.at(
       checkedIndex,
       deadline,
       async (transaction) => ({
@@ -69,6 +71,8 @@ export class ErasuresService {
         dependencies: (await findDependencies(transaction)).filter(({ version }) => versions.includes(version)),
         derivedItems: await findDerivedItems(transaction, config, versions),
         copies: await findCopies(transaction, config, versions, projectIds),
+        // A separate search, because the erasure does not clear the items that only `find` matches.
+        found: find === undefined ? undefined : await findCopies(transaction, config, versions, projectIds, find),
       }),
     );
     if (deletion) reject('revision-not-found', `Version ${deletion.version} is a deletion and has no content.`);
@@ -76,14 +80,16 @@ export class ErasuresService {
     const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
       (index) => index <= checkedIndex && !itemsInUse.has(index),
     );
-    const items = copies.items.filter((item) => item.projectId !== projectId || !itemIndexes.includes(item.index));
+    const reported = found ?? copies;
+    const items = reported.items.filter((item) => item.projectId !== projectId || !itemIndexes.includes(item.index));
     const onePerKind = new Map(dependencies.map((each) => [`${each.version} ${each.kind}`, each]));
     return {
       payload: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },
       response: {
         versions: [...new Set(versions)].sort((a, b) => a - b),
-        remainingCopies: this.#describeCopies(key, projectIds, { ...copies, items }),
-        isSearchComplete: copies.isComplete && !versions.some((version) => includesVersion(removed, version)),
+        remainingCopies: this.#describeCopies(key, projectIds, { ...reported, items }),
+        isSearchComplete:
+          found?.isComplete ?? (copies.isComplete && !versions.some((version) => includesVersion(removed, version))),
       },
     };
   }

@@ -6,6 +6,8 @@ import {
   IsBoolean,
   IsInt,
   IsOptional,
+  IsString,
+  Length,
   Max,
   Min,
   ValidateIf,
@@ -14,6 +16,7 @@ import { maxVersion } from '../schemas/expected-version';
 
 const maxDays = 36_500;
 const maxErasedVersions = 100;
+const maxFindLength = 1_000;
 
 const isOn = ({ versions, days }: RetentionDto): boolean => versions !== null || days !== null;
 const message = (minimum: number): string => `must be an integer of at least ${minimum}, or both fields must be null`;
@@ -70,6 +73,18 @@ export class EraseDto {
   @IsOptional()
   @IsBoolean()
   readonly dryRun?: boolean;
+
+  @ApiPropertyOptional({
+    minLength: 1,
+    maxLength: maxFindLength,
+    description:
+      'Also reports the copies of this text, even if it is short or still in the current version. Requires ' +
+      '`dryRun`, so that it is never stored.',
+  })
+  @ValidateIf(({ find }: EraseDto) => find !== undefined)
+  @IsString()
+  @Length(1, maxFindLength)
+  readonly find?: string;
 }
 
 export class RemainingCopyDto {
@@ -86,7 +101,7 @@ export class RemainingCopyDto {
     enum: ['content', 'value'],
     description:
       '`content`: equal to an erased version. `value`: contains a string, a line or a part of one, of at least 8 ' +
-      'characters, that an erased version has and the current version lacks.',
+      'characters, that an erased version has and the current version lacks; or contains `find`.',
   })
   readonly match: 'content' | 'value';
 
@@ -114,7 +129,7 @@ export class ErasureDto {
     example: true,
     description:
       'False if there may be more copies: a content was already gone, there was no value to search for, or there ' +
-      'were more than 100 values or 1,000 versions or change requests.',
+      'were more than 100 values or 1,000 versions or change requests. With `find`, only the last limit applies.',
   })
   readonly isSearchComplete: boolean;
 

@@ -139,7 +139,10 @@ function RemainingCopies({ erasure, configKey }: { readonly erasure: Erasure; re
         </Alert>
       )}
       {isSearchComplete && copies.length === 0 && (
-        <Text>The search found no copy of the replaced values under this key, in the project or its environments.</Text>
+        <Text>
+          The search found no copy of the replaced strings of 8 or more characters under this key, in the project or its
+          environments.
+        </Text>
       )}
       <Text size="sm" c="dimmed">
         Check the current version yourself: a value that it still has is not reported. Nor are other keys, notes,
