@@ -1995,6 +1995,3878 @@ paths:
       summary: Watch the configs of a project
       tags:
         - Projects
+  /v1/projects/{projectId}/configs:
+    get:
+      description: Returns configs sorted by key. Content is included only with `include=content`. `q` searches keys and the canonical JSON of contents; a long search is not a snapshot and sees each config as it is when reached. Use `deleted=true` to list deleted configs instead. Requires the `viewer` role.
+      operationId: listConfigs
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: limit
+          required: false
+          in: query
+          description: The maximum number of items to return.
+          schema:
+            minimum: 1
+            maximum: 200
+            default: 50
+            type: integer
+        - name: cursor
+          required: false
+          in: query
+          description: The `nextCursor` of the previous page.
+          schema:
+            type: string
+        - name: at
+          required: false
+          in: query
+          description: Returns the configs as they were at this time (RFC 3339), with current schema names. Cannot be combined with `q`.
+          schema:
+            format: date-time
+            example: 2026-01-31T12:00:00Z
+            type: string
+        - name: prefix
+          required: false
+          in: query
+          description: Only return keys that start with this prefix.
+          schema:
+            maxLength: 255
+            example: database.
+            type: string
+        - name: q
+          required: false
+          in: query
+          description: Only return configs whose key or canonical JSON content contains this text. Case-insensitive.
+          schema:
+            maxLength: 200
+            example: db.internal
+            type: string
+        - name: include
+          required: false
+          in: query
+          description: Includes the content of each config.
+          schema:
+            type: string
+            enum:
+              - content
+        - name: deleted
+          required: false
+          in: query
+          description: Lists only deleted configs, in their last state, most recently deleted first. To restore one, create it again with the content of its last revision.
+          schema:
+            default: false
+            type: boolean
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfConfigItemDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: List the configs of a project
+      tags:
+        - Configs
+    post:
+      description: The content is validated against the schema. A recreated key continues its version numbering. Requires the `admin` role.
+      operationId: createConfig
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateConfigDto"
+            example:
+              key: database.primary
+              schemaId: the ID of a schema
+              content:
+                host: db.internal
+                port: 5432
+      responses:
+        "201":
+          description: Created
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            Location:
+              description: The URL of the new resource.
+              schema:
+                type: string
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConfigDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `schema-not-found`: Schema not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/stages-required
+                title: Rollout required
+                status: 409
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
+                instance: /v1/...
+                code: stages-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Create a config
+      tags:
+        - Configs
+  /v1/projects/{projectId}/configs/{key}:
+    get:
+      description: Returns the current config or, with `at`, its state at a point in time. Requires the `viewer` role.
+      operationId: getConfig
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: at
+          required: false
+          in: query
+          description: Returns the config as it was at this time (RFC 3339).
+          schema:
+            format: date-time
+            example: 2026-01-31T12:00:00Z
+            type: string
+        - name: If-None-Match
+          in: header
+          description: The ETag of an earlier response. Returns 304 if it is still current.
+          required: false
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConfigDto"
+        "304":
+          description: "Not modified: the ETag in If-None-Match is still current."
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Get a config
+      tags:
+        - Configs
+    put:
+      description: Creates a new version. `expectedVersion` or If-Match is required to prevent lost updates. Requires the `editor` role, or `admin` to change `schemaId`.
+      operationId: updateConfig
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: expectedVersion
+          required: false
+          in: query
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+          schema:
+            minimum: 1
+            maximum: 2147483647
+            example: 3
+            type: integer
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+        - name: If-Match
+          in: header
+          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
+          required: false
+          schema:
+            type: string
+            example: '"42"'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpdateConfigDto"
+            example:
+              content:
+                host: db.internal
+                port: 5433
+              expectedVersion: 1
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConfigDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `schema-not-found`: Schema not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/stages-required
+                title: Rollout required
+                status: 409
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
+                instance: /v1/...
+                code: stages-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "412":
+          description: "`version-conflict`: Version conflict."
+          headers:
+            ETag:
+              description: The current ETag.
+              schema:
+                type: string
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 412
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "428":
+          description: "`version-required`: Precondition required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-required
+                title: Precondition required
+                status: 428
+                detail: "Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read."
+                instance: /v1/...
+                code: version-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Update a config
+      tags:
+        - Configs
+    delete:
+      description: The deletion is recorded as a new version. Its revisions stay readable, so you can recreate the config from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the `admin` role.
+      operationId: deleteConfig
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: expectedVersion
+          required: false
+          in: query
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+          schema:
+            minimum: 1
+            maximum: 2147483647
+            example: 3
+            type: integer
+        - name: note
+          required: false
+          in: query
+          description: The reason for the change. Shown in the history and the audit log.
+          schema:
+            maxLength: 500
+            nullable: true
+            example: The payment provider migrates on Monday.
+            type: string
+        - name: emergency
+          required: false
+          in: query
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+          schema:
+            maxLength: 500
+            example: Checkout is down.
+            type: string
+        - name: confirm
+          required: false
+          in: query
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+          schema:
+            type: boolean
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+        - name: If-Match
+          in: header
+          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
+          required: false
+          schema:
+            type: string
+            example: '"42"'
+        - name: dryRun
+          required: false
+          in: query
+          schema:
+            type: boolean
+            default: false
+          description: Preview what would be deleted and which instances use it, without deleting anything. If-Match is ignored.
+      responses:
+        "200":
+          description: "With `dryRun`: a preview of the deletion."
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeletionPreviewDto"
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/stages-required
+                title: Rollout required
+                status: 409
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
+                instance: /v1/...
+                code: stages-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "412":
+          description: "`version-conflict`: Version conflict."
+          headers:
+            ETag:
+              description: The current ETag.
+              schema:
+                type: string
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 412
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Delete a config
+      tags:
+        - Configs
+  /v1/projects/{projectId}/configs/{key}/validate:
+    post:
+      description: Validates content against the config's current schema without storing it. Secret references are accepted wherever a string is allowed. Requires the `viewer` role.
+      operationId: validateConfig
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ContentDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VerdictDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Validate config content
+      tags:
+        - Configs
+  /v1/configs:
+    get:
+      description: Searches the keys and contents of all projects and environments where you have a role. Results are sorted by project ID and key, and do not include content.
+      operationId: findConfigs
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: limit
+          required: false
+          in: query
+          description: The maximum number of items to return.
+          schema:
+            minimum: 1
+            maximum: 200
+            default: 50
+            type: integer
+        - name: cursor
+          required: false
+          in: query
+          description: The `nextCursor` of the previous page.
+          schema:
+            type: string
+        - name: q
+          required: true
+          in: query
+          description: The text to find in the key or the canonical JSON of the content. Case-insensitive.
+          schema:
+            minLength: 1
+            maxLength: 200
+            example: db.internal
+            type: string
+        - name: in
+          required: false
+          in: query
+          description: Restricts the search to keys. By default, contents are searched too.
+          schema:
+            type: string
+            enum:
+              - key
+        - name: match
+          required: false
+          in: query
+          description: Matches all words of `q` in any order, across the key, the content, and the project and environment names. Production environments are listed first, and `matches` contains the matching values.
+          schema:
+            type: string
+            enum:
+              - words
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfFoundConfigDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Search configs across projects
+      tags:
+        - Configs
+  /v1/configs/last-changes:
+    get:
+      description: Returns the author, time and key of the latest change, including deletions.
+      operationId: getLastChanges
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: projectIds
+          required: true
+          in: query
+          description: A comma-separated list of up to 200 project and environment IDs.
+          schema:
+            example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+            type: string
+        - name: environments
+          required: false
+          in: query
+          description: If true, changes in a project's environments count as changes in that project.
+          schema:
+            default: "false"
+            type: string
+            enum:
+              - "true"
+              - "false"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LastChangesDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Get the latest config change in each project
+      tags:
+        - Configs
+  /v1/projects/{projectId}/configs/{key}/revisions:
+    get:
+      description: Returns revisions newest first, even if the config was deleted. Requires the `viewer` role.
+      operationId: listRevisions
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: limit
+          required: false
+          in: query
+          description: The maximum number of items to return.
+          schema:
+            minimum: 1
+            maximum: 200
+            default: 50
+            type: integer
+        - name: cursor
+          required: false
+          in: query
+          description: The `nextCursor` of the previous page.
+          schema:
+            type: string
+        - name: content
+          required: false
+          in: query
+          description: If false, items do not include `content`, and pages are limited only by `limit`, not by response size.
+          schema:
+            default: "true"
+            type: string
+            enum:
+              - "true"
+              - "false"
+        - name: changes
+          required: false
+          in: query
+          description: "If true, each item includes `changes`: the first few values that differ from the previous version."
+          schema:
+            default: "false"
+            type: string
+            enum:
+              - "true"
+              - "false"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfRevisionItemDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: List the revisions of a config
+      tags:
+        - Configs
+  /v1/projects/{projectId}/configs/{key}/revisions/{version}:
+    get:
+      description: Works even if the config was deleted. Requires the `viewer` role.
+      operationId: getRevision
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: version
+          required: true
+          in: path
+          schema:
+            type: number
+          description: The version number, starting at 1.
+          example: 1
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RevisionDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Get a revision of a config
+      tags:
+        - Configs
+  /v1/projects/{projectId}/configs/{key}/diff:
+    get:
+      description: Returns the difference as a JSON Patch (RFC 6902) and as a list of changes. An object or array with too many changes (10,000, or more than MAX_RESPONSE_BYTES) is reported as a single replacement. Deletions have no content and cannot be compared. Requires the `viewer` role.
+      operationId: diffRevisions
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: from
+          required: true
+          in: query
+          description: The version to compare from, usually the older one.
+          schema:
+            minimum: 1
+            example: 1
+            type: integer
+        - name: to
+          required: true
+          in: query
+          description: The version to compare to.
+          schema:
+            minimum: 1
+            example: 2
+            type: integer
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DiffDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Compare two versions of a config
+      tags:
+        - Configs
+  /v1/projects/{projectId}/configs/{key}/rollback:
+    post:
+      description: Creates a new version with the content of `targetVersion`. The content is validated against the config's current schema or, with `withSchema`, against the schema that the target version used. Requires `expectedVersion` or If-Match, and the `admin` role.
+      operationId: rollbackConfig
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: key
+          required: true
+          in: path
+          schema:
+            type: string
+          description: "The config key: letters, digits, dots, dashes and underscores."
+          example: app
+        - name: expectedVersion
+          required: false
+          in: query
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+          schema:
+            minimum: 1
+            maximum: 2147483647
+            example: 3
+            type: integer
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+        - name: If-Match
+          in: header
+          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
+          required: false
+          schema:
+            type: string
+            example: '"42"'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RollbackDto"
+            example:
+              targetVersion: 1
+              expectedVersion: 2
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConfigDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found. `schema-not-found`: Schema not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/stages-required
+                title: Rollout required
+                status: 409
+                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
+                instance: /v1/...
+                code: stages-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "410":
+          description: "`version-gone`: Version content is gone."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-gone
+                title: Version content is gone
+                status: 410
+                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
+                instance: /v1/...
+                code: version-gone
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "412":
+          description: "`version-conflict`: Version conflict."
+          headers:
+            ETag:
+              description: The current ETag.
+              schema:
+                type: string
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 412
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "428":
+          description: "`version-required`: Precondition required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-required
+                title: Precondition required
+                status: 428
+                detail: "Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read."
+                instance: /v1/...
+                code: version-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Roll back a config
+      tags:
+        - Configs
+  /v1/schemas/{schemaId}:
+    put:
+      description: Creates a new version. All configs that use this schema, directly or through references, are validated first. If any would become invalid, nothing changes and `breaks` lists them. Requires `expectedVersion` or If-Match. Available to system administrators and admins of the owning project.
+      operationId: updateSchema
+      parameters:
+        - name: schemaId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The schema ID.
+          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
+        - name: expectedVersion
+          required: false
+          in: query
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+          schema:
+            minimum: 1
+            maximum: 2147483647
+            example: 3
+            type: integer
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+        - name: If-Match
+          in: header
+          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
+          required: false
+          schema:
+            type: string
+            example: '"42"'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpdateSchemaDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WrittenSchemaDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`schema-not-found`: Schema not found. `project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/schema-not-found
+                title: Schema not found
+                status: 404
+                detail: No schema has this ID.
+                instance: /v1/...
+                code: schema-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`version-conflict`: Version conflict. `name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use. `schema-in-use`: Schema in use. `schema-breaks-configs`: Schema change breaks existing configs."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 409
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "412":
+          description: "`version-conflict`: Version conflict."
+          headers:
+            ETag:
+              description: The current ETag.
+              schema:
+                type: string
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 412
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `schema-invalid`: Invalid schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "428":
+          description: "`version-required`: Precondition required."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-required
+                title: Precondition required
+                status: 428
+                detail: "Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read."
+                instance: /v1/...
+                code: version-required
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Update a schema
+      tags:
+        - Schemas
+    delete:
+      description: Fails while configs use the schema or other schemas reference it. A deleted schema can be restored within 24 hours. `expectedVersion` and `note` can also be sent in a JSON body. Available to system administrators and admins of the owning project.
+      operationId: deleteSchema
+      parameters:
+        - name: schemaId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The schema ID.
+          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
+        - name: expectedVersion
+          required: false
+          in: query
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+          schema:
+            minimum: 1
+            maximum: 2147483647
+            example: 3
+            type: integer
+        - name: note
+          required: false
+          in: query
+          description: The reason for the change. Shown in the history and the audit log.
+          schema:
+            maxLength: 500
+            nullable: true
+            example: The payment provider migrates on Monday.
+            type: string
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+        - name: If-Match
+          in: header
+          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
+          required: false
+          schema:
+            type: string
+            example: '"42"'
+        - name: dryRun
+          required: false
+          in: query
+          schema:
+            type: boolean
+            default: false
+          description: Preview what would be deleted and which instances use it, without deleting anything. If-Match is ignored.
+      responses:
+        "200":
+          description: "With `dryRun`: a preview of the deletion."
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeletionPreviewDto"
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`schema-not-found`: Schema not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/schema-not-found
+                title: Schema not found
+                status: 404
+                detail: No schema has this ID.
+                instance: /v1/...
+                code: schema-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`version-conflict`: Version conflict. `schema-in-use`: Schema in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 409
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "412":
+          description: "`version-conflict`: Version conflict."
+          headers:
+            ETag:
+              description: The current ETag.
+              schema:
+                type: string
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/version-conflict
+                title: Version conflict
+                status: 412
+                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
+                instance: /v1/...
+                code: version-conflict
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Delete a schema
+      tags:
+        - Schemas
+    get:
+      description: Available to all users.
+      operationId: getSchema
+      parameters:
+        - name: schemaId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The schema ID.
+          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+        - name: If-None-Match
+          in: header
+          description: The ETag of an earlier response. Returns 304 if it is still current.
+          required: false
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SchemaDto"
+        "304":
+          description: "Not modified: the ETag in If-None-Match is still current."
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`schema-not-found`: Schema not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/schema-not-found
+                title: Schema not found
+                status: 404
+                detail: No schema has this ID.
+                instance: /v1/...
+                code: schema-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Get a schema
+      tags:
+        - Schemas
+  /v1/schemas/{schemaId}/restore:
+    post:
+      description: Restores a schema and all of its versions within 24 hours of deletion. The schemas that it references must exist. Use `GET /v1/schemas?deleted=true` to list restorable schemas. Available to system administrators and admins of the owning project.
+      operationId: restoreSchema
+      parameters:
+        - name: schemaId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The schema ID.
+          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreSchemaDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            ETag:
+              description: Use with If-Match and If-None-Match.
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SchemaDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`schema-not-found`: Schema not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/schema-not-found
+                title: Schema not found
+                status: 404
+                detail: No schema has this ID.
+                instance: /v1/...
+                code: schema-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/name-taken
+                title: Name already in use
+                status: 409
+                detail: Another resource of this type has the same name. Choose a different name.
+                instance: /v1/...
+                code: name-taken
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `schema-invalid`: Invalid schema."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Restore a deleted schema
+      tags:
+        - Schemas
+  /v1/schemas/{schemaId}/impact:
+    post:
+      description: Performs a dry run of an update and lists the configs that would become invalid. Available to system administrators and admins of the owning project.
+      operationId: assessSchemaImpact
+      parameters:
+        - name: schemaId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The schema ID.
+          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SchemaContentDto"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImpactDto"
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`schema-not-found`: Schema not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/schema-not-found
+                title: Schema not found
+                status: 404
+                detail: No schema has this ID.
+                instance: /v1/...
+                code: schema-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "409":
+          description: "`schema-id-taken`: Schema $id already in use. `schema-in-use`: Schema in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/schema-id-taken
+                title: Schema $id already in use
+                status: 409
+                detail: References between schemas are resolved by $id, so each $id must be unique. Update the existing schema, or use a different $id.
+                instance: /v1/...
+                code: schema-id-taken
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `schema-invalid`: Invalid schema. `validation-cut-off`: Validation limit exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Preview the impact of a schema change
+      tags:
+        - Schemas
   /v1/cluster:
     get:
       description: Returns the responding node's view of the cluster. Replication progress is fetched from the leader, unless the read is local.
@@ -13978,3878 +17850,6 @@ paths:
       summary: Delete a secret
       tags:
         - Secrets
-  /v1/projects/{projectId}/configs:
-    get:
-      description: Returns configs sorted by key. Content is included only with `include=content`. `q` searches keys and the canonical JSON of contents; a long search is not a snapshot and sees each config as it is when reached. Use `deleted=true` to list deleted configs instead. Requires the `viewer` role.
-      operationId: listConfigs
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            default: linearizable
-            type: string
-            enum:
-              - linearizable
-              - local
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
-          schema:
-            minimum: 0
-            type: integer
-            format: int64
-        - name: limit
-          required: false
-          in: query
-          description: The maximum number of items to return.
-          schema:
-            minimum: 1
-            maximum: 200
-            default: 50
-            type: integer
-        - name: cursor
-          required: false
-          in: query
-          description: The `nextCursor` of the previous page.
-          schema:
-            type: string
-        - name: at
-          required: false
-          in: query
-          description: Returns the configs as they were at this time (RFC 3339), with current schema names. Cannot be combined with `q`.
-          schema:
-            format: date-time
-            example: 2026-01-31T12:00:00Z
-            type: string
-        - name: prefix
-          required: false
-          in: query
-          description: Only return keys that start with this prefix.
-          schema:
-            maxLength: 255
-            example: database.
-            type: string
-        - name: q
-          required: false
-          in: query
-          description: Only return configs whose key or canonical JSON content contains this text. Case-insensitive.
-          schema:
-            maxLength: 200
-            example: db.internal
-            type: string
-        - name: include
-          required: false
-          in: query
-          description: Includes the content of each config.
-          schema:
-            type: string
-            enum:
-              - content
-        - name: deleted
-          required: false
-          in: query
-          description: Lists only deleted configs, in their last state, most recently deleted first. To restore one, create it again with the content of its last revision.
-          schema:
-            default: false
-            type: boolean
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfConfigItemDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "410":
-          description: "`version-gone`: Version content is gone."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-gone
-                title: Version content is gone
-                status: 410
-                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
-                instance: /v1/...
-                code: version-gone
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: List the configs of a project
-      tags:
-        - Configs
-    post:
-      description: The content is validated against the schema. A recreated key continues its version numbering. Requires the `admin` role.
-      operationId: createConfig
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/CreateConfigDto"
-            example:
-              key: database.primary
-              schemaId: the ID of a schema
-              content:
-                host: db.internal
-                port: 5432
-      responses:
-        "201":
-          description: Created
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            Location:
-              description: The URL of the new resource.
-              schema:
-                type: string
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ConfigDto"
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `schema-not-found`: Schema not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/stages-required
-                title: Rollout required
-                status: 409
-                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
-                instance: /v1/...
-                code: stages-required
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Create a config
-      tags:
-        - Configs
-  /v1/projects/{projectId}/configs/{key}:
-    get:
-      description: Returns the current config or, with `at`, its state at a point in time. Requires the `viewer` role.
-      operationId: getConfig
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: key
-          required: true
-          in: path
-          schema:
-            type: string
-          description: "The config key: letters, digits, dots, dashes and underscores."
-          example: app
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            default: linearizable
-            type: string
-            enum:
-              - linearizable
-              - local
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
-          schema:
-            minimum: 0
-            type: integer
-            format: int64
-        - name: at
-          required: false
-          in: query
-          description: Returns the config as it was at this time (RFC 3339).
-          schema:
-            format: date-time
-            example: 2026-01-31T12:00:00Z
-            type: string
-        - name: If-None-Match
-          in: header
-          description: The ETag of an earlier response. Returns 304 if it is still current.
-          required: false
-          schema:
-            type: string
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ConfigDto"
-        "304":
-          description: "Not modified: the ETag in If-None-Match is still current."
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "410":
-          description: "`version-gone`: Version content is gone."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-gone
-                title: Version content is gone
-                status: 410
-                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
-                instance: /v1/...
-                code: version-gone
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Get a config
-      tags:
-        - Configs
-    put:
-      description: Creates a new version. `expectedVersion` or If-Match is required to prevent lost updates. Requires the `editor` role, or `admin` to change `schemaId`.
-      operationId: updateConfig
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: key
-          required: true
-          in: path
-          schema:
-            type: string
-          description: "The config key: letters, digits, dots, dashes and underscores."
-          example: app
-        - name: expectedVersion
-          required: false
-          in: query
-          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-          schema:
-            minimum: 1
-            maximum: 2147483647
-            example: 3
-            type: integer
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-        - name: If-Match
-          in: header
-          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
-          required: false
-          schema:
-            type: string
-            example: '"42"'
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/UpdateConfigDto"
-            example:
-              content:
-                host: db.internal
-                port: 5433
-              expectedVersion: 1
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ConfigDto"
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `schema-not-found`: Schema not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/stages-required
-                title: Rollout required
-                status: 409
-                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
-                instance: /v1/...
-                code: stages-required
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "412":
-          description: "`version-conflict`: Version conflict."
-          headers:
-            ETag:
-              description: The current ETag.
-              schema:
-                type: string
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-conflict
-                title: Version conflict
-                status: 412
-                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
-                instance: /v1/...
-                code: version-conflict
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "428":
-          description: "`version-required`: Precondition required."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-required
-                title: Precondition required
-                status: 428
-                detail: "Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read."
-                instance: /v1/...
-                code: version-required
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Update a config
-      tags:
-        - Configs
-    delete:
-      description: The deletion is recorded as a new version. Its revisions stay readable, so you can recreate the config from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the `admin` role.
-      operationId: deleteConfig
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: key
-          required: true
-          in: path
-          schema:
-            type: string
-          description: "The config key: letters, digits, dots, dashes and underscores."
-          example: app
-        - name: expectedVersion
-          required: false
-          in: query
-          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-          schema:
-            minimum: 1
-            maximum: 2147483647
-            example: 3
-            type: integer
-        - name: note
-          required: false
-          in: query
-          description: The reason for the change. Shown in the history and the audit log.
-          schema:
-            maxLength: 500
-            nullable: true
-            example: The payment provider migrates on Monday.
-            type: string
-        - name: emergency
-          required: false
-          in: query
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
-          schema:
-            maxLength: 500
-            example: Checkout is down.
-            type: string
-        - name: confirm
-          required: false
-          in: query
-          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
-          schema:
-            type: boolean
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-        - name: If-Match
-          in: header
-          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
-          required: false
-          schema:
-            type: string
-            example: '"42"'
-        - name: dryRun
-          required: false
-          in: query
-          schema:
-            type: boolean
-            default: false
-          description: Preview what would be deleted and which instances use it, without deleting anything. If-Match is ignored.
-      responses:
-        "200":
-          description: "With `dryRun`: a preview of the deletion."
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/DeletionPreviewDto"
-        "204":
-          description: Done
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/stages-required
-                title: Rollout required
-                status: 409
-                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
-                instance: /v1/...
-                code: stages-required
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "412":
-          description: "`version-conflict`: Version conflict."
-          headers:
-            ETag:
-              description: The current ETag.
-              schema:
-                type: string
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-conflict
-                title: Version conflict
-                status: 412
-                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
-                instance: /v1/...
-                code: version-conflict
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Delete a config
-      tags:
-        - Configs
-  /v1/projects/{projectId}/configs/{key}/validate:
-    post:
-      description: Validates content against the config's current schema without storing it. Secret references are accepted wherever a string is allowed. Requires the `viewer` role.
-      operationId: validateConfig
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: key
-          required: true
-          in: path
-          schema:
-            type: string
-          description: "The config key: letters, digits, dots, dashes and underscores."
-          example: app
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            enum:
-              - linearizable
-              - local
-            type: string
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          schema:
-            type: integer
-            minimum: 0
-            format: int64
-          description: Wait until the node has applied this log index.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/ContentDto"
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/VerdictDto"
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `validation-cut-off`: Validation limit exceeded."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Validate config content
-      tags:
-        - Configs
-  /v1/configs:
-    get:
-      description: Searches the keys and contents of all projects and environments where you have a role. Results are sorted by project ID and key, and do not include content.
-      operationId: findConfigs
-      parameters:
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            default: linearizable
-            type: string
-            enum:
-              - linearizable
-              - local
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
-          schema:
-            minimum: 0
-            type: integer
-            format: int64
-        - name: limit
-          required: false
-          in: query
-          description: The maximum number of items to return.
-          schema:
-            minimum: 1
-            maximum: 200
-            default: 50
-            type: integer
-        - name: cursor
-          required: false
-          in: query
-          description: The `nextCursor` of the previous page.
-          schema:
-            type: string
-        - name: q
-          required: true
-          in: query
-          description: The text to find in the key or the canonical JSON of the content. Case-insensitive.
-          schema:
-            minLength: 1
-            maxLength: 200
-            example: db.internal
-            type: string
-        - name: in
-          required: false
-          in: query
-          description: Restricts the search to keys. By default, contents are searched too.
-          schema:
-            type: string
-            enum:
-              - key
-        - name: match
-          required: false
-          in: query
-          description: Matches all words of `q` in any order, across the key, the content, and the project and environment names. Production environments are listed first, and `matches` contains the matching values.
-          schema:
-            type: string
-            enum:
-              - words
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfFoundConfigDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Search configs across projects
-      tags:
-        - Configs
-  /v1/configs/last-changes:
-    get:
-      description: Returns the author, time and key of the latest change, including deletions.
-      operationId: getLastChanges
-      parameters:
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            default: linearizable
-            type: string
-            enum:
-              - linearizable
-              - local
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
-          schema:
-            minimum: 0
-            type: integer
-            format: int64
-        - name: projectIds
-          required: true
-          in: query
-          description: A comma-separated list of up to 200 project and environment IDs.
-          schema:
-            example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-            type: string
-        - name: environments
-          required: false
-          in: query
-          description: If true, changes in a project's environments count as changes in that project.
-          schema:
-            default: "false"
-            type: string
-            enum:
-              - "true"
-              - "false"
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/LastChangesDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Get the latest config change in each project
-      tags:
-        - Configs
-  /v1/projects/{projectId}/configs/{key}/revisions:
-    get:
-      description: Returns revisions newest first, even if the config was deleted. Requires the `viewer` role.
-      operationId: listRevisions
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: key
-          required: true
-          in: path
-          schema:
-            type: string
-          description: "The config key: letters, digits, dots, dashes and underscores."
-          example: app
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            default: linearizable
-            type: string
-            enum:
-              - linearizable
-              - local
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
-          schema:
-            minimum: 0
-            type: integer
-            format: int64
-        - name: limit
-          required: false
-          in: query
-          description: The maximum number of items to return.
-          schema:
-            minimum: 1
-            maximum: 200
-            default: 50
-            type: integer
-        - name: cursor
-          required: false
-          in: query
-          description: The `nextCursor` of the previous page.
-          schema:
-            type: string
-        - name: content
-          required: false
-          in: query
-          description: If false, items do not include `content`, and pages are limited only by `limit`, not by response size.
-          schema:
-            default: "true"
-            type: string
-            enum:
-              - "true"
-              - "false"
-        - name: changes
-          required: false
-          in: query
-          description: "If true, each item includes `changes`: the first few values that differ from the previous version."
-          schema:
-            default: "false"
-            type: string
-            enum:
-              - "true"
-              - "false"
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfRevisionItemDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `config-not-found`: Config not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: List the revisions of a config
-      tags:
-        - Configs
-  /v1/projects/{projectId}/configs/{key}/revisions/{version}:
-    get:
-      description: Works even if the config was deleted. Requires the `viewer` role.
-      operationId: getRevision
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: key
-          required: true
-          in: path
-          schema:
-            type: string
-          description: "The config key: letters, digits, dots, dashes and underscores."
-          example: app
-        - name: version
-          required: true
-          in: path
-          schema:
-            type: number
-          description: The version number, starting at 1.
-          example: 1
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            enum:
-              - linearizable
-              - local
-            type: string
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          schema:
-            type: integer
-            minimum: 0
-            format: int64
-          description: Wait until the node has applied this log index.
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RevisionDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "410":
-          description: "`version-gone`: Version content is gone."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-gone
-                title: Version content is gone
-                status: 410
-                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
-                instance: /v1/...
-                code: version-gone
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Get a revision of a config
-      tags:
-        - Configs
-  /v1/projects/{projectId}/configs/{key}/diff:
-    get:
-      description: Returns the difference as a JSON Patch (RFC 6902) and as a list of changes. An object or array with too many changes (10,000, or more than MAX_RESPONSE_BYTES) is reported as a single replacement. Deletions have no content and cannot be compared. Requires the `viewer` role.
-      operationId: diffRevisions
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: key
-          required: true
-          in: path
-          schema:
-            type: string
-          description: "The config key: letters, digits, dots, dashes and underscores."
-          example: app
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            default: linearizable
-            type: string
-            enum:
-              - linearizable
-              - local
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
-          schema:
-            minimum: 0
-            type: integer
-            format: int64
-        - name: from
-          required: true
-          in: query
-          description: The version to compare from, usually the older one.
-          schema:
-            minimum: 1
-            example: 1
-            type: integer
-        - name: to
-          required: true
-          in: query
-          description: The version to compare to.
-          schema:
-            minimum: 1
-            example: 2
-            type: integer
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/DiffDto"
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "410":
-          description: "`version-gone`: Version content is gone."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-gone
-                title: Version content is gone
-                status: 410
-                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
-                instance: /v1/...
-                code: version-gone
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Compare two versions of a config
-      tags:
-        - Configs
-  /v1/projects/{projectId}/configs/{key}/rollback:
-    post:
-      description: Creates a new version with the content of `targetVersion`. The content is validated against the config's current schema or, with `withSchema`, against the schema that the target version used. Requires `expectedVersion` or If-Match, and the `admin` role.
-      operationId: rollbackConfig
-      parameters:
-        - name: projectId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The project ID.
-          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
-        - name: key
-          required: true
-          in: path
-          schema:
-            type: string
-          description: "The config key: letters, digits, dots, dashes and underscores."
-          example: app
-        - name: expectedVersion
-          required: false
-          in: query
-          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-          schema:
-            minimum: 1
-            maximum: 2147483647
-            example: 3
-            type: integer
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-        - name: If-Match
-          in: header
-          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
-          required: false
-          schema:
-            type: string
-            example: '"42"'
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RollbackDto"
-            example:
-              targetVersion: 1
-              expectedVersion: 2
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ConfigDto"
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied. `approval-required`: Approval required."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `revision-not-found`: Revision not found. `schema-not-found`: Schema not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/project-not-found
-                title: Project not found
-                status: 404
-                detail: No project has this ID, or you are not a member of it.
-                instance: /v1/...
-                code: project-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/stages-required
-                title: Rollout required
-                status: 409
-                detail: The project's safeguards require stages for updates. Open a change request with `stages`, and start it with POST /v1/rollouts.
-                instance: /v1/...
-                code: stages-required
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "410":
-          description: "`version-gone`: Version content is gone."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-gone
-                title: Version content is gone
-                status: 410
-                detail: The request needs the content of a version that was pruned by the project's retention policy, or erased by a system administrator. Its author, time and note are still in the list of revisions. Use a version whose content is kept.
-                instance: /v1/...
-                code: version-gone
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "412":
-          description: "`version-conflict`: Version conflict."
-          headers:
-            ETag:
-              description: The current ETag.
-              schema:
-                type: string
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-conflict
-                title: Version conflict
-                status: 412
-                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
-                instance: /v1/...
-                code: version-conflict
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `content-invalid`: Content does not match its schema. `validation-cut-off`: Validation limit exceeded."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "428":
-          description: "`version-required`: Precondition required."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-required
-                title: Precondition required
-                status: 428
-                detail: "Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read."
-                instance: /v1/...
-                code: version-required
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Roll back a config
-      tags:
-        - Configs
-  /v1/schemas/{schemaId}:
-    put:
-      description: Creates a new version. All configs that use this schema, directly or through references, are validated first. If any would become invalid, nothing changes and `breaks` lists them. Requires `expectedVersion` or If-Match. Available to system administrators and admins of the owning project.
-      operationId: updateSchema
-      parameters:
-        - name: schemaId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The schema ID.
-          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
-        - name: expectedVersion
-          required: false
-          in: query
-          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-          schema:
-            minimum: 1
-            maximum: 2147483647
-            example: 3
-            type: integer
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-        - name: If-Match
-          in: header
-          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
-          required: false
-          schema:
-            type: string
-            example: '"42"'
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/UpdateSchemaDto"
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/WrittenSchemaDto"
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`schema-not-found`: Schema not found. `project-not-found`: Project not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/schema-not-found
-                title: Schema not found
-                status: 404
-                detail: No schema has this ID.
-                instance: /v1/...
-                code: schema-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`version-conflict`: Version conflict. `name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use. `schema-in-use`: Schema in use. `schema-breaks-configs`: Schema change breaks existing configs."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-conflict
-                title: Version conflict
-                status: 409
-                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
-                instance: /v1/...
-                code: version-conflict
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "412":
-          description: "`version-conflict`: Version conflict."
-          headers:
-            ETag:
-              description: The current ETag.
-              schema:
-                type: string
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-conflict
-                title: Version conflict
-                status: 412
-                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
-                instance: /v1/...
-                code: version-conflict
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `schema-invalid`: Invalid schema. `validation-cut-off`: Validation limit exceeded."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "428":
-          description: "`version-required`: Precondition required."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-required
-                title: Precondition required
-                status: 428
-                detail: "Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read."
-                instance: /v1/...
-                code: version-required
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Update a schema
-      tags:
-        - Schemas
-    delete:
-      description: Fails while configs use the schema or other schemas reference it. A deleted schema can be restored within 24 hours. `expectedVersion` and `note` can also be sent in a JSON body. Available to system administrators and admins of the owning project.
-      operationId: deleteSchema
-      parameters:
-        - name: schemaId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The schema ID.
-          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
-        - name: expectedVersion
-          required: false
-          in: query
-          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-          schema:
-            minimum: 1
-            maximum: 2147483647
-            example: 3
-            type: integer
-        - name: note
-          required: false
-          in: query
-          description: The reason for the change. Shown in the history and the audit log.
-          schema:
-            maxLength: 500
-            nullable: true
-            example: The payment provider migrates on Monday.
-            type: string
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-        - name: If-Match
-          in: header
-          description: Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.
-          required: false
-          schema:
-            type: string
-            example: '"42"'
-        - name: dryRun
-          required: false
-          in: query
-          schema:
-            type: boolean
-            default: false
-          description: Preview what would be deleted and which instances use it, without deleting anything. If-Match is ignored.
-      responses:
-        "200":
-          description: "With `dryRun`: a preview of the deletion."
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/DeletionPreviewDto"
-        "204":
-          description: Done
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`schema-not-found`: Schema not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/schema-not-found
-                title: Schema not found
-                status: 404
-                detail: No schema has this ID.
-                instance: /v1/...
-                code: schema-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`version-conflict`: Version conflict. `schema-in-use`: Schema in use."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-conflict
-                title: Version conflict
-                status: 409
-                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
-                instance: /v1/...
-                code: version-conflict
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "412":
-          description: "`version-conflict`: Version conflict."
-          headers:
-            ETag:
-              description: The current ETag.
-              schema:
-                type: string
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/version-conflict
-                title: Version conflict
-                status: 412
-                detail: The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource again, merge your change and retry.
-                instance: /v1/...
-                code: version-conflict
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Delete a schema
-      tags:
-        - Schemas
-    get:
-      description: Available to all users.
-      operationId: getSchema
-      parameters:
-        - name: schemaId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The schema ID.
-          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            enum:
-              - linearizable
-              - local
-            type: string
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          schema:
-            type: integer
-            minimum: 0
-            format: int64
-          description: Wait until the node has applied this log index.
-        - name: If-None-Match
-          in: header
-          description: The ETag of an earlier response. Returns 304 if it is still current.
-          required: false
-          schema:
-            type: string
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SchemaDto"
-        "304":
-          description: "Not modified: the ETag in If-None-Match is still current."
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-        "400":
-          description: "`validation-failed`: Validation failed."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`schema-not-found`: Schema not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/schema-not-found
-                title: Schema not found
-                status: 404
-                detail: No schema has this ID.
-                instance: /v1/...
-                code: schema-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Get a schema
-      tags:
-        - Schemas
-  /v1/schemas/{schemaId}/restore:
-    post:
-      description: Restores a schema and all of its versions within 24 hours of deletion. The schemas that it references must exist. Use `GET /v1/schemas?deleted=true` to list restorable schemas. Available to system administrators and admins of the owning project.
-      operationId: restoreSchema
-      parameters:
-        - name: schemaId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The schema ID.
-          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
-        - name: Idempotency-Key
-          in: header
-          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
-          required: false
-          schema:
-            type: string
-            maxLength: 255
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RestoreSchemaDto"
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            ETag:
-              description: Use with If-Match and If-None-Match.
-              schema:
-                type: string
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SchemaDto"
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`schema-not-found`: Schema not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/schema-not-found
-                title: Schema not found
-                status: 404
-                detail: No schema has this ID.
-                instance: /v1/...
-                code: schema-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/name-taken
-                title: Name already in use
-                status: 409
-                detail: Another resource of this type has the same name. Choose a different name.
-                instance: /v1/...
-                code: name-taken
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused. `schema-invalid`: Invalid schema."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "504":
-          description: "`outcome-unknown`: Outcome unknown."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/outcome-unknown
-                title: Outcome unknown
-                status: 504
-                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
-                instance: /v1/...
-                code: outcome-unknown
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Restore a deleted schema
-      tags:
-        - Schemas
-  /v1/schemas/{schemaId}/impact:
-    post:
-      description: Performs a dry run of an update and lists the configs that would become invalid. Available to system administrators and admins of the owning project.
-      operationId: assessSchemaImpact
-      parameters:
-        - name: schemaId
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The schema ID.
-          example: d797546d-bd75-40f5-99bc-cff2e3fde7ee
-        - name: consistency
-          required: false
-          in: query
-          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
-          schema:
-            enum:
-              - linearizable
-              - local
-            type: string
-        - name: maxStaleness
-          required: false
-          in: query
-          description: "With `consistency=local`: fail if the node's state may be older than this."
-          schema:
-            example: 500ms
-            type: string
-        - name: minIndex
-          required: false
-          in: query
-          schema:
-            type: integer
-            minimum: 0
-            format: int64
-          description: Wait until the node has applied this log index.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SchemaContentDto"
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              description: The log index that the response reflects.
-              schema:
-                type: integer
-                format: int64
-            X-Config-Age:
-              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
-              schema:
-                type: integer
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ImpactDto"
-        "400":
-          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/validation-failed
-                title: Validation failed
-                status: 400
-                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
-                instance: /v1/...
-                code: validation-failed
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "401":
-          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unauthenticated
-                title: Authentication required
-                status: 401
-                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
-                instance: /v1/...
-                code: unauthenticated
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "403":
-          description: "`forbidden`: Permission denied."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/forbidden
-                title: Permission denied
-                status: 403
-                detail: Your role does not allow this operation. The detail names the required role.
-                instance: /v1/...
-                code: forbidden
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "404":
-          description: "`schema-not-found`: Schema not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/schema-not-found
-                title: Schema not found
-                status: 404
-                detail: No schema has this ID.
-                instance: /v1/...
-                code: schema-not-found
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "408":
-          description: "`request-timeout`: Request timeout."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/request-timeout
-                title: Request timeout
-                status: 408
-                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
-                instance: /v1/...
-                code: request-timeout
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "409":
-          description: "`schema-id-taken`: Schema $id already in use. `schema-in-use`: Schema in use."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/schema-id-taken
-                title: Schema $id already in use
-                status: 409
-                detail: References between schemas are resolved by $id, so each $id must be unique. Update the existing schema, or use a different $id.
-                instance: /v1/...
-                code: schema-id-taken
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "413":
-          description: "`payload-too-large`: Request body too large."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/payload-too-large
-                title: Request body too large
-                status: 413
-                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
-                instance: /v1/...
-                code: payload-too-large
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "415":
-          description: "`unsupported-media-type`: Unsupported media type."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/unsupported-media-type
-                title: Unsupported media type
-                status: 415
-                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
-                instance: /v1/...
-                code: unsupported-media-type
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "422":
-          description: "`value-not-representable`: Value not representable. `schema-invalid`: Invalid schema. `validation-cut-off`: Validation limit exceeded."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/value-not-representable
-                title: Value not representable
-                status: 422
-                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
-                instance: /v1/...
-                code: value-not-representable
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "429":
-          description: "`rate-limited`: Too many requests."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/rate-limited
-                title: Too many requests
-                status: 429
-                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
-                instance: /v1/...
-                code: rate-limited
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "500":
-          description: "`internal-error`: Internal server error."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/internal-error
-                title: Internal server error
-                status: 500
-                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
-                instance: /v1/...
-                code: internal-error
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-        "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-              example:
-                type: /problems/no-leader
-                title: No leader
-                status: 503
-                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
-                instance: /v1/...
-                code: no-leader
-                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
-      security:
-        - bearer: []
-      summary: Preview the impact of a schema change
-      tags:
-        - Schemas
   /v1/schemas:
     get:
       description: "`q` searches the name, description and `$id`. Use `deleted=true` to list the schemas that you can restore instead. Available to all users."
@@ -29166,6 +29166,1561 @@ components:
         - version
         - state
         - propertySources
+    ConfigItemDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+        schemaName:
+          type: string
+          nullable: true
+          example: database
+          description: The current name of the schema, or null if it has been deleted.
+        schemaVersion:
+          type: integer
+          minimum: 1
+          example: 1
+          description: The schema version that the content was validated against when it was last written.
+        version:
+          type: integer
+          minimum: 1
+          example: 3
+          description: Incremented on every change. A recreated key continues its numbering.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        updatedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        content:
+          description: Any JSON value. Stored and returned in canonical form.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        deletedAt:
+          type: string
+          format: date-time
+          description: The time of the deletion. Present only with `deleted=true`.
+        deletedBy:
+          type: string
+          nullable: true
+          description: The ID of the user who deleted the config. Present only with `deleted=true`.
+        deletedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The name of the user who deleted the config. Present only with `deleted=true`.
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - projectId
+        - key
+        - schemaId
+        - schemaName
+        - schemaVersion
+        - version
+        - createdByName
+        - updatedByName
+    PageOfConfigItemDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ConfigItemDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    CreateConfigDto:
+      type: object
+      properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+          description: The key of the config, unique within the project. May contain letters, digits, dots, dashes and underscores.
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+          description: The ID of the schema to validate the content against.
+        content:
+          description: Any JSON value. Stored and returned in canonical form.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+      required:
+        - key
+        - schemaId
+        - content
+    ConfigDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+        schemaName:
+          type: string
+          nullable: true
+          example: database
+          description: The current name of the schema, or null if it has been deleted.
+        schemaVersion:
+          type: integer
+          minimum: 1
+          example: 1
+          description: The schema version that the content was validated against when it was last written.
+        version:
+          type: integer
+          minimum: 1
+          example: 3
+          description: Incremented on every change. A recreated key continues its numbering.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        updatedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        content:
+          description: Any JSON value. Stored and returned in canonical form.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        baseVersion:
+          type: integer
+          minimum: 1
+          example: 3
+          description: Environments only. The version of the base project's config that this config was last promoted from. Returned only by read requests.
+        until:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: The expiry time, if the current value is a temporary change. Returned only by read requests.
+        untilBy:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The ID of the change request that made the temporary change.
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - projectId
+        - key
+        - schemaId
+        - schemaName
+        - schemaVersion
+        - version
+        - createdByName
+        - updatedByName
+        - content
+    UpdateConfigDto:
+      type: object
+      properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+        content:
+          description: Any JSON value. Stored and returned in canonical form.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+          description: Switches the config to another schema. Requires the `admin` role.
+        expectedVersion:
+          type: integer
+          minimum: 1
+          maximum: 2147483647
+          example: 3
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+      required:
+        - content
+    ContentDto:
+      type: object
+      properties:
+        content:
+          description: The JSON value to validate.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+      required:
+        - content
+    ContentErrorDto:
+      type: object
+      properties:
+        missing:
+          type: string
+          description: "The name of the item missing at `pointer`: a field that the schema requires, or a secret that the content references."
+        types:
+          description: The types that the schema accepts at `pointer`, if the value has the wrong type.
+          type: array
+          items:
+            type: string
+        pattern:
+          type: string
+          description: The schema pattern that the value does not match. Omitted if longer than 200 characters.
+        pointer:
+          type: string
+          description: A JSON Pointer (RFC 6901) to the invalid value, relative to the object that contains `content`.
+          example: /content/port
+        keyword:
+          type: string
+          description: The schema keyword that failed.
+          example: maximum
+        message:
+          type: string
+          example: must be at most 65535, is 70000
+      required:
+        - pointer
+        - keyword
+        - message
+    VerdictDto:
+      type: object
+      properties:
+        valid:
+          type: boolean
+          example: false
+        errors:
+          description: Up to 100 validation errors. Empty if the content is valid.
+          type: array
+          items:
+            $ref: "#/components/schemas/ContentErrorDto"
+        hasMoreErrors:
+          type: boolean
+          example: true
+          description: Present if there are more errors than are listed.
+      required:
+        - valid
+        - errors
+    FoundValueDto:
+      type: object
+      properties:
+        pointer:
+          type: string
+          example: /database/host
+          description: A JSON Pointer into the content.
+        text:
+          type: string
+          example: db.internal
+          description: The value as a string. A long value is truncated to the part that matches.
+      required:
+        - pointer
+        - text
+    FoundConfigDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+        schemaName:
+          type: string
+          nullable: true
+          example: database
+          description: The current name of the schema, or null if it has been deleted.
+        schemaVersion:
+          type: integer
+          minimum: 1
+          example: 1
+          description: The schema version that the content was validated against when it was last written.
+        version:
+          type: integer
+          minimum: 1
+          example: 3
+          description: Incremented on every change. A recreated key continues its numbering.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        updatedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        content:
+          description: Any JSON value. Stored and returned in canonical form.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        deletedAt:
+          type: string
+          format: date-time
+          description: The time of the deletion. Present only with `deleted=true`.
+        deletedBy:
+          type: string
+          nullable: true
+          description: The ID of the user who deleted the config. Present only with `deleted=true`.
+        deletedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The name of the user who deleted the config. Present only with `deleted=true`.
+        matches:
+          description: With `match=words`, up to three values that contain the search words not found in the key or the project's names.
+          type: array
+          items:
+            $ref: "#/components/schemas/FoundValueDto"
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - projectId
+        - key
+        - schemaId
+        - schemaName
+        - schemaVersion
+        - version
+        - createdByName
+        - updatedByName
+    PageOfFoundConfigDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/FoundConfigDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    LastChangeDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        version:
+          type: integer
+          minimum: 1
+          example: 3
+        operation:
+          type: string
+          enum:
+            - create
+            - update
+            - rollback
+            - delete
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        environment:
+          type: string
+          example: production
+          description: The environment where the change was made, if `environments` is true. `projectId` is then the ID of its base project.
+      required:
+        - projectId
+        - key
+        - version
+        - operation
+        - createdAt
+        - createdBy
+        - createdByName
+    LastChangesDto:
+      type: object
+      properties:
+        items:
+          description: In no particular order. Omits projects that have never had a config, and those where you have no role.
+          type: array
+          items:
+            $ref: "#/components/schemas/LastChangeDto"
+      required:
+        - items
+    LineHunkDto:
+      type: object
+      properties:
+        beforeLine:
+          type: integer
+          example: 11
+          description: The one-based number of the hunk's first line in the old text.
+        afterLine:
+          type: integer
+          example: 11
+          description: The one-based number of the hunk's first line in the new text.
+        lines:
+          example:
+            - |2
+               server {
+            - |
+              -  listen 80;
+            - |
+              +  listen 8080;
+          description: Each line starts with a space (unchanged), `-` (removed) or `+` (added), and keeps its line ending. Only the last line of a text can lack one.
+          type: array
+          items:
+            type: string
+        isCut:
+          type: boolean
+          example: true
+          description: Present if a line of this hunk was shortened, or if further lines or hunks were omitted after it.
+      required:
+        - beforeLine
+        - afterLine
+        - lines
+    ShownChangeDto:
+      type: object
+      properties:
+        pointer:
+          type: string
+          description: A JSON Pointer into the content.
+          example: /port
+        positions:
+          description: The zero-based segments of `pointer` that are array indexes rather than field names, for example `[1]` for `/rules/16/share`. Omitted if there are none.
+          type: array
+          items:
+            type: number
+        kind:
+          type: string
+          enum:
+            - added
+            - removed
+            - changed
+          example: changed
+        before:
+          description: The old value. Omitted for `added`.
+          example: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        after:
+          description: The new value. Omitted for `removed`.
+          example: 5433
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        isCut:
+          type: boolean
+          example: false
+          description: True if a value longer than 1,000 characters was omitted, or a pointer longer than 256 was truncated. Get the revision for the full data.
+        hunks:
+          description: A unified diff of up to 40 lines. Present if both values are strings or templates, or one is absent, and one of them has a line feed. Empty if a string became a template with the same text, or the reverse.
+          type: array
+          items:
+            $ref: "#/components/schemas/LineHunkDto"
+      required:
+        - pointer
+        - kind
+        - isCut
+    RevisionItemDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        version:
+          type: integer
+          minimum: 1
+          example: 3
+        operation:
+          type: string
+          enum:
+            - create
+            - update
+            - rollback
+            - delete
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+        schemaName:
+          type: string
+          nullable: true
+          example: database
+          description: The current name of the schema, or null if it has been deleted.
+        schemaVersion:
+          type: integer
+          minimum: 1
+          example: 1
+        targetVersion:
+          type: integer
+          minimum: 1
+          example: null
+          nullable: true
+          description: For a rollback, the version that was restored.
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the change.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        note:
+          type: string
+          nullable: true
+          example: null
+          description: The reason for the change, as given by its author.
+        baseVersion:
+          type: integer
+          minimum: 1
+          example: 3
+          description: Environments only. The version of the base project's config that this config was last promoted from.
+        contentRemoved:
+          type: string
+          enum:
+            - pruned
+            - erased
+          description: Present if a content that this item needs was pruned or erased. `content` and `changes` are then omitted, as are the `changes` of the next version.
+        content:
+          description: The content of this version. Null for a deletion, or if the content itself is null.
+          example:
+            host: db.internal
+            port: 5432
+          x-left-out-by: content
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        changes:
+          maxItems: 5
+          description: The first few values changed by this version. Present only with `changes=true`, and omitted if this or the previous content exceeds 50,000 bytes, unless it is one of the first 24 MiB of texts in the page. Use `GET .../diff` for larger contents.
+          type: array
+          items:
+            $ref: "#/components/schemas/ShownChangeDto"
+        hasMoreChanges:
+          type: boolean
+          example: false
+          description: Whether this version changed more than is listed in `changes`.
+      required:
+        - projectId
+        - key
+        - version
+        - operation
+        - schemaId
+        - schemaName
+        - schemaVersion
+        - targetVersion
+        - modIndex
+        - createdAt
+        - createdBy
+        - createdByName
+        - note
+    PageOfRevisionItemDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/RevisionItemDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    RevisionDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        version:
+          type: integer
+          minimum: 1
+          example: 3
+        operation:
+          type: string
+          enum:
+            - create
+            - update
+            - rollback
+            - delete
+        content:
+          description: The content of this version. Null for a deletion, or if the content itself is null.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        hasTemplates:
+          type: boolean
+          example: true
+          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+        schemaName:
+          type: string
+          nullable: true
+          example: database
+          description: The current name of the schema, or null if it has been deleted.
+        schemaVersion:
+          type: integer
+          minimum: 1
+          example: 1
+        targetVersion:
+          type: integer
+          minimum: 1
+          example: null
+          nullable: true
+          description: For a rollback, the version that was restored.
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the change.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        note:
+          type: string
+          nullable: true
+          example: null
+          description: The reason for the change, as given by its author.
+        baseVersion:
+          type: integer
+          minimum: 1
+          example: 3
+          description: Environments only. The version of the base project's config that this config was last promoted from.
+      required:
+        - projectId
+        - key
+        - version
+        - operation
+        - content
+        - schemaId
+        - schemaName
+        - schemaVersion
+        - targetVersion
+        - modIndex
+        - createdAt
+        - createdBy
+        - createdByName
+        - note
+    NamedSchemaDto:
+      type: object
+      properties:
+        id:
+          type: string
+          nullable: true
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+          description: The ID of the schema, or null if an import would create it.
+        name:
+          type: string
+          nullable: true
+          example: database
+          description: The current name of the schema, or null if it has been deleted.
+        version:
+          type: integer
+          minimum: 1
+          example: 1
+      required:
+        - id
+        - name
+        - version
+    PatchOperationDto:
+      type: object
+      properties:
+        op:
+          type: string
+          enum:
+            - add
+            - remove
+            - replace
+          example: replace
+        path:
+          type: string
+          description: A JSON Pointer into the content.
+          example: /port
+        value:
+          description: The new value. Omitted for `remove`.
+          example: 5433
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+      required:
+        - op
+        - path
+    ChangeDto:
+      type: object
+      properties:
+        pointer:
+          type: string
+          description: A JSON Pointer into the content.
+          example: /port
+        positions:
+          description: The zero-based segments of `pointer` that are array indexes rather than field names, for example `[1]` for `/rules/16/share`. Omitted if there are none.
+          type: array
+          items:
+            type: number
+        kind:
+          type: string
+          enum:
+            - added
+            - removed
+            - changed
+          example: changed
+        before:
+          description: The old value. Omitted for `added`.
+          example: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        after:
+          description: The new value. Omitted for `removed`.
+          example: 5433
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        isCut:
+          type: boolean
+          example: false
+          description: True if the values were omitted because the dry run of an import or promotion would exceed MAX_RESPONSE_BYTES.
+      required:
+        - pointer
+        - kind
+    DiffDto:
+      type: object
+      properties:
+        from:
+          type: integer
+          minimum: 1
+          example: 1
+        to:
+          type: integer
+          minimum: 1
+          example: 2
+        previousSchema:
+          description: The schema that `from` was validated against.
+          allOf:
+            - $ref: "#/components/schemas/NamedSchemaDto"
+        schema:
+          description: The schema that `to` was validated against.
+          allOf:
+            - $ref: "#/components/schemas/NamedSchemaDto"
+        patch:
+          description: A JSON Patch (RFC 6902) that transforms `from` into `to`.
+          type: array
+          items:
+            $ref: "#/components/schemas/PatchOperationDto"
+        changes:
+          description: The same difference as a readable list of added, removed and changed values.
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangeDto"
+      required:
+        - from
+        - to
+        - previousSchema
+        - schema
+        - patch
+        - changes
+    RollbackDto:
+      type: object
+      properties:
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+        emergency:
+          type: string
+          maxLength: 500
+          example: Checkout is down.
+          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
+        confirm:
+          type: boolean
+          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
+        targetVersion:
+          type: integer
+          minimum: 1
+          example: 1
+          description: The version to roll back to. Its content becomes a new version.
+        withSchema:
+          type: boolean
+          default: false
+          description: If true, also switches back to the schema that the target version used, at that schema's latest version. Otherwise the content is validated against the config's current schema.
+        expectedVersion:
+          type: integer
+          minimum: 1
+          maximum: 2147483647
+          example: 3
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+      required:
+        - targetVersion
+    UpdateSchemaDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: database
+          description: Unchanged if omitted.
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          description: Unchanged if omitted.
+        content:
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
+          example:
+            $schema: https://json-schema.org/draft/2020-12/schema
+            $id: https://schemas.example.com/database
+            type: object
+            properties:
+              host:
+                type: string
+              port:
+                type: integer
+                minimum: 1
+                maximum: 65535
+            required:
+              - host
+              - port
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        projectId:
+          type: string
+          nullable: true
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The owning project, whose admins can also change the schema. Unchanged if omitted. To change it, you must be an admin of both the old and the new project. Only system administrators can set it to null.
+        expectedVersion:
+          type: integer
+          minimum: 1
+          maximum: 2147483647
+          example: 3
+          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
+        note:
+          type: string
+          nullable: true
+          maxLength: 500
+          example: The payment provider migrates on Monday.
+          description: The reason for the change. Shown in the history and the audit log.
+      required:
+        - content
+    SchemaReferenceDto:
+      type: object
+      properties:
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+        version:
+          type: integer
+          example: 3
+          description: The current version of the referenced schema.
+      required:
+        - schemaId
+        - version
+    WrittenSchemaDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        deletedAt:
+          type: string
+          format: date-time
+          description: When it was deleted. Only with `deleted=true`.
+        deletedBy:
+          type: string
+          nullable: true
+          description: The ID of the user who deleted it. Only with `deleted=true`.
+        deletedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The name of the user who deleted it. Only with `deleted=true`.
+        restorableUntil:
+          type: string
+          format: date-time
+          description: The deadline for restoring it. Only with `deleted=true`.
+        id:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+        name:
+          type: string
+          example: database
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Database connection settings.
+        schemaUri:
+          type: string
+          nullable: true
+          description: The absolute `$id` that other schemas use to reference this one.
+          example: https://schemas.example.com/database
+        draft:
+          type: string
+          enum:
+            - draft-04
+            - draft-06
+            - draft-07
+            - 2019-09
+            - 2020-12
+          example: 2020-12
+        version:
+          type: integer
+          minimum: 1
+          example: 1
+        content:
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
+          example:
+            $schema: https://json-schema.org/draft/2020-12/schema
+            $id: https://schemas.example.com/database
+            type: object
+            properties:
+              host:
+                type: string
+              port:
+                type: integer
+                minimum: 1
+                maximum: 65535
+            required:
+              - host
+              - port
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        references:
+          description: The stored schemas that this one references directly.
+          type: array
+          items:
+            $ref: "#/components/schemas/SchemaReferenceDto"
+        projectId:
+          type: string
+          nullable: true
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The owning project, whose admins can also change the schema. If null, only system administrators can.
+        warnings:
+          description: "Up to 20 parts of the schema that are accepted but have no effect: keywords that the draft does not define or ignores next to `$ref`, and formats that are not validated."
+          type: array
+          items:
+            $ref: "#/components/schemas/ContentErrorDto"
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - description
+        - schemaUri
+        - draft
+        - version
+        - content
+        - references
+        - projectId
+        - warnings
+    AffectedEnvironmentDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        name:
+          type: string
+          example: production
+        configs:
+          type: integer
+          example: 12
+          description: The number of its configs that the deletion affects.
+        instances:
+          type: integer
+          example: 7
+          description: The number of instances connected to it.
+      required:
+        - projectId
+        - name
+        - configs
+        - instances
+    DeletionPreviewDto:
+      type: object
+      properties:
+        name:
+          type: string
+          example: checkout
+          description: The name, key, email address or URL of the resource.
+        projectId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+          description: The project that contains the resource. Absent for schemas, users and projects.
+        projectName:
+          type: string
+          example: production
+          description: The name of that project or environment.
+        parentName:
+          type: string
+          example: checkout
+          description: The name of the base project. Only for resources in an environment.
+        configs:
+          type: integer
+          example: 12
+          description: The number of configs that would be deleted, excluding those in environments.
+        environments:
+          description: The affected environments. Deleting a project also deletes its environments. A deleted config remains in the environments it was promoted to until the deletion is promoted too.
+          type: array
+          items:
+            $ref: "#/components/schemas/AffectedEnvironmentDto"
+        instances:
+          type: integer
+          example: 9
+          description: The number of instances that use the resource, including in environments.
+        unreachableNodes:
+          example:
+            - node-3
+          description: Nodes that could not be queried for their instances. If any are listed, `instances` may be too low.
+          type: array
+          items:
+            type: string
+        restorableUntil:
+          type: string
+          format: date-time
+          nullable: true
+          example: 2026-02-01T12:00:00.000Z
+          description: The deadline for restoring the resource if it is deleted now, or null if it cannot be restored. A config can be restored for as long as its project exists, which is shown as the year 9999.
+      required:
+        - name
+        - configs
+        - environments
+        - instances
+        - restorableUntil
+    RestoreSchemaDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: database
+          description: A new name, in case the old one has been reused.
+    SchemaDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        deletedAt:
+          type: string
+          format: date-time
+          description: When it was deleted. Only with `deleted=true`.
+        deletedBy:
+          type: string
+          nullable: true
+          description: The ID of the user who deleted it. Only with `deleted=true`.
+        deletedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The name of the user who deleted it. Only with `deleted=true`.
+        restorableUntil:
+          type: string
+          format: date-time
+          description: The deadline for restoring it. Only with `deleted=true`.
+        id:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+        name:
+          type: string
+          example: database
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Database connection settings.
+        schemaUri:
+          type: string
+          nullable: true
+          description: The absolute `$id` that other schemas use to reference this one.
+          example: https://schemas.example.com/database
+        draft:
+          type: string
+          enum:
+            - draft-04
+            - draft-06
+            - draft-07
+            - 2019-09
+            - 2020-12
+          example: 2020-12
+        version:
+          type: integer
+          minimum: 1
+          example: 1
+        content:
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
+          example:
+            $schema: https://json-schema.org/draft/2020-12/schema
+            $id: https://schemas.example.com/database
+            type: object
+            properties:
+              host:
+                type: string
+              port:
+                type: integer
+                minimum: 1
+                maximum: 65535
+            required:
+              - host
+              - port
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        references:
+          description: The stored schemas that this one references directly.
+          type: array
+          items:
+            $ref: "#/components/schemas/SchemaReferenceDto"
+        projectId:
+          type: string
+          nullable: true
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The owning project, whose admins can also change the schema. If null, only system administrators can.
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - description
+        - schemaUri
+        - draft
+        - version
+        - content
+        - references
+        - projectId
+    SchemaContentDto:
+      type: object
+      properties:
+        content:
+          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
+          example:
+            $schema: https://json-schema.org/draft/2020-12/schema
+            $id: https://schemas.example.com/database
+            type: object
+            properties:
+              host:
+                type: string
+              port:
+                type: integer
+                minimum: 1
+                maximum: 65535
+            required:
+              - host
+              - port
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+      required:
+        - content
+    BrokenConfigDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        key:
+          type: string
+          example: database.primary
+        deletedProject:
+          type: string
+          example: checkout
+          description: The name of the config's project. Present only if that project is deleted and can still be restored.
+        afterExpiryOf:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The ID of a temporary change. Present if the config would become invalid only when that expires.
+        errors:
+          type: array
+          items:
+            $ref: "#/components/schemas/ContentErrorDto"
+      required:
+        - projectId
+        - key
+        - errors
+    ImpactDto:
+      type: object
+      properties:
+        breaks:
+          description: The first 100 configs that would become invalid.
+          type: array
+          items:
+            $ref: "#/components/schemas/BrokenConfigDto"
+        hasMoreBreaks:
+          type: boolean
+          example: true
+          description: Present if more configs would become invalid than are listed.
+        checked:
+          type: integer
+          example: 12
+          description: The number of configs that were validated, including those that use this schema through references.
+        hidden:
+          type: integer
+          example: 0
+          description: The number of additional configs that might become invalid but are not validated or listed, because you cannot access their project, or they use secrets and you are not an admin there. If this is not 0, only a system administrator can make the change. Always 0 for a change that only relaxes the schema.
+        warnings:
+          description: The warnings that the update itself would return.
+          type: array
+          items:
+            $ref: "#/components/schemas/ContentErrorDto"
+      required:
+        - breaks
+        - checked
+        - hidden
+        - warnings
     MemberEncryptionDto:
       type: object
       properties:
@@ -29666,79 +31221,6 @@ components:
           type: boolean
           example: false
           description: Whether to include events from the project's environments. If true, each change has its own `projectId`.
-    AffectedEnvironmentDto:
-      type: object
-      properties:
-        projectId:
-          type: string
-          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
-        name:
-          type: string
-          example: production
-        configs:
-          type: integer
-          example: 12
-          description: The number of its configs that the deletion affects.
-        instances:
-          type: integer
-          example: 7
-          description: The number of instances connected to it.
-      required:
-        - projectId
-        - name
-        - configs
-        - instances
-    DeletionPreviewDto:
-      type: object
-      properties:
-        name:
-          type: string
-          example: checkout
-          description: The name, key, email address or URL of the resource.
-        projectId:
-          type: string
-          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
-          description: The project that contains the resource. Absent for schemas, users and projects.
-        projectName:
-          type: string
-          example: production
-          description: The name of that project or environment.
-        parentName:
-          type: string
-          example: checkout
-          description: The name of the base project. Only for resources in an environment.
-        configs:
-          type: integer
-          example: 12
-          description: The number of configs that would be deleted, excluding those in environments.
-        environments:
-          description: The affected environments. Deleting a project also deletes its environments. A deleted config remains in the environments it was promoted to until the deletion is promoted too.
-          type: array
-          items:
-            $ref: "#/components/schemas/AffectedEnvironmentDto"
-        instances:
-          type: integer
-          example: 9
-          description: The number of instances that use the resource, including in environments.
-        unreachableNodes:
-          example:
-            - node-3
-          description: Nodes that could not be queried for their instances. If any are listed, `instances` may be too low.
-          type: array
-          items:
-            type: string
-        restorableUntil:
-          type: string
-          format: date-time
-          nullable: true
-          example: 2026-02-01T12:00:00.000Z
-          description: The deadline for restoring the resource if it is deleted now, or null if it cannot be restored. A config can be restored for as long as its project exists, which is shown as the year 9999.
-      required:
-        - name
-        - configs
-        - environments
-        - instances
-        - restorableUntil
     RotatedWebhookSecretDto:
       type: object
       properties:
@@ -30036,6 +31518,11 @@ components:
           type: boolean
           default: false
           description: If true, returns the same response but erases nothing.
+        find:
+          type: string
+          minLength: 1
+          maxLength: 1000
+          description: Also reports the copies of this text, even if it is short or still in the current version. Requires `dryRun`, so that it is never stored.
       required:
         - versions
     RemainingCopyDto:
@@ -30058,7 +31545,7 @@ components:
           enum:
             - content
             - value
-          description: "`content`: equal to an erased version. `value`: contains a string or line of at least 8 characters that an erased version has and the current version lacks."
+          description: "`content`: equal to an erased version. `value`: contains a string, a line or a part of one, of at least 8 characters, that an erased version has and the current version lacks; or contains `find`."
         version:
           type: integer
           nullable: true
@@ -30100,7 +31587,7 @@ components:
         isSearchComplete:
           type: boolean
           example: true
-          description: "False if there may be more copies: a content was already gone, or there were more than 50 values or 1,000 versions or change requests to search."
+          description: "False if there may be more copies: a content was already gone, there was no value to search for, or there were more than 100 values or 1,000 versions or change requests. With `find`, only the last limit applies."
         dryRun:
           type: boolean
           example: false
@@ -31308,77 +32795,6 @@ components:
             $ref: "#/components/schemas/PrometheusCheckDto"
       required:
         - title
-    NamedSchemaDto:
-      type: object
-      properties:
-        id:
-          type: string
-          nullable: true
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-          description: The ID of the schema, or null if an import would create it.
-        name:
-          type: string
-          nullable: true
-          example: database
-          description: The current name of the schema, or null if it has been deleted.
-        version:
-          type: integer
-          minimum: 1
-          example: 1
-      required:
-        - id
-        - name
-        - version
-    ChangeDto:
-      type: object
-      properties:
-        pointer:
-          type: string
-          description: A JSON Pointer into the content.
-          example: /port
-        positions:
-          description: The zero-based segments of `pointer` that are array indexes rather than field names, for example `[1]` for `/rules/16/share`. Omitted if there are none.
-          type: array
-          items:
-            type: number
-        kind:
-          type: string
-          enum:
-            - added
-            - removed
-            - changed
-          example: changed
-        before:
-          description: The old value. Omitted for `added`.
-          example: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        after:
-          description: The new value. Omitted for `removed`.
-          example: 5433
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        isCut:
-          type: boolean
-          example: false
-          description: True if the values were omitted because the dry run of an import or promotion would exceed MAX_RESPONSE_BYTES.
-      required:
-        - pointer
-        - kind
     OwnedValuesDto:
       type: object
       properties:
@@ -32954,1417 +34370,6 @@ components:
           description: Only write the secret if this is its current version. Use 0 to require that it does not exist.
       required:
         - value
-    ConfigItemDto:
-      type: object
-      properties:
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the last change. The ETag is derived from it.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          description: A user ID, or null for the system.
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        updatedAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        updatedBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        projectId:
-          type: string
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-        key:
-          type: string
-          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
-          maxLength: 255
-          example: database.primary
-        schemaId:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-        schemaName:
-          type: string
-          nullable: true
-          example: database
-          description: The current name of the schema, or null if it has been deleted.
-        schemaVersion:
-          type: integer
-          minimum: 1
-          example: 1
-          description: The schema version that the content was validated against when it was last written.
-        version:
-          type: integer
-          minimum: 1
-          example: 3
-          description: Incremented on every change. A recreated key continues its numbering.
-        createdByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        updatedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        hasTemplates:
-          type: boolean
-          example: true
-          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
-        content:
-          description: Any JSON value. Stored and returned in canonical form.
-          example:
-            host: db.internal
-            port: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        deletedAt:
-          type: string
-          format: date-time
-          description: The time of the deletion. Present only with `deleted=true`.
-        deletedBy:
-          type: string
-          nullable: true
-          description: The ID of the user who deleted the config. Present only with `deleted=true`.
-        deletedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The name of the user who deleted the config. Present only with `deleted=true`.
-      required:
-        - modIndex
-        - createdAt
-        - createdBy
-        - updatedAt
-        - updatedBy
-        - projectId
-        - key
-        - schemaId
-        - schemaName
-        - schemaVersion
-        - version
-        - createdByName
-        - updatedByName
-    PageOfConfigItemDto:
-      type: object
-      properties:
-        items:
-          type: array
-          items:
-            $ref: "#/components/schemas/ConfigItemDto"
-        nextCursor:
-          type: string
-          nullable: true
-          description: Pass as `cursor` to get the next page. Null on the last page.
-      required:
-        - items
-        - nextCursor
-    CreateConfigDto:
-      type: object
-      properties:
-        note:
-          type: string
-          nullable: true
-          maxLength: 500
-          example: The payment provider migrates on Monday.
-          description: The reason for the change. Shown in the history and the audit log.
-        emergency:
-          type: string
-          maxLength: 500
-          example: Checkout is down.
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
-        confirm:
-          type: boolean
-          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
-        key:
-          type: string
-          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
-          maxLength: 255
-          example: database.primary
-          description: The key of the config, unique within the project. May contain letters, digits, dots, dashes and underscores.
-        schemaId:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-          description: The ID of the schema to validate the content against.
-        content:
-          description: Any JSON value. Stored and returned in canonical form.
-          example:
-            host: db.internal
-            port: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-      required:
-        - key
-        - schemaId
-        - content
-    ConfigDto:
-      type: object
-      properties:
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the last change. The ETag is derived from it.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          description: A user ID, or null for the system.
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        updatedAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        updatedBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        projectId:
-          type: string
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-        key:
-          type: string
-          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
-          maxLength: 255
-          example: database.primary
-        schemaId:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-        schemaName:
-          type: string
-          nullable: true
-          example: database
-          description: The current name of the schema, or null if it has been deleted.
-        schemaVersion:
-          type: integer
-          minimum: 1
-          example: 1
-          description: The schema version that the content was validated against when it was last written.
-        version:
-          type: integer
-          minimum: 1
-          example: 3
-          description: Incremented on every change. A recreated key continues its numbering.
-        createdByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        updatedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        hasTemplates:
-          type: boolean
-          example: true
-          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
-        content:
-          description: Any JSON value. Stored and returned in canonical form.
-          example:
-            host: db.internal
-            port: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        baseVersion:
-          type: integer
-          minimum: 1
-          example: 3
-          description: Environments only. The version of the base project's config that this config was last promoted from. Returned only by read requests.
-        until:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-          description: The expiry time, if the current value is a temporary change. Returned only by read requests.
-        untilBy:
-          type: string
-          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
-          description: The ID of the change request that made the temporary change.
-      required:
-        - modIndex
-        - createdAt
-        - createdBy
-        - updatedAt
-        - updatedBy
-        - projectId
-        - key
-        - schemaId
-        - schemaName
-        - schemaVersion
-        - version
-        - createdByName
-        - updatedByName
-        - content
-    UpdateConfigDto:
-      type: object
-      properties:
-        note:
-          type: string
-          nullable: true
-          maxLength: 500
-          example: The payment provider migrates on Monday.
-          description: The reason for the change. Shown in the history and the audit log.
-        emergency:
-          type: string
-          maxLength: 500
-          example: Checkout is down.
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
-        confirm:
-          type: boolean
-          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
-        content:
-          description: Any JSON value. Stored and returned in canonical form.
-          example:
-            host: db.internal
-            port: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        schemaId:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-          description: Switches the config to another schema. Requires the `admin` role.
-        expectedVersion:
-          type: integer
-          minimum: 1
-          maximum: 2147483647
-          example: 3
-          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-      required:
-        - content
-    ContentDto:
-      type: object
-      properties:
-        content:
-          description: The JSON value to validate.
-          example:
-            host: db.internal
-            port: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-      required:
-        - content
-    ContentErrorDto:
-      type: object
-      properties:
-        missing:
-          type: string
-          description: "The name of the item missing at `pointer`: a field that the schema requires, or a secret that the content references."
-        types:
-          description: The types that the schema accepts at `pointer`, if the value has the wrong type.
-          type: array
-          items:
-            type: string
-        pattern:
-          type: string
-          description: The schema pattern that the value does not match. Omitted if longer than 200 characters.
-        pointer:
-          type: string
-          description: A JSON Pointer (RFC 6901) to the invalid value, relative to the object that contains `content`.
-          example: /content/port
-        keyword:
-          type: string
-          description: The schema keyword that failed.
-          example: maximum
-        message:
-          type: string
-          example: must be at most 65535, is 70000
-      required:
-        - pointer
-        - keyword
-        - message
-    VerdictDto:
-      type: object
-      properties:
-        valid:
-          type: boolean
-          example: false
-        errors:
-          description: Up to 100 validation errors. Empty if the content is valid.
-          type: array
-          items:
-            $ref: "#/components/schemas/ContentErrorDto"
-        hasMoreErrors:
-          type: boolean
-          example: true
-          description: Present if there are more errors than are listed.
-      required:
-        - valid
-        - errors
-    FoundValueDto:
-      type: object
-      properties:
-        pointer:
-          type: string
-          example: /database/host
-          description: A JSON Pointer into the content.
-        text:
-          type: string
-          example: db.internal
-          description: The value as a string. A long value is truncated to the part that matches.
-      required:
-        - pointer
-        - text
-    FoundConfigDto:
-      type: object
-      properties:
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the last change. The ETag is derived from it.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          description: A user ID, or null for the system.
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        updatedAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        updatedBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        projectId:
-          type: string
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-        key:
-          type: string
-          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
-          maxLength: 255
-          example: database.primary
-        schemaId:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-        schemaName:
-          type: string
-          nullable: true
-          example: database
-          description: The current name of the schema, or null if it has been deleted.
-        schemaVersion:
-          type: integer
-          minimum: 1
-          example: 1
-          description: The schema version that the content was validated against when it was last written.
-        version:
-          type: integer
-          minimum: 1
-          example: 3
-          description: Incremented on every change. A recreated key continues its numbering.
-        createdByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        updatedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        hasTemplates:
-          type: boolean
-          example: true
-          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
-        content:
-          description: Any JSON value. Stored and returned in canonical form.
-          example:
-            host: db.internal
-            port: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        deletedAt:
-          type: string
-          format: date-time
-          description: The time of the deletion. Present only with `deleted=true`.
-        deletedBy:
-          type: string
-          nullable: true
-          description: The ID of the user who deleted the config. Present only with `deleted=true`.
-        deletedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The name of the user who deleted the config. Present only with `deleted=true`.
-        matches:
-          description: With `match=words`, up to three values that contain the search words not found in the key or the project's names.
-          type: array
-          items:
-            $ref: "#/components/schemas/FoundValueDto"
-      required:
-        - modIndex
-        - createdAt
-        - createdBy
-        - updatedAt
-        - updatedBy
-        - projectId
-        - key
-        - schemaId
-        - schemaName
-        - schemaVersion
-        - version
-        - createdByName
-        - updatedByName
-    PageOfFoundConfigDto:
-      type: object
-      properties:
-        items:
-          type: array
-          items:
-            $ref: "#/components/schemas/FoundConfigDto"
-        nextCursor:
-          type: string
-          nullable: true
-          description: Pass as `cursor` to get the next page. Null on the last page.
-      required:
-        - items
-        - nextCursor
-    LastChangeDto:
-      type: object
-      properties:
-        projectId:
-          type: string
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-        key:
-          type: string
-          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
-          maxLength: 255
-          example: database.primary
-        version:
-          type: integer
-          minimum: 1
-          example: 3
-        operation:
-          type: string
-          enum:
-            - create
-            - update
-            - rollback
-            - delete
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        createdByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        environment:
-          type: string
-          example: production
-          description: The environment where the change was made, if `environments` is true. `projectId` is then the ID of its base project.
-      required:
-        - projectId
-        - key
-        - version
-        - operation
-        - createdAt
-        - createdBy
-        - createdByName
-    LastChangesDto:
-      type: object
-      properties:
-        items:
-          description: In no particular order. Omits projects that have never had a config, and those where you have no role.
-          type: array
-          items:
-            $ref: "#/components/schemas/LastChangeDto"
-      required:
-        - items
-    LineHunkDto:
-      type: object
-      properties:
-        beforeLine:
-          type: integer
-          example: 11
-          description: The one-based number of the hunk's first line in the old text.
-        afterLine:
-          type: integer
-          example: 11
-          description: The one-based number of the hunk's first line in the new text.
-        lines:
-          example:
-            - |2
-               server {
-            - |
-              -  listen 80;
-            - |
-              +  listen 8080;
-          description: Each line starts with a space (unchanged), `-` (removed) or `+` (added), and keeps its line ending. Only the last line of a text can lack one.
-          type: array
-          items:
-            type: string
-        isCut:
-          type: boolean
-          example: true
-          description: Present if a line of this hunk was shortened, or if further lines or hunks were omitted after it.
-      required:
-        - beforeLine
-        - afterLine
-        - lines
-    ShownChangeDto:
-      type: object
-      properties:
-        pointer:
-          type: string
-          description: A JSON Pointer into the content.
-          example: /port
-        positions:
-          description: The zero-based segments of `pointer` that are array indexes rather than field names, for example `[1]` for `/rules/16/share`. Omitted if there are none.
-          type: array
-          items:
-            type: number
-        kind:
-          type: string
-          enum:
-            - added
-            - removed
-            - changed
-          example: changed
-        before:
-          description: The old value. Omitted for `added`.
-          example: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        after:
-          description: The new value. Omitted for `removed`.
-          example: 5433
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        isCut:
-          type: boolean
-          example: false
-          description: True if a value longer than 1,000 characters was omitted, or a pointer longer than 256 was truncated. Get the revision for the full data.
-        hunks:
-          description: A unified diff of up to 40 lines. Present if both values are strings or templates, or one is absent, and one of them has a line feed. Empty if a string became a template with the same text, or the reverse.
-          type: array
-          items:
-            $ref: "#/components/schemas/LineHunkDto"
-      required:
-        - pointer
-        - kind
-        - isCut
-    RevisionItemDto:
-      type: object
-      properties:
-        projectId:
-          type: string
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-        key:
-          type: string
-          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
-          maxLength: 255
-          example: database.primary
-        version:
-          type: integer
-          minimum: 1
-          example: 3
-        operation:
-          type: string
-          enum:
-            - create
-            - update
-            - rollback
-            - delete
-        hasTemplates:
-          type: boolean
-          example: true
-          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
-        schemaId:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-        schemaName:
-          type: string
-          nullable: true
-          example: database
-          description: The current name of the schema, or null if it has been deleted.
-        schemaVersion:
-          type: integer
-          minimum: 1
-          example: 1
-        targetVersion:
-          type: integer
-          minimum: 1
-          example: null
-          nullable: true
-          description: For a rollback, the version that was restored.
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the change.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        createdByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        note:
-          type: string
-          nullable: true
-          example: null
-          description: The reason for the change, as given by its author.
-        baseVersion:
-          type: integer
-          minimum: 1
-          example: 3
-          description: Environments only. The version of the base project's config that this config was last promoted from.
-        contentRemoved:
-          type: string
-          enum:
-            - pruned
-            - erased
-          description: Present if a content that this item needs was pruned or erased. `content` and `changes` are then omitted, as are the `changes` of the next version.
-        content:
-          description: The content of this version. Null for a deletion, or if the content itself is null.
-          example:
-            host: db.internal
-            port: 5432
-          x-left-out-by: content
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        changes:
-          maxItems: 5
-          description: The first few values changed by this version. Present only with `changes=true`, and omitted if this or the previous content exceeds 50,000 bytes, unless it is one of the first 24 MiB of texts in the page. Use `GET .../diff` for larger contents.
-          type: array
-          items:
-            $ref: "#/components/schemas/ShownChangeDto"
-        hasMoreChanges:
-          type: boolean
-          example: false
-          description: Whether this version changed more than is listed in `changes`.
-      required:
-        - projectId
-        - key
-        - version
-        - operation
-        - schemaId
-        - schemaName
-        - schemaVersion
-        - targetVersion
-        - modIndex
-        - createdAt
-        - createdBy
-        - createdByName
-        - note
-    PageOfRevisionItemDto:
-      type: object
-      properties:
-        items:
-          type: array
-          items:
-            $ref: "#/components/schemas/RevisionItemDto"
-        nextCursor:
-          type: string
-          nullable: true
-          description: Pass as `cursor` to get the next page. Null on the last page.
-      required:
-        - items
-        - nextCursor
-    RevisionDto:
-      type: object
-      properties:
-        projectId:
-          type: string
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-        key:
-          type: string
-          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
-          maxLength: 255
-          example: database.primary
-        version:
-          type: integer
-          minimum: 1
-          example: 3
-        operation:
-          type: string
-          enum:
-            - create
-            - update
-            - rollback
-            - delete
-        content:
-          description: The content of this version. Null for a deletion, or if the content itself is null.
-          example:
-            host: db.internal
-            port: 5432
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        hasTemplates:
-          type: boolean
-          example: true
-          description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
-        schemaId:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-        schemaName:
-          type: string
-          nullable: true
-          example: database
-          description: The current name of the schema, or null if it has been deleted.
-        schemaVersion:
-          type: integer
-          minimum: 1
-          example: 1
-        targetVersion:
-          type: integer
-          minimum: 1
-          example: null
-          nullable: true
-          description: For a rollback, the version that was restored.
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the change.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        createdByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
-        note:
-          type: string
-          nullable: true
-          example: null
-          description: The reason for the change, as given by its author.
-        baseVersion:
-          type: integer
-          minimum: 1
-          example: 3
-          description: Environments only. The version of the base project's config that this config was last promoted from.
-      required:
-        - projectId
-        - key
-        - version
-        - operation
-        - content
-        - schemaId
-        - schemaName
-        - schemaVersion
-        - targetVersion
-        - modIndex
-        - createdAt
-        - createdBy
-        - createdByName
-        - note
-    PatchOperationDto:
-      type: object
-      properties:
-        op:
-          type: string
-          enum:
-            - add
-            - remove
-            - replace
-          example: replace
-        path:
-          type: string
-          description: A JSON Pointer into the content.
-          example: /port
-        value:
-          description: The new value. Omitted for `remove`.
-          example: 5433
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-      required:
-        - op
-        - path
-    DiffDto:
-      type: object
-      properties:
-        from:
-          type: integer
-          minimum: 1
-          example: 1
-        to:
-          type: integer
-          minimum: 1
-          example: 2
-        previousSchema:
-          description: The schema that `from` was validated against.
-          allOf:
-            - $ref: "#/components/schemas/NamedSchemaDto"
-        schema:
-          description: The schema that `to` was validated against.
-          allOf:
-            - $ref: "#/components/schemas/NamedSchemaDto"
-        patch:
-          description: A JSON Patch (RFC 6902) that transforms `from` into `to`.
-          type: array
-          items:
-            $ref: "#/components/schemas/PatchOperationDto"
-        changes:
-          description: The same difference as a readable list of added, removed and changed values.
-          type: array
-          items:
-            $ref: "#/components/schemas/ChangeDto"
-      required:
-        - from
-        - to
-        - previousSchema
-        - schema
-        - patch
-        - changes
-    RollbackDto:
-      type: object
-      properties:
-        note:
-          type: string
-          nullable: true
-          maxLength: 500
-          example: The payment provider migrates on Monday.
-          description: The reason for the change. Shown in the history and the audit log.
-        emergency:
-          type: string
-          maxLength: 500
-          example: Checkout is down.
-          description: The reason for bypassing approval in a protected project. The change stays flagged for all project members until another user acknowledges it.
-        confirm:
-          type: boolean
-          description: If true, confirms a change that the size guard would otherwise reject as suspicious.
-        targetVersion:
-          type: integer
-          minimum: 1
-          example: 1
-          description: The version to roll back to. Its content becomes a new version.
-        withSchema:
-          type: boolean
-          default: false
-          description: If true, also switches back to the schema that the target version used, at that schema's latest version. Otherwise the content is validated against the config's current schema.
-        expectedVersion:
-          type: integer
-          minimum: 1
-          maximum: 2147483647
-          example: 3
-          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-      required:
-        - targetVersion
-    UpdateSchemaDto:
-      type: object
-      properties:
-        name:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: \S
-          example: database
-          description: Unchanged if omitted.
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          description: Unchanged if omitted.
-        content:
-          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
-          example:
-            $schema: https://json-schema.org/draft/2020-12/schema
-            $id: https://schemas.example.com/database
-            type: object
-            properties:
-              host:
-                type: string
-              port:
-                type: integer
-                minimum: 1
-                maximum: 65535
-            required:
-              - host
-              - port
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        projectId:
-          type: string
-          nullable: true
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: The owning project, whose admins can also change the schema. Unchanged if omitted. To change it, you must be an admin of both the old and the new project. Only system administrators can set it to null.
-        expectedVersion:
-          type: integer
-          minimum: 1
-          maximum: 2147483647
-          example: 3
-          description: Only apply the change if this is the current version. If-Match does the same with an ETag. If you send both, both must match.
-        note:
-          type: string
-          nullable: true
-          maxLength: 500
-          example: The payment provider migrates on Monday.
-          description: The reason for the change. Shown in the history and the audit log.
-      required:
-        - content
-    SchemaReferenceDto:
-      type: object
-      properties:
-        schemaId:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-        version:
-          type: integer
-          example: 3
-          description: The current version of the referenced schema.
-      required:
-        - schemaId
-        - version
-    WrittenSchemaDto:
-      type: object
-      properties:
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the last change. The ETag is derived from it.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          description: A user ID, or null for the system.
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        updatedAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        updatedBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        deletedAt:
-          type: string
-          format: date-time
-          description: When it was deleted. Only with `deleted=true`.
-        deletedBy:
-          type: string
-          nullable: true
-          description: The ID of the user who deleted it. Only with `deleted=true`.
-        deletedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The name of the user who deleted it. Only with `deleted=true`.
-        restorableUntil:
-          type: string
-          format: date-time
-          description: The deadline for restoring it. Only with `deleted=true`.
-        id:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-        name:
-          type: string
-          example: database
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          example: Database connection settings.
-        schemaUri:
-          type: string
-          nullable: true
-          description: The absolute `$id` that other schemas use to reference this one.
-          example: https://schemas.example.com/database
-        draft:
-          type: string
-          enum:
-            - draft-04
-            - draft-06
-            - draft-07
-            - 2019-09
-            - 2020-12
-          example: 2020-12
-        version:
-          type: integer
-          minimum: 1
-          example: 1
-        content:
-          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
-          example:
-            $schema: https://json-schema.org/draft/2020-12/schema
-            $id: https://schemas.example.com/database
-            type: object
-            properties:
-              host:
-                type: string
-              port:
-                type: integer
-                minimum: 1
-                maximum: 65535
-            required:
-              - host
-              - port
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        references:
-          description: The stored schemas that this one references directly.
-          type: array
-          items:
-            $ref: "#/components/schemas/SchemaReferenceDto"
-        projectId:
-          type: string
-          nullable: true
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: The owning project, whose admins can also change the schema. If null, only system administrators can.
-        warnings:
-          description: "Up to 20 parts of the schema that are accepted but have no effect: keywords that the draft does not define or ignores next to `$ref`, and formats that are not validated."
-          type: array
-          items:
-            $ref: "#/components/schemas/ContentErrorDto"
-      required:
-        - modIndex
-        - createdAt
-        - createdBy
-        - updatedAt
-        - updatedBy
-        - id
-        - name
-        - description
-        - schemaUri
-        - draft
-        - version
-        - content
-        - references
-        - projectId
-        - warnings
-    RestoreSchemaDto:
-      type: object
-      properties:
-        name:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: \S
-          example: database
-          description: A new name, in case the old one has been reused.
-    SchemaDto:
-      type: object
-      properties:
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the last change. The ETag is derived from it.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          description: A user ID, or null for the system.
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        updatedAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        updatedBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        deletedAt:
-          type: string
-          format: date-time
-          description: When it was deleted. Only with `deleted=true`.
-        deletedBy:
-          type: string
-          nullable: true
-          description: The ID of the user who deleted it. Only with `deleted=true`.
-        deletedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The name of the user who deleted it. Only with `deleted=true`.
-        restorableUntil:
-          type: string
-          format: date-time
-          description: The deadline for restoring it. Only with `deleted=true`.
-        id:
-          type: string
-          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
-        name:
-          type: string
-          example: database
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          example: Database connection settings.
-        schemaUri:
-          type: string
-          nullable: true
-          description: The absolute `$id` that other schemas use to reference this one.
-          example: https://schemas.example.com/database
-        draft:
-          type: string
-          enum:
-            - draft-04
-            - draft-06
-            - draft-07
-            - 2019-09
-            - 2020-12
-          example: 2020-12
-        version:
-          type: integer
-          minimum: 1
-          example: 1
-        content:
-          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
-          example:
-            $schema: https://json-schema.org/draft/2020-12/schema
-            $id: https://schemas.example.com/database
-            type: object
-            properties:
-              host:
-                type: string
-              port:
-                type: integer
-                minimum: 1
-                maximum: 65535
-            required:
-              - host
-              - port
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-        references:
-          description: The stored schemas that this one references directly.
-          type: array
-          items:
-            $ref: "#/components/schemas/SchemaReferenceDto"
-        projectId:
-          type: string
-          nullable: true
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-          description: The owning project, whose admins can also change the schema. If null, only system administrators can.
-      required:
-        - modIndex
-        - createdAt
-        - createdBy
-        - updatedAt
-        - updatedBy
-        - id
-        - name
-        - description
-        - schemaUri
-        - draft
-        - version
-        - content
-        - references
-        - projectId
-    SchemaContentDto:
-      type: object
-      properties:
-        content:
-          description: A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas are never fetched.
-          example:
-            $schema: https://json-schema.org/draft/2020-12/schema
-            $id: https://schemas.example.com/database
-            type: object
-            properties:
-              host:
-                type: string
-              port:
-                type: integer
-                minimum: 1
-                maximum: 65535
-            required:
-              - host
-              - port
-          anyOf:
-            - type: object
-              additionalProperties: true
-              nullable: true
-            - type: array
-              items: {}
-            - type: string
-            - type: number
-            - type: boolean
-      required:
-        - content
-    BrokenConfigDto:
-      type: object
-      properties:
-        projectId:
-          type: string
-          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
-        key:
-          type: string
-          example: database.primary
-        deletedProject:
-          type: string
-          example: checkout
-          description: The name of the config's project. Present only if that project is deleted and can still be restored.
-        afterExpiryOf:
-          type: string
-          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
-          description: The ID of a temporary change. Present if the config would become invalid only when that expires.
-        errors:
-          type: array
-          items:
-            $ref: "#/components/schemas/ContentErrorDto"
-      required:
-        - projectId
-        - key
-        - errors
-    ImpactDto:
-      type: object
-      properties:
-        breaks:
-          description: The first 100 configs that would become invalid.
-          type: array
-          items:
-            $ref: "#/components/schemas/BrokenConfigDto"
-        hasMoreBreaks:
-          type: boolean
-          example: true
-          description: Present if more configs would become invalid than are listed.
-        checked:
-          type: integer
-          example: 12
-          description: The number of configs that were validated, including those that use this schema through references.
-        hidden:
-          type: integer
-          example: 0
-          description: The number of additional configs that might become invalid but are not validated or listed, because you cannot access their project, or they use secrets and you are not an admin there. If this is not 0, only a system administrator can make the change. Always 0 for a change that only relaxes the schema.
-        warnings:
-          description: The warnings that the update itself would return.
-          type: array
-          items:
-            $ref: "#/components/schemas/ContentErrorDto"
-      required:
-        - breaks
-        - checked
-        - hidden
-        - warnings
     PageOfSchemaDto:
       type: object
       properties:
