@@ -2024,7 +2024,7 @@ data:
         {
           "id": 41,
           "type": "timeseries",
-          "title": "Entries not yet durable in PostgreSQL",
+          "title": "Free disk space",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -2032,6 +2032,66 @@ data:
           "gridPos": {
             "x": 16,
             "y": 82,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "percentunit",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "config_guardian_database_volume_free_bytes{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} / config_guardian_database_volume_size_bytes{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}",
+              "legendFormat": "{{instance}} database"
+            },
+            {
+              "refId": "B",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "config_guardian_data_directory_free_bytes{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} / config_guardian_data_directory_size_bytes{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}",
+              "legendFormat": "{{instance}} DATA_DIR"
+            }
+          ]
+        },
+        {
+          "id": 42,
+          "type": "timeseries",
+          "title": "Entries not yet durable in PostgreSQL",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 90,
             "w": 8,
             "h": 8
           },

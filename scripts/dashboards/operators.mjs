@@ -151,6 +151,18 @@ export const operators = {
           expr: `${processMetric('process_open_fds')} / ${processMetric('process_max_fds')}`,
           legend: '{{instance}}',
         }),
+        graph(
+          'Free disk space',
+          'percentunit',
+          {
+            expr: `${series('database_volume_free_bytes')} / ${series('database_volume_size_bytes')}`,
+            legend: '{{instance}} database',
+          },
+          {
+            expr: `${series('data_directory_free_bytes')} / ${series('data_directory_size_bytes')}`,
+            legend: '{{instance}} DATA_DIR',
+          },
+        ),
         graph('Entries not yet durable in PostgreSQL', 'short', {
           expr: series('persister_pending_entries'),
           legend: '{{instance}}',
