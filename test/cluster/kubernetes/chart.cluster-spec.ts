@@ -48,13 +48,14 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
   });
   afterEach(() => kubelet.stop());
 
-  const helm = (args: string) => plane.sh(`helm -n ${namespace} ${args}`);
+  const helm = (args: string) => plane.sh(`helm -n ${namespace} ${args}`, kubelet.signal);
   const kubectl = (args: string) => plane.sh(`kubectl -n ${namespace} ${args}`);
   const upgrade = (args: string, to = chart) => helm(`upgrade config-guardian ${to} --reuse-values ${args}`);
   const uids = async () => (await kubelet.voters()).map(({ metadata }) => metadata.uid);
   const survivorsOf = async (before: readonly string[]) => (await uids()).filter((uid) => before.includes(uid));
   const untilReady = (count: number) =>
     eventually(`${count} voters are ready`, async (seen) => {
+      kubelet.signal.throwIfAborted();
       seen(JSON.stringify(kubelet.logs).slice(-3000));
       return (await kubelet.voters()).filter(isReady).length === count;
     });
@@ -72,6 +73,13 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
     expect(voters.filter((pod) => !isReady(pod))).toEqual([]);
     kubelet.minReady = voters.length;
     return uids();
+  }
+
+  /** Runs the first shell block of a section of the chart's README. `variable` replaces an assignment in it. */
+  async function runReadme(heading: string, variable?: string): Promise<void> {
+    const section = readFileSync(join(chart, 'README.md'), 'utf8').split(`# ${heading}\n`)[1]!;
+    const script = /```sh\n(.*?)```/s.exec(section)![1]!.replaceAll('-n config ', `-n ${namespace} `);
+    await plane.sh(variable ? script.replace(/^\w+=.*/, variable) : script, kubelet.signal);
   }
 
   async function failPod(ordinal: number): Promise<void> {
@@ -92,16 +100,70 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
 
   it.each([
     ['server-side apply', ''],
-    ['client-side apply, as in Helm 3', '--server-side=false'],
+    ["Helm 3's client-side apply and wait logic", '--server-side=false --wait=legacy'],
   ])('upgrades a release of the 0.3.0 chart one pod at a time, and back, with %s', async (_, args) => {
     const before = await install(oldChart, {}, args);
-    await upgrade(wait);
+    await upgrade(`${wait} ${args}`);
     expect(await survivorsOf(before)).toEqual([]);
     expect((await kubelet.voters()).filter(isReady)).toHaveLength(3);
     expect(kubelet.minReady).toBe(2);
     const upgraded = await uids();
     await helm(`rollback config-guardian ${wait}`);
     await eventually('the rollback replaces all pods', async () => (await survivorsOf(upgraded)).length === 0);
+  });
+
+  describe('with an account that is limited to the namespace', () => {
+    const asPipeline = `--kube-as-user pipeline --set config.LOG_LEVEL=debug ${wait}`;
+    const generation = () => kubectl('get statefulset config-guardian -o jsonpath={.metadata.generation}');
+
+    async function installAs(role: string): Promise<readonly string[]> {
+      await kubectl(`create rolebinding pipeline --clusterrole ${role} --user pipeline`);
+      // The controller manager aggregates the built-in roles after it starts.
+      await eventually(() => kubectl('auth can-i create statefulsets --as pipeline').catch(() => false));
+      return install(oldChart, {}, '--kube-as-user pipeline');
+    }
+
+    it("changes no pod if the account cannot create the updater's Role, and upgrades without the updater", async () => {
+      const before = await installAs('edit');
+      await expect(upgrade(asPipeline)).rejects.toThrow('"config-guardian-updater" is forbidden');
+      expect([await uids(), await generation()]).toEqual([before, '1']);
+      await upgrade(`${asPipeline} --set updater.enabled=false`);
+      await kubectl('rollout status statefulset/config-guardian');
+      expect([await survivorsOf(before), kubelet.minReady]).toEqual([[], 2]);
+    });
+
+    it("upgrades as the namespace's admin only with the README's additional permission", async () => {
+      const before = await installAs('admin');
+      await expect(upgrade(asPipeline)).rejects.toThrow('statefulsets/status');
+      expect([await uids(), await generation()]).toEqual([before, '1']);
+      await runReadme('Permissions', 'ACCOUNT=--user=pipeline');
+      await upgrade(asPipeline);
+      expect([await survivorsOf(before), kubelet.minReady]).toEqual([[], 2]);
+    });
+  });
+
+  it('renders every value set of the 0.3.0 chart', async () => {
+    await plane.sh(
+      `for values in ${oldChart}/ci/*.yaml; do helm template config-guardian ${chart} -f $values >/dev/null; done`,
+    );
+  });
+
+  it("waits for the last pod with the README's commands for kubectl", async () => {
+    const before = await install();
+    await runReadme('Wait without Helm');
+    expect([await survivorsOf(before), kubelet.minReady]).toEqual([[], 2]);
+    expect((await kubelet.voters()).filter(isReady)).toHaveLength(3);
+  });
+
+  it('fails helm --wait while the update is unfinished, even if all pods are ready', async () => {
+    const before = await install();
+    // With two budgets on a pod, Kubernetes rejects every eviction.
+    await kubectl('create pdb second --selector app.kubernetes.io/component=member --max-unavailable 0');
+    await expect(upgrade('--set config.LOG_LEVEL=debug --wait --timeout 20s')).rejects.toThrow(
+      'config-guardian-updater',
+    );
+    await untilUpdaterLogs(/retrying: POST .*eviction/);
+    expect([await uids(), kubelet.minReady]).toEqual([before, 3]);
   });
 
   it('loses the quorum if the 0.3.0 chart is updated with one pod down', async () => {
@@ -175,10 +237,7 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
     );
     await expect(upgrade('--set database.sidecar.storage.size=20Gi')).rejects.toThrow('Forbidden');
 
-    const [, procedure] = /## Enlarge a volume\n.*?```sh\n(.*?)```/s.exec(
-      readFileSync(join(chart, 'README.md'), 'utf8'),
-    )!;
-    await plane.sh(procedure!.replaceAll('-n config ', `-n ${namespace} `));
+    await runReadme('Enlarge a volume');
     const sizes = 'spec.resources.requests.storage}';
     expect(await kubectl(`get pvc -o 'jsonpath={.items[*].${sizes}'`)).toBe('10Gi 10Gi 10Gi 20Gi 20Gi 20Gi');
     expect(await kubectl(`get sts config-guardian -o 'jsonpath={.spec.volumeClaimTemplates[*].${sizes}'`)).toBe(
@@ -242,28 +301,29 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
 
     it('logs in to the sidecar with a password that is not valid in a URL', async () => {
       const postgresPassword = 'a/b+c@d:e%f#g? $(HOME)';
-      // This server stands in for the sidecar's image. It listens on a socket, so only the address is replaced.
+      // This server stands in for the sidecar's image. Pods share the machine's network, so only its address differs.
+      const address = kubelet.addressOf(0);
       const dataDirectory = `${plane.directory}-postgres`;
-      const postgres = await startEmbeddedPostgres({ dataDirectory, log: () => undefined });
+      const settings = { listen_addresses: address };
+      const postgres = await startEmbeddedPostgres({ dataDirectory, settings, log: () => undefined });
       try {
-        const { host, port } = postgres.connectionOptions;
         await queryOnce(postgres.connectionUrl, `ALTER ROLE config_guardian PASSWORD '${postgresPassword}'`);
-        writeFileSync(join(dataDirectory, 'cluster', 'pg_hba.conf'), 'local all all scram-sha-256\n');
+        writeFileSync(join(dataDirectory, 'cluster', 'pg_hba.conf'), 'host all all 127.0.0.0/8 scram-sha-256\n');
         await queryOnce(postgres.connectionUrl, 'SELECT pg_reload_conf()');
-        await eventually('the password is required', () =>
-          queryOnce(postgres.connectionUrl, 'SELECT 1').then(
-            () => false,
-            () => true,
-          ),
-        );
+        await eventually('a wrong password is rejected', async (seen) => {
+          const result = await queryOnce(`postgres://config_guardian:wrong@${address}`, 'SELECT 1').catch(String);
+          return typeof result === 'string' && seen(result).includes('password authentication failed');
+        });
         kubelet.realNodes = {
-          mounts: { '/run/postgresql': host },
-          adjustEnv: (env) => ({ DATABASE_URL: `${env['DATABASE_URL']}?host=/run/postgresql&port=${port}` }),
+          adjustEnv: (env) => ({ DATABASE_URL: env['DATABASE_URL']!.replace('@127.0.0.1:', `@${address}:`) }),
         };
         await install(chart, { members: { count: 1, initial: 1 }, secret: { ...secret, postgresPassword } });
         expect(await (await fetch(`${urlOf(0)}/ready`)).json()).toMatchObject({
           checks: { database: { status: 'ok' } },
         });
+        expect(await (await fetch(`${urlOf(0)}/metrics`)).text()).toMatch(
+          /^config_guardian_database_volume_free_bytes/m,
+        );
       } finally {
         await postgres.stop();
         rmSync(dataDirectory, { recursive: true });

@@ -94,9 +94,10 @@ export class ControlPlane {
   }
 
   /** Runs commands such as helm and kubectl against this control plane. Rejects if one fails. */
-  async sh(script: string): Promise<string> {
+  async sh(script: string, signal?: AbortSignal): Promise<string> {
     const { stdout } = await promisify(execFile)('bash', ['--norc', '-euo', 'pipefail', '-c', script], {
       env: this.#env,
+      signal,
     });
     return stdout;
   }

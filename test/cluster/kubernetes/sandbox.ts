@@ -2,6 +2,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { root } from '../../helm/chart';
 import type { SkipReason } from '../../support/skip-reasons';
 import type { ControlPlane } from './control-plane';
@@ -35,7 +37,8 @@ export interface Pod {
         readonly args?: readonly string[];
         readonly env: readonly Variable[];
         readonly envFrom?: readonly { readonly configMapRef: { readonly name: string } }[];
-        readonly volumeMounts: readonly { name: string; mountPath: string; readOnly?: boolean }[];
+        readonly readinessProbe?: { readonly periodSeconds: number; readonly failureThreshold: number };
+        readonly volumeMounts: readonly { name: string; mountPath: string; subPath?: string; readOnly?: boolean }[];
       },
     ];
   };
@@ -50,7 +53,15 @@ export interface SandboxOptions {
   readonly adjustEnv?: (env: Readonly<Variables>) => Variables;
 }
 
+export interface Container {
+  readonly sandbox: ChildProcess;
+  /** Sends SIGTERM to the container's command. bubblewrap does not forward signals. */
+  terminate(): Promise<void>;
+}
+
 const isolation = ['--unshare-user', '--unshare-pid', '--uid', '1000', '--gid', '1000', '--die-with-parent'];
+
+export const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode === null && signalCode === null;
 
 export function withoutSandbox(): SkipReason {
   const { status } = spawnSync('bwrap', [...isolation, '--ro-bind', '/', '/', 'true'], { env: process.env });
@@ -67,11 +78,11 @@ export function volumeDirectory({ directory }: ControlPlane, { metadata, spec }:
  * Runs a pod's main container under bubblewrap, as user 1000 with a read-only root. The image is this checkout at /app
  * plus the machine's own system directories.
  */
-export async function runContainer(plane: ControlPlane, pod: Pod, options: SandboxOptions): Promise<ChildProcess> {
+export async function runContainer(plane: ControlPlane, pod: Pod, options: SandboxOptions): Promise<Container> {
   const [{ command, args = [], volumeMounts }] = pod.spec.containers;
   const mounts: string[] = [];
-  for (const { name, mountPath, readOnly } of volumeMounts) {
-    const directory = volumeDirectory(plane, pod, name);
+  for (const { name, mountPath, subPath = '', readOnly } of volumeMounts) {
+    const directory = join(volumeDirectory(plane, pod, name), subPath);
     mkdirSync(directory, { recursive: true });
     const volume = pod.spec.volumes.find((each) => each.name === name)!;
     for (const [file, content] of Object.entries(await filesOf(plane, pod, volume)))
@@ -81,18 +92,27 @@ export async function runContainer(plane: ControlPlane, pod: Pod, options: Sandb
   const system = ['/usr', '/bin', '/lib', '/lib64', '/etc', dirname(process.execPath)].map((path) => [path, path]);
   const readOnly = [...system, ['/app', root], ...Object.entries(options.mounts ?? {})];
   const env = await environmentOf(plane, pod);
-  const sandbox = [
+  const flags = [
     isolation,
+    ['--as-pid-1', '--info-fd', '3'],
     ['--proc', '/proc', '--dev', '/dev'],
     mounts,
     readOnly.flatMap(([path, source]) => ['--ro-bind-try', source!, path!]),
     ['--remount-ro', '/', '--chdir', '/app'],
     ['--setenv', 'PATH', `${dirname(process.execPath)}:/usr/bin:/bin`],
   ];
-  return spawn('bwrap', [...sandbox.flat(), ...command, ...args], {
+  const sandbox = spawn('bwrap', [...flags.flat(), ...command, ...args], {
     env: { PATH: process.env['PATH'], ...env, ...options.adjustEnv?.(env) },
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
+  const info = text(sandbox.stdio[3] as Readable);
+  return {
+    sandbox,
+    async terminate() {
+      const { 'child-pid': pid } = JSON.parse(await info) as { 'child-pid': number };
+      if (isRunning(sandbox)) process.kill(pid, 'SIGTERM');
+    },
+  };
 }
 
 async function readData(plane: ControlPlane, pod: Pod, kind: 'secrets' | 'configmaps', name: string) {
