@@ -205,6 +205,39 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expect(await queryOnce(world.databaseUrl, sql)).toEqual([]);
   });
 
+  it('promotes a config whose newest version comes from a secret rotation', async () => {
+    const staging = await anEnvironment();
+    const rotate = (value: string, config = menu) =>
+      world.asAdmin('put', `${projectPath(config)}/secrets/token`).send({ value });
+    for (const config of [menu, staging]) await rotate('first', config);
+    await write({ n: { $secret: 'token' } });
+    for (const value of ['second', 'third']) await rotate(value);
+    await prune(1);
+    expect(await keptVersions()).toEqual([1, 2, 4]);
+    await expectRefusal(2, 'current');
+    await promote(staging);
+    expect(await staging.content()).toEqual({ n: { $secret: 'token' } });
+  });
+
+  it('publishes a requested undo, even if a config that it leaves out was pruned', async () => {
+    const other = new ValueChanges(world, await world.aProject());
+    await other.create({ n: 1 }, schema.id);
+    const both = [menu, other].map((config) => config.item(replace('/n', 2)));
+    await post('/v1/changesets', { title: 'Both', items: both }).expect(201);
+    const index = await menu.lastIndex();
+    await write({ n: 2, a: 1 });
+    const { items, reverts } = await menu.planUndo(index);
+    const chosen = items.filter(({ projectId }: { projectId: string }) => projectId === menu.project.id);
+    const { body: undo } = await requests.open(world.admin, chosen, { reverts, stages: longStages }).expect(201);
+    await setPolicy({ versions: 1, days: 0 }, other).expect(200);
+    await prune(1);
+    expect([await keptVersions(), await keptVersions(other)]).toEqual([[1, 2, 3], [2]]);
+    await expectRefusal(1, 'request');
+    await post('/v1/rollouts', { requestId: undo.id, hash: undo.hash, unstaged: true }).expect(201);
+    expect(await menu.content()).toEqual({ n: 1, a: 1 });
+    expect((await other.activity())[0]).toMatchObject({ index, isUndone: false, isPartlyUndone: true });
+  });
+
   it('keeps the undo window, also the base that undoing a promotion restores', async () => {
     const staging = await anEnvironment();
     await write({ n: 2 }, { n: 3 });

@@ -213,7 +213,7 @@ export class ChangeRequestsService {
     items: readonly ConfigName[],
     context: RequestContext,
   ): Promise<readonly ChangeInput[]> {
-    const plan = await this.undoPlans.plan(await this.undoPlans.load(reverts, context), context);
+    const plan = await this.undoPlans.plan(await this.undoPlans.load(reverts, context), context, items);
     const planned = plan.items.filter((item) =>
       items.some(({ projectId, key }) => projectId === item.projectId && key === item.key),
     );

@@ -6,7 +6,7 @@ import { TakeoverEntity } from '../change-requests/core/temporary-values.entity'
 import type { TemporaryValuesEntity } from '../change-requests/core/temporary-values.entity';
 import { valueChanges } from '../change-requests/core/temporary-values.rules';
 import type { RequestContext } from '../common/http/request-context';
-import { reject } from '../common/problems/rejected';
+import { reject, Rejected } from '../common/problems/rejected';
 import { TimeSlicer } from '../common/time-slicer';
 import type { ConfigName } from '../configs/change-validator';
 import { ConfigRevisionEntity } from '../configs/config-revision.entity';
@@ -84,20 +84,35 @@ export class UndoPlans {
     return { index: reference, changesetId: null, items: [await this.#loadItem({ projectId, key }, version, context)] };
   }
 
-  /** Plans the undo of a change. Values that were written later stay as they are. */
-  async plan({ items: changed, hasDeletedProject, ...change }: PastChange, context: TimedContext): Promise<UndoPlan> {
+  /**
+   * Plans the undo of a change. Values that were written later stay as they are. With `required`, other configs may have
+   * lost their old contents, and the change is then assumed to remain in them.
+   */
+  async plan(
+    { items: changed, hasDeletedProject, ...change }: PastChange,
+    context: TimedContext,
+    required?: readonly ConfigName[],
+  ): Promise<UndoPlan> {
     const takeovers = await this.#loadTakeovers(change.index, context);
     const items: ChangeInput[] = [];
     const leftAlone: (ConfigName & LeftAlone)[] = [];
+    let isPartial = hasDeletedProject;
     const slicer = new TimeSlicer();
     for (const item of changed) {
       if (item.version === item.previousVersion) continue;
-      const planned = await this.#planItem(change, item, currentStateOf(this.consensus.state, item), takeovers);
-      if (planned.isNeeded) items.push(planned.change);
-      for (const part of planned.leftAlone) leftAlone.push({ projectId: item.projectId, key: item.key, ...part });
+      try {
+        const planned = await this.#planItem(change, item, currentStateOf(this.consensus.state, item), takeovers);
+        if (planned.isNeeded) items.push(planned.change);
+        for (const part of planned.leftAlone) leftAlone.push({ projectId: item.projectId, key: item.key, ...part });
+      } catch (error) {
+        const isRequired =
+          required?.some(({ projectId, key }) => projectId === item.projectId && key === item.key) ?? true;
+        if (isRequired || !(error instanceof Rejected) || error.code !== 'version-gone') throw error;
+        isPartial = true;
+      }
       await slicer.next();
     }
-    return { undo: { ...change, isComplete: leftAlone.length === 0 && !hasDeletedProject }, items, leftAlone };
+    return { undo: { ...change, isComplete: leftAlone.length === 0 && !isPartial }, items, leftAlone };
   }
 
   /** Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. */
@@ -137,7 +152,7 @@ export class UndoPlans {
     context: RequestContext,
   ): Promise<Pick<UndoPlan, 'undo' | 'items'>> {
     this.consensus.requireSupported(valueChanges);
-    const plan = await this.plan(await this.load(reference, context), context);
+    const plan = await this.plan(await this.load(reference, context), context, items);
     const verified: ChangeInput[] = [];
     tryEach(items, (item) => {
       const planned = plan.items.find(({ projectId, key }) => projectId === item.projectId && key === item.key);

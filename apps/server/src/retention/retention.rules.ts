@@ -87,8 +87,11 @@ export function dependenciesInState(state: StateView, config: ConfigName, at: st
   const found: Dependency[] = [];
   const current = state.of(configs).get(projectId, key);
   if (current) {
-    const message = 'is the current version; write a version without the value, or delete the config';
-    found.push({ version: current.version, kind: 'current', message });
+    const remedy = 'write a version without the value, or delete the config';
+    found.push({ version: current.version, kind: 'current', message: `is the current version; ${remedy}` });
+    // A promotion refers to the version that wrote the content, not to the secret rotations since.
+    if (current.sameSince)
+      found.push({ version: current.sameSince, kind: 'current', message: `wrote the current content; ${remedy}` });
   }
   for (const id of environmentIdsOf(state, projectId)) {
     const base = state.withDeleted(configBases).get(id, key);

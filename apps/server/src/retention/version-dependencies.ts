@@ -18,18 +18,21 @@ import type { ConfigName, Dependency } from './retention.rules';
  * and revisions refer to the project's versions as their base.
  *
  * - Until it is published: the versions that an item replaces, restores or promotes. A schedule is also checked against
- *   the emergency writes since.
+ *   the emergency writes since, and an undo is planned again from the versions around the change that it reverses.
  * - Afterwards, until it expires or is acknowledged: the versions that it created and replaced, and their bases.
  */
 const requestVersionsSql = `WITH request AS (
-    SELECT * FROM unnest($4::text[], $5::bigint[], $6::boolean[], $7::boolean[]) AS r(id, index, is_published, is_scheduled)
+    SELECT * FROM unnest($4::text[], $5::bigint[], $6::boolean[], $7::boolean[], $8::bigint[])
+      AS r(id, index, is_published, is_scheduled, reverts)
   ), item AS (
-    SELECT request.id, request.is_scheduled, i.* FROM request, LATERAL (
+    SELECT request.id, request.is_scheduled, request.reverts, i.* FROM request, LATERAL (
       SELECT index, project_id, expected_version, target_version, base_version FROM request_items
       WHERE index = request.index AND project_id = ANY ($3) AND key = $2
     ) AS i WHERE NOT is_published
   ), write AS (
     SELECT id, coalesce((SELECT index FROM changesets WHERE id = request.id), index) AS index FROM request WHERE is_published
+    UNION ALL
+    SELECT id, reverts FROM item WHERE reverts IS NOT NULL
     UNION ALL
     SELECT id, e.index FROM item JOIN emergency_writes AS e ON e.project_id = $1 AND e.key = $2 AND e.index > item.index
       WHERE is_scheduled AND item.project_id = $1
@@ -90,6 +93,7 @@ export function searchDependencies(
         requests.map(({ contentIndex }) => contentIndex),
         requests.map((request) => request.state === 'published'),
         requests.map(({ publishAt }) => publishAt !== null),
+        requests.map(({ reverts }) => reverts ?? null),
       ],
     );
     const requestsById = new Map(requests.map((request) => [request.id, request]));
