@@ -5,6 +5,17 @@ const firstSeed = 1;
 const stepCount = 2_000;
 /** These seeds have found bugs in the server. A change of the generators gives them other steps. */
 const regressionSeeds = [10_068, 10_729, 10_784, 11_206];
+/** Seed 56 has found a bug too. Choose others if these no longer reach all of `retentionSteps`. */
+const retentionSeeds = [21, 56, 63, 70];
+const retentionSteps = [
+  /^prune \[version/m,
+  /erase versions .* -> 200/,
+  /erase versions .* -> 409/,
+  /undo change .* -> 410/,
+  /roll back .* -> 410/,
+  /^read .* -> 410/m,
+  /^read .* -> 200/m,
+];
 
 describe('a node', () => {
   it(
@@ -21,4 +32,18 @@ describe('a node', () => {
     },
     300_000 + stepCount * 500,
   );
+
+  it('gives the same results after pruning and erasure, or reports that a version is gone', async () => {
+    const node = await ControlledNode.start();
+    const steps: string[] = [];
+    try {
+      for (const seed of retentionSeeds) {
+        const report = await runSequence(node, seed, steps);
+        if (report !== undefined) throw new Error(report);
+      }
+    } finally {
+      await node.close();
+    }
+    expect(retentionSteps.filter((pattern) => !pattern.test(steps.join('\n')))).toEqual([]);
+  }, 500_000);
 });

@@ -50,6 +50,7 @@ export class Project {
   /** Whether instances that can take part in a rollout are connected. */
   hasInstances = false;
   isDeleted = false;
+  retention: { readonly versions: number; readonly days: number } | undefined;
 
   constructor(
     readonly name: string,
@@ -63,11 +64,13 @@ export class Project {
   }
 }
 
-interface Version {
+export interface Version {
   readonly at: number;
   content: MaybeContent;
   /** The version of the base project's config that was promoted last. */
   readonly baseVersion: number;
+  /** Set once the node no longer has the content. */
+  removed?: 'pruned' | 'erased';
 }
 
 /** The values that an expiry restores, and the base version from before the temporary change. */
@@ -127,6 +130,10 @@ export class Config {
     return this.project.base?.configs.find(({ key }) => key === this.key);
   }
 
+  versionAt(time: number): Version {
+    return this.versions.findLast(({ at }) => at <= time)!;
+  }
+
   afterExpiryOf({ originals, baseVersion, promotedVersion }: Owned): MaybeContent {
     return this.restore(originals, promotedVersion === this.baseVersion ? this.baseVersion : baseVersion);
   }
@@ -173,6 +180,8 @@ export interface Written extends Write {
   readonly taken: readonly Owned[];
   /** For how long it can be undone without approval or stages. */
   readonly undoableForMs: number;
+  /** Whether an erasure has cleared the node's record of `taken`. */
+  isTakeoverErased?: boolean;
 }
 
 /** An activity entry. */
@@ -181,6 +190,8 @@ export interface Change extends Intent {
   readonly projects: readonly Project[];
   /** The number of writes of each config afterwards, including configs whose item had no effect. */
   readonly writeCounts?: ReadonlyMap<Config, number>;
+  /** Whether it is an emergency change that another editor has yet to acknowledge. */
+  isFlagged?: boolean;
 }
 
 export interface Intent {
@@ -325,7 +336,13 @@ export class Model {
     }
     const written = writes.map((write) => this.#write(write, intent, isFlagged));
     const writeCounts = new Map(proposed.map(({ config }) => [config, config.writes.length]));
-    const change = { ...intent, writeCounts, writes: written, projects: writes.map(({ config }) => config.project) };
+    const change = {
+      ...intent,
+      isFlagged,
+      writeCounts,
+      writes: written,
+      projects: writes.map(({ config }) => config.project),
+    };
     this.activity.push(change);
     intent.undoes?.change.request?.endIfUndone();
     return change;

@@ -5,13 +5,14 @@ const policy = 'apps/server/src/change-requests/core/write-policy.rules.ts';
 const gate = 'apps/server/src/change-requests/core/enforce-protection.rules.ts';
 const ownership = 'apps/server/src/change-requests/core/temporary-values.rules.ts';
 const scheduler = 'apps/server/src/change-requests/change-request-scheduler.ts';
+const retention = 'apps/server/src/retention/retention.rules.ts';
 
 interface ModelMutant extends Mutant {
   /** The search starts at this seed, which has detected the mutant before. */
   readonly seed: number;
 }
 
-/** Mutants of the undo planner, the write policy, the scheduler and rollouts. The model test must detect each one. */
+/** Mutants of the undo planner, the write policy, the scheduler, rollouts and retention. The model test must detect each one. */
 export const mutants: readonly ModelMutant[] = [
   {
     name: 'undoes values that were written later',
@@ -96,5 +97,19 @@ export const mutants: readonly ModelMutant[] = [
     find: '{ ...candidate, secrets: secretVersions, ',
     replace: '{ ...candidate, ',
     seed: 6,
+  },
+  {
+    name: 'prunes the version that a promotion takes after a secret rotation',
+    file: retention,
+    find: 'if (current.sameSince)',
+    replace: 'if (current.sameSince === -1)',
+    seed: 56,
+  },
+  {
+    name: 'prunes the base of an environment',
+    file: retention,
+    find: 'if (base) found.push(',
+    replace: 'if (base) Array.of(',
+    seed: 63,
   },
 ];

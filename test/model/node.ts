@@ -2,6 +2,7 @@ import { Agent, request } from 'node:http';
 import { ChangeRequestScheduler } from '../../apps/server/src/change-requests/change-request-scheduler';
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import { LogClock } from '../../apps/server/src/consensus/log-clock';
+import { HistoryPruner } from '../../apps/server/src/retention/history-pruner';
 import { adminEmail, adminPassword, aWorld } from '../support/world';
 import type { World } from '../support/world';
 
@@ -10,7 +11,7 @@ export interface Response<Body> {
   readonly body: Body;
 }
 
-/** A real node in this process, whose log time moves only when the test sets it. */
+/** A real node in this process, whose log time moves and whose history is pruned only when the test says so. */
 export class ControlledNode {
   #now = Date.now();
   readonly #sessions = new Map<string, Record<string, string>>();
@@ -20,6 +21,8 @@ export class ControlledNode {
   private constructor(private readonly world: World) {
     // Replacing `Date.now` would also move the timeouts of HTTP and PostgreSQL.
     Object.defineProperty(LogClock.prototype, 'now', { configurable: true, get: () => this.#now });
+    // A background pass would prune at another step in each run of a seed.
+    world.app.get(HistoryPruner).perform = () => Promise.resolve();
   }
 
   static async start(): Promise<ControlledNode> {
@@ -45,6 +48,10 @@ export class ControlledNode {
     await scheduler.runPass();
     this.#now = now;
     for (let index = -1; index !== this.appliedIndex; await scheduler.runPass()) index = this.appliedIndex;
+  }
+
+  prune(): Promise<void> {
+    return this.world.app.get(HistoryPruner).prune();
   }
 
   /** Returns the headers of a user's session, and creates the user on first use. Sequences share their users. */

@@ -22,6 +22,8 @@ import type { Config, Intent, Project, Write } from './model';
 import { hasAmbiguousList, planInclusion, planPromotion, planReplacement, planUndo, planUndoOfWrite } from './plans';
 import { runDueWork } from './request-model';
 import { openRequest, reopen, requestOperations } from './request-operations';
+import { isRestoreGone, isUndoGone } from './retention-model';
+import { setRetention } from './retention-operations';
 import { boundedSchema, people } from './scenario';
 import type { Scenario } from './scenario';
 
@@ -59,14 +61,18 @@ async function applyProposal(
   description: string,
   { items, reverts }: Proposal,
   writes: readonly Write[],
+  mayBeGone = false,
   undoes?: Intent['undoes'],
 ): Promise<void> {
   expectPlan(scenario, description, { items }, writes);
   if (items.length === 0) return;
   const { intent, fields } = anIntent(scenario);
   const input = { title: 'Change', items, reverts, ...fields };
-  await scenario.perform(description, [intent.by, 'POST', '/v1/changesets', input], () =>
-    scenario.model.commit(writes, { ...intent, undoes }),
+  await scenario.perform(
+    description,
+    [intent.by, 'POST', '/v1/changesets', input],
+    () => scenario.model.commit(writes, { ...intent, undoes }),
+    mayBeGone,
   );
 }
 
@@ -158,12 +164,10 @@ export const operations: Readonly<Record<string, Operation>> = {
       if (!change || change.writes.every(({ config }) => config.project.isDeleted)) return;
       if (change.writes.some(hasAmbiguousList)) return;
       const { writes, leftAlone, isComplete } = planUndo(model, change);
-      const proposal = await scenario.call<Proposal>(
-        'ann',
-        'POST',
-        `/v1/activity/${scenario.changes.get(change)!.index}/undo`,
-      );
       const description = `undo change ${model.changes.indexOf(change)}`;
+      const path = `/v1/activity/${scenario.changes.get(change)!.index}/undo`;
+      const proposal = await scenario.propose<Proposal>(description, path, undefined, isUndoGone(change));
+      if (!proposal) return;
       const expected = leftAlone.map(({ name }) => name).sort();
       expectEqual(`What stays after ${description}`, namesOf(scenario, proposal.leftAlone), expected);
       expectPlan(scenario, description, proposal, writes);
@@ -172,13 +176,17 @@ export const operations: Readonly<Record<string, Operation>> = {
       const items = proposal.items.filter((item) => namesOf(scenario, [item])[0] !== omitted?.name);
       const input = { items, reverts: proposal.reverts };
       const step = `${description}${omitted ? ` except in ${omitted.name}` : ''}`;
-      if (items.length > 0 && random.happens(0.25))
+      if (items.length > 0 && random.happens(scenario.hasRetention ? 0.6 : 0.25))
         await openRequest(scenario, choose(scenario, people), step, () => chosen, input, {
           publishOnApproval: true,
           reverts: change,
           hasStages: wantsStages(scenario),
         });
-      else await applyProposal(scenario, step, input, chosen, { change, isComplete: isComplete && !omitted });
+      else
+        await applyProposal(scenario, step, input, chosen, isUndoGone(change), {
+          change,
+          isComplete: isComplete && !omitted,
+        });
     },
   },
 
@@ -205,6 +213,7 @@ export const operations: Readonly<Record<string, Operation>> = {
           });
           model.commit(inverses, { ...intent, undoes: { change, isComplete: true } });
         },
+        isUndoGone(change),
       );
     },
   },
@@ -233,6 +242,7 @@ export const operations: Readonly<Record<string, Operation>> = {
             [{ config, after: target.content, baseVersion: target.baseVersion, isRollback: true, isForced: true }],
             intent,
           ),
+        isRestoreGone(config, target),
       );
     },
   },
@@ -245,14 +255,19 @@ export const operations: Readonly<Record<string, Operation>> = {
       if (!change) return;
       const { at } = change.writes[0]!;
       const writes = project.configs.map((config) => {
-        const { content, baseVersion } = config.versions.filter((version) => version.at <= at).at(-1)!;
+        const { content, baseVersion } = config.versionAt(at);
         return { config, after: content, baseVersion };
       });
-      const proposal = await scenario.call<Proposal>('ann', 'POST', `${scenario.pathOf(project)}/restorations`, {
-        at: new Date(at).toISOString(),
-      });
+      const mayBeGone = project.configs.some((config) => isRestoreGone(config, config.versionAt(at)));
       const description = `roll back ${project.name} to the time of change ${scenario.model.changes.indexOf(change)}`;
-      await applyProposal(scenario, description, proposal, writes.filter(hasEffect));
+      const path = `${scenario.pathOf(project)}/restorations`;
+      const proposal = await scenario.propose<Proposal>(
+        description,
+        path,
+        { at: new Date(at).toISOString() },
+        mayBeGone,
+      );
+      if (proposal) await applyProposal(scenario, description, proposal, writes.filter(hasEffect), mayBeGone);
     },
   },
 
@@ -401,5 +416,6 @@ export async function prepare(scenario: Scenario): Promise<void> {
         () => model.commit(planPromotion(project, undefined).writes, { by: 'ann' }),
       );
     if (random.happens(0.4)) await toggleProtection(scenario, project);
+    if (scenario.hasRetention) await setRetention(scenario, project);
   }
 }

@@ -181,7 +181,8 @@ export function undoStateOf(model: Model, change: Change): UndoState {
   const named = namedUndoState(model, change);
   const restored = change.writes.filter(({ config, version, before, after }) => {
     const next = config.versions[version + 1];
-    return next && isSame(next.content, before) && !isSame(after, before);
+    const isComparable = config.versions.slice(version - 1, version + 2).every(({ removed }) => !removed);
+    return next && isComparable && isSame(next.content, before) && !isSame(after, before);
   });
   const isRedone = undosOf(model, change).some((undo) => namedUndoState(model, undo) === 'undone');
   if (restored.length === change.writes.length && !isRedone) return 'undone';

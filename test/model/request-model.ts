@@ -4,6 +4,7 @@ import type { Cells, MaybeContent } from './content';
 import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
 import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
 import { hasDeletedProject, planUndo, rebase } from './plans';
+import { isBlockedByErasure, isUndoGone } from './retention-model';
 import { Rollout } from './rollout-model';
 
 const maxDelayMs = 15 * minuteMs;
@@ -98,6 +99,9 @@ export class ChangeRequest {
 
   get name(): string {
     return `request ${this.model.requests.indexOf(this)}`;
+  }
+  get opened(): readonly Opened[] {
+    return this.#opened;
   }
   get items(): Item[] {
     return this.#opened.map(({ item }) => item);
@@ -290,7 +294,8 @@ export class ChangeRequest {
   #planUndo(change: Change): { writes: Write[]; undoes: Intent['undoes'] } {
     const plan = planUndo(this.model, change);
     const writes = plan.writes.filter(({ config }) => this.items.some((item) => item.config === config));
-    const isComplete = plan.isComplete && writes.length === plan.writes.length;
+    // Without its contents, the change is assumed to remain in a config that the undo leaves out.
+    const isComplete = plan.isComplete && writes.length === plan.writes.length && !isUndoGone(change);
     return { writes, undoes: { change, isComplete } };
   }
 
@@ -315,6 +320,7 @@ export class ChangeRequest {
     const isPlanned = ({ config, after }: Item): boolean =>
       writes.some((write) => write.config === config && isSame(write.after, after));
     if (reverts && !this.items.every(isPlanned)) refuse('the undo has changed');
+    if (isBlockedByErasure(this)) refuse('a takeover was erased');
     return { writes, undoes, isDue: !by && this.options.publishAt !== undefined };
   }
 

@@ -5,6 +5,7 @@ import type { Person, Reviewer } from './model';
 import { hasAmbiguousList } from './plans';
 import { ChangeRequest } from './request-model';
 import type { Item, RequestOptions } from './request-model';
+import { isBlockedByErasure, isUndoGone } from './retention-model';
 import { people, reviewers } from './scenario';
 import type { RequestIds, Scenario } from './scenario';
 
@@ -38,6 +39,7 @@ export async function openRequest(
     `open request ${model.requests.length}${timing}: ${description}`,
     [by, 'POST', '/v1/requests', { ...fields, ...input }],
     () => new ChangeRequest(model, by, plan(), options),
+    options.reverts && isUndoGone(options.reverts),
   );
   if (ids) scenario.requests.set(model.requests.at(-1)!, ids);
 }
@@ -67,6 +69,7 @@ async function post(
     `${action} ${request.name}`,
     [by, 'POST', `/v1/requests/${id}/${action}`, input ?? { hash }],
     applyToModel,
+    (action === 'publish' || action === 'update') && isBlockedByErasure(request),
   );
   if (ids) scenario.requests.set(request, ids);
 }
@@ -166,6 +169,7 @@ export const reopen = onRequest(
         `reopen ${request.name} as request ${scenario.model.requests.length}`,
         [by, 'POST', `/v1/requests/${id}/reopen`, { hash }],
         () => request.reopen(by),
+        isBlockedByErasure(request),
       );
       if (ids) scenario.requests.set(scenario.model.requests.at(-1)!, ids);
     });

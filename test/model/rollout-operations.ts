@@ -4,6 +4,7 @@ import type { Operation } from './generators';
 import { refuse } from './model';
 import { isStageable } from './request-model';
 import { onRequest, openRequest } from './request-operations';
+import { isBlockedByErasure } from './retention-model';
 import type { RolloutAction } from './rollout-model';
 import { people } from './scenario';
 
@@ -49,6 +50,7 @@ export const rolloutOperations: Readonly<Record<string, Operation>> = {
         `start ${request.name}${unstaged ? ' or publish it unstaged' : ''}`,
         [by, 'POST', '/v1/rollouts', { requestId, hash, unstaged }],
         () => request.start(by, { allowsUnstaged: unstaged }),
+        isBlockedByErasure(request),
       );
     },
   ),

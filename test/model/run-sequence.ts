@@ -6,21 +6,30 @@ import type { ControlledNode } from './node';
 import { NodeView } from './node-view';
 import { operations, prepare, rareOperations } from './operations';
 import { runDueWork } from './request-model';
+import { checkHistory, requireUsedVersionsKept, retentionOperations } from './retention-operations';
 import { rolloutOperations } from './rollout-operations';
 import { Scenario } from './scenario';
 
 export const stepsPerSequence = 100;
 
 /** Each sequence favors other operations, which reaches rare combinations sooner than one fixed mix. */
-const chooseMix = ({ random, hasRollouts, hasRareOperations }: Scenario): Operation[] =>
+const chooseMix = ({ random, hasRollouts, hasRareOperations, hasRetention }: Scenario): Operation[] =>
   Object.values({
     ...operations,
     ...(hasRollouts && rolloutOperations),
     ...(hasRareOperations && rareOperations),
+    ...(hasRetention && retentionOperations),
   }).flatMap((operation) => Array.from({ length: operation.weight * random.pick([1, 1, 1, 4])! }, () => operation));
 
-/** Runs the sequence of one seed. Returns a report with all its steps if the node and the model disagree. */
-export async function runSequence(node: ControlledNode, seed: number): Promise<string | undefined> {
+/**
+ * Runs the sequence of one seed. Returns a report with all its steps if the node and the model disagree, and otherwise
+ * adds them to `agreedSteps`.
+ */
+export async function runSequence(
+  node: ControlledNode,
+  seed: number,
+  agreedSteps: string[] = [],
+): Promise<string | undefined> {
   await node.advanceTo(slotAfter(node.now, 1));
   const scenario = new Scenario(node, seed);
   const { model, random, steps } = scenario;
@@ -41,6 +50,7 @@ export async function runSequence(node: ControlledNode, seed: number): Promise<s
       rollouts.check();
       await comparison.check(options);
       permanence.check();
+      requireUsedVersionsKept(scenario);
     };
     await endStep();
     for (const end = steps.length + stepsPerSequence; steps.length < end;) {
@@ -52,6 +62,8 @@ export async function runSequence(node: ControlledNode, seed: number): Promise<s
     steps.push('wait until all temporary changes have expired');
     model.now = Math.max(model.now, ...model.requests.map(({ until = 0 }) => until));
     await endStep({ isFinal: true });
+    if (scenario.hasRetention) for (const config of model.configs) await checkHistory(scenario, config);
+    agreedSteps.push(...steps);
     return undefined;
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);

@@ -29,6 +29,9 @@ const refusalStatuses = [403, 404, 409, 422];
 const invalidInputRefusals = ['the expiry has passed', 'cannot be staged'];
 const emailOf = (caller: Caller): string => (caller === 'root' ? adminEmail : `${caller}@example.com`);
 
+const isGone = ({ status, body }: Response<unknown>): boolean =>
+  status === 410 && (body as { code: string }).code === 'version-gone';
+
 export const boundedSchema = (maximum: number): object => ({ properties: { limit: { maximum } } });
 
 /** One random sequence: a new model, its counterpart on the node, and the IDs that connect them. */
@@ -43,6 +46,8 @@ export class Scenario {
   readonly hasRollouts: boolean;
   /** Every fifth sequence also has the operations that are rare in practice. */
   readonly hasRareOperations: boolean;
+  /** Every seventh sequence also prunes and erases versions. */
+  readonly hasRetention: boolean;
   readonly referTo = (secret: string): object =>
     secret === this.model.templatedSecret ? { $template: `{{secret ${secret}}}` } : { $secret: secret };
   readonly instances = new Instances(this);
@@ -62,6 +67,7 @@ export class Scenario {
     this.random = new Random(seed);
     this.hasRollouts = seed % 3 === 0;
     this.hasRareOperations = seed % 5 === 0;
+    this.hasRetention = seed % 7 === 0;
     this.focus = this.random.pick([0.5, 0.95])!;
     this.scheduledShare = this.random.pick([0.1, 0.35, 0.8])!;
   }
@@ -141,22 +147,38 @@ export class Scenario {
     return body;
   }
 
+  /** Asks the node to plan a change. Returns undefined if it reports a removed version, as `mayBeGone` allows. */
+  async propose<Body>(
+    description: string,
+    path: string,
+    input: object | undefined,
+    mayBeGone: boolean,
+  ): Promise<Body | undefined> {
+    const response = await this.send<Body>('ann', 'POST', path, input);
+    if (response.status < 300) return response.body;
+    this.steps.push(`ann: plan to ${description} -> ${response.status}`);
+    if (mayBeGone && isGone(response)) return undefined;
+    throw new Error(`The model has a plan, but the node returned ${JSON.stringify(response.body)}`);
+  }
+
   /**
    * Performs one operation on the node and on the model, which must both accept it or both refuse it. Returns the
-   * response if they accept it.
+   * response if they accept it. With `mayBeGone`, the node may also report a removed version and change nothing.
    */
   async perform<Body>(
     description: string,
     [by, method, path, input]: readonly [Caller, string, string, object?],
-    applyToModel: () => unknown,
+    applyToModel: (status: number) => unknown,
+    mayBeGone = false,
   ): Promise<Body | undefined> {
     const isEmergency = /emergency/.test(path + JSON.stringify(input)) && !path.endsWith('/protection');
     const { status, body } = await this.send<Body>(by, method, path, input);
     this.steps.push(`${by}: ${description}${isEmergency ? ' (emergency)' : ''} -> ${status}`);
+    if (mayBeGone && isGone({ status, body })) return undefined;
     if (status < 300) this.accepted.push({ by, path, isEmergency, body });
     let refusal: string | undefined;
     try {
-      applyToModel();
+      applyToModel(status);
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       refusal = error.message;

@@ -1,0 +1,120 @@
+// Retention in the reference model. It keeps every content, so a removal never changes the result that it predicts.
+import { minuteMs } from './model';
+import type { Change, Config, Model, Version, Written } from './model';
+import type { ChangeRequest } from './request-model';
+
+const dayMs = 24 * 60 * minuteMs;
+
+/** Deletions and unknown versions are left out, because they have no content to remove. */
+const contentsOf = (config: Config | undefined, ...versions: readonly (number | undefined)[]): Version[] =>
+  versions.flatMap((version) => config?.versions[version ?? 0] ?? []).filter(({ content }) => content);
+
+const basesOf = ({ config, baseBefore, baseVersion }: Written): Version[] =>
+  contentsOf(config.base, baseBefore, baseVersion);
+
+const versionsToUndo = ({ config, version, baseBefore }: Written): Version[] => [
+  ...contentsOf(config, version - 1, version),
+  ...contentsOf(config.base, baseBefore),
+];
+
+/** The versions before and after a write, and their bases. */
+const versionsAround = (write: Written): Version[] => [
+  ...contentsOf(write.config, write.version - 1, write.version),
+  ...basesOf(write),
+];
+
+/** Maps each version that must not be removed to the reason. */
+export function versionsInUse({ allProjects, requests, changes, now }: Model): Map<Version, string> {
+  const reasons = new Map<Version, string>();
+  const keep = (reason: string, versions: readonly Version[]): void => {
+    for (const version of versions) reasons.set(version, reason);
+  };
+  for (const config of allProjects.flatMap(({ configs }) => configs)) {
+    keep('services', contentsOf(config, config.version));
+    keep(`the overrides of ${config.name}`, contentsOf(config.base, config.baseVersion));
+    const last = config.writes.at(-1);
+    // A secret rotation adds a version, but a promotion takes the one that was written last.
+    keep('the next promotion', contentsOf(config, last?.version));
+    if (last && config.project.undoRules && !config.project.isDeleted && now < last.at + last.undoableForMs)
+      keep(`the undo window of ${config.name}`, versionsAround(last));
+    for (const { request, baseVersion, promotedVersion } of config.owned) {
+      const write = config.writes.findLast(
+        (written) =>
+          request.change?.writes.includes(written) || written.restores?.some((owned) => owned.request === request),
+      )!;
+      const bases = contentsOf(config.base, baseVersion, promotedVersion);
+      keep(`the expiry of ${request.name}`, [...contentsOf(config, write.version - 1, write.version), ...bases]);
+    }
+  }
+  for (const { name, opened, options } of requests.filter(({ isEditable }) => isEditable))
+    for (const { item, version } of opened) {
+      const reverted = options.reverts?.writes.filter(({ config }) => config === item.config) ?? [];
+      keep(name, [...contentsOf(item.config, version), ...contentsOf(item.config.base, item.baseVersion)]);
+      keep(name, reverted.flatMap(versionsToUndo));
+    }
+  // Only its writes to protected projects await an acknowledgment.
+  for (const { writes } of changes.filter(({ isFlagged }) => isFlagged))
+    keep('an emergency change', writes.filter(({ undoableForMs }) => undoableForMs > 0).flatMap(versionsAround));
+  return reasons;
+}
+
+/** Adds the versions that the node may keep as a precaution. It must be able to remove all others. */
+export function versionsPossiblyInUse(model: Model): Set<Version> {
+  const { allProjects, requests, changes, now } = model;
+  const lastWrites = allProjects.flatMap(({ configs }) => configs).flatMap(({ writes }) => writes.slice(-1));
+  const isScheduled = ({ config, version }: Written): boolean =>
+    requests.some(
+      ({ isEditable, options, opened }) =>
+        isEditable &&
+        options.publishAt !== undefined &&
+        opened.some((each) => each.item.config === config && each.version < version),
+    );
+  const emergencyWrites = changes.flatMap(({ isEmergency, writes }) => (isEmergency ? writes : []));
+  return new Set([
+    ...versionsInUse(model).keys(),
+    // An undo window outlasts the protection that opened it.
+    ...lastWrites.filter(({ at, undoableForMs }) => now < at + undoableForMs).flatMap(versionsAround),
+    ...emergencyWrites.filter(isScheduled).flatMap(versionsAround),
+    ...changes.flatMap(({ isFlagged, writes }) => (isFlagged ? writes : [])).flatMap(versionsAround),
+    ...requests
+      .flatMap(({ isEditable, options }) => (isEditable && options.reverts?.writes) || [])
+      .flatMap(versionsAround),
+    // Undoing a takeover revives a temporary change.
+    ...requests
+      .flatMap((request) => (request.isRunning(now) || request.isLive ? (request.change?.writes ?? []) : []))
+      .flatMap(basesOf),
+  ]);
+}
+
+/** Whether the project's policy no longer keeps the version. A final deletion does not count as a version. */
+export function isPastRetention({ now }: Model, config: Config, version: number): boolean {
+  const { retention } = config.project;
+  const newest = config.content ? config.version : config.version - 1;
+  if (!retention || version > newest - retention.versions) return false;
+  return config.versions[version + 1]!.at <= now - retention.days * dayMs;
+}
+
+const hasRemoved = (versions: readonly Version[]): boolean => versions.some(({ removed }) => removed);
+
+/** The writes that an undo of the change reverses. */
+const undoableWritesOf = ({ writes }: Change): Written[] => writes.filter(({ config }) => !config.project.isDeleted);
+
+/** Whether the undo of the change needs something that was removed. */
+export const isUndoGone = (change: Change): boolean =>
+  undoableWritesOf(change).some((write) => write.isTakeoverErased === true || hasRemoved(versionsToUndo(write)));
+
+export const isRestoreGone = (config: Config, target: Version): boolean =>
+  hasRemoved([target, ...contentsOf(config.base, target.baseVersion)]);
+
+/** An erasure is the only removal that can stop an undo in its window, or one that awaits publication. */
+export const isBlockedByErasure = ({ options, items }: ChangeRequest): boolean =>
+  (options.reverts?.writes ?? []).some(
+    ({ config, isTakeoverErased }) => isTakeoverErased && items.some((item) => item.config === config),
+  );
+
+/** Temporary changes pass their originals on, so an erased value can be in the record of any later takeover. */
+export function erase(config: Config, versions: readonly number[]): void {
+  for (const version of versions) config.versions[version]!.removed = 'erased';
+  for (const write of config.writes)
+    if (write.taken.length > 0 && write.version >= Math.min(...versions)) write.isTakeoverErased = true;
+}
