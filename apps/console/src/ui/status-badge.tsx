@@ -1,0 +1,50 @@
+import type { ReactNode } from 'react';
+import type { ChangeRequest } from '../api/change-requests';
+import type { RolloutSummary } from '../api/rollouts';
+import './status-badge.css';
+
+type Tone = 'blue' | 'teal' | 'violet' | 'orange' | 'green' | 'red' | 'gray';
+type Status = readonly [label: string, tone: Tone];
+
+export const StatusBadge = ({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) => (
+  <span className="status-badge" data-tone={tone}>
+    {children}
+  </span>
+);
+
+const requestStatuses: Readonly<Record<ChangeRequest['state'], Status>> = {
+  open: ['Open', 'blue'],
+  approved: ['Approved', 'teal'],
+  rejected: ['Rejected', 'red'],
+  failed: ['Failed', 'red'],
+  published: ['Published', 'green'],
+  ended: ['Expired', 'gray'],
+  withdrawn: ['Withdrawn', 'gray'],
+};
+
+const rolloutStatuses: Readonly<Record<RolloutSummary['state'], Status>> = {
+  running: ['Rolling out', 'orange'],
+  paused: ['Paused', 'orange'],
+  halted: ['Halted', 'red'],
+  finished: ['Published', 'green'],
+};
+
+function statusOf({ state, emergency, publishAt, isLive, isInvalid, needsAuthor, rollout }: ChangeRequest): Status {
+  if (emergency !== null) return ['Emergency', 'red'];
+  if (isLive) return state === 'failed' ? ['Failed to expire', 'red'] : ['Live, temporary', 'violet'];
+  if (state !== 'open' && state !== 'approved') return requestStatuses[state];
+  if (rollout) return rolloutStatuses[rollout.state];
+  if (isInvalid) return ['Invalid', 'red'];
+  if (needsAuthor) return ['Needs a new author', 'red'];
+  return state === 'approved' && publishAt !== null ? ['Scheduled', 'violet'] : requestStatuses[state];
+}
+
+export function RequestStatus({ request }: { readonly request: ChangeRequest }) {
+  const [label, tone] = statusOf(request);
+  return <StatusBadge tone={tone}>{label}</StatusBadge>;
+}
+
+export function RolloutStatus({ rollout }: { readonly rollout: Pick<RolloutSummary, 'state'> }) {
+  const [label, tone] = rolloutStatuses[rollout.state];
+  return <StatusBadge tone={tone}>{label}</StatusBadge>;
+}
