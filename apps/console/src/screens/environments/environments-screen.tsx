@@ -12,9 +12,9 @@ import { Screen } from '../../ui/screen';
 import { PromoteDialog } from '../promotion/promote-dialog';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { ConfigGrid } from './config-grid';
-import { CreateEnvironment } from './create-environment';
-import { DeleteProject } from './delete-project';
-import { ProtectionOverview } from './protection-overview';
+import { CreateEnvironment } from '../settings/create-environment';
+import { DeleteProject } from '../settings/delete-project';
+import { ProtectionOverview } from '../settings/protection-overview';
 
 /** With more environments than this, there is a single button and the dialog asks for the target. */
 const maxPromoteButtons = 3;
