@@ -17,6 +17,8 @@ export default defineConfig(({ command }) => ({
     target: 'es2022',
     license: { fileName: 'assets/licenses.md' },
     modulePreload: { polyfill: false },
+    // One file compresses better than the many small chunks that the entry shares with the screens.
+    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'shell', tags: ['$initial'] }] } } },
     reportCompressedSize: false,
     chunkSizeWarningLimit: 1_000,
   },

@@ -28,7 +28,7 @@ describeConsole('the console with an identity provider that issues no refresh to
 
       await sso.advanceClock(8);
       await page.reload();
-      await page.getByRole('link', { name: 'Users', exact: true }).click();
+      await page.getByRole('link', { name: 'Settings', exact: true }).click();
       await authenticate();
       await page.getByRole('heading', { name: 'Users', exact: true }).waitFor();
 

@@ -80,11 +80,12 @@ describeConsole('console SSO', () => {
     await admin.page.getByLabel('Email').fill(world.admin.email);
     await admin.page.getByLabel('Password', { exact: true }).fill(world.admin.password);
     await button('Sign in', admin.page).click();
+    await admin.page.getByLabel('SSO group').check();
     await admin.page.getByLabel('Add a group').fill(group);
-    await button('Add group', admin.page).click();
-    await admin.page.getByRole('combobox', { name: `Role of group ${group}` }).click();
-    await admin.page.getByRole('option', { name: /^editor/ }).click();
-    await admin.page.getByText(`Group ${group} now has the editor role.`).waitFor();
+    await button('Add', admin.page).click();
+    await admin.page.getByRole('button', { name: `Role of group ${group}` }).click();
+    await admin.page.getByRole('menuitemradio', { name: /^editor/ }).click();
+    await admin.page.getByText(`Group ${group} now has the editor role in base.`).waitFor();
     expect(await admin.a11yViolationsOnAllDevices()).toEqual([]);
 
     await user.open(membersPath);
@@ -94,7 +95,7 @@ describeConsole('console SSO', () => {
 
     await button(`Remove ${group}`, admin.page).click();
     await button('Remove', admin.page.getByRole('dialog')).click();
-    await admin.page.getByText(`Removed group ${group}.`).waitFor();
+    await admin.page.getByText(`Group ${group} was removed`).waitFor();
     await page.reload();
     await page.getByText('Project not found').waitFor();
     expect([...admin.browserErrors]).toEqual([]);
@@ -109,14 +110,15 @@ describeConsole('console SSO', () => {
     await page.getByLabel('Email').fill(world.admin.email);
     await password().fill(world.admin.password);
     await button('Sign in').click();
+    await page.getByLabel('SSO group').check();
     await page.getByLabel('Add a group').fill(longName);
-    await button('Add group').click();
+    await button('Add').click();
     const { x, width } = (await button('Dismiss').boundingBox()) ?? { x: NaN, width: NaN };
     expect(x + width).toBeLessThanOrEqual(page.viewportSize()?.width ?? 0);
-    await page.getByText(`Group ${longName} now has the viewer role.`).waitFor();
+    await page.getByText(`Group ${longName} now has the viewer role in base.`).waitFor();
   });
 
-  it('names the environments that a new group role leaves untouched, and can include them', async () => {
+  it('gives a new group its role in all environments', async () => {
     const base = await world.aProject();
     const environments = `/v1/projects/${base.id}/environments`;
     const { body: production } = await world.asAdmin('post', environments).send({ name: 'production' }).expect(201);
@@ -125,12 +127,10 @@ describeConsole('console SSO', () => {
     await page.getByLabel('Email').fill(world.admin.email);
     await password().fill(world.admin.password);
     await button('Sign in').click();
+    await page.getByLabel('SSO group').check();
     await page.getByLabel('Add a group').fill('support');
-    await button('Add group').click();
-    const hint = page.getByText('Group support was not added to production.');
-    await hint.waitFor();
-    await button('Make viewer in all environments').click();
-    await hint.waitFor({ state: 'detached' });
+    await button('Add').click();
+    await page.getByText('Group support now has the viewer role in base and production.').waitFor();
     const { body } = await world.asAdmin('get', `/v1/projects/${production.id}/group-roles`).expect(200);
     expect(body.items).toMatchObject([{ group: 'support', role: 'viewer' }]);
   });
@@ -150,7 +150,7 @@ describeConsole('console SSO', () => {
     await password().fill(credentials.password);
     await button('Continue with Example').click();
     await allowOfflineAccess(page);
-    await heading('Members').waitFor();
+    await heading('Access').waitFor();
     await page.getByRole('cell', { name: email }).waitFor();
     expect(new URL(page.url()).pathname).toBe(`/console${membersPath}`);
   });

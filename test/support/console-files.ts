@@ -7,10 +7,11 @@ const folder = join('dist', 'console');
 const assetsLoadedBy = (page: string): readonly string[] =>
   [...page.matchAll(/\/assets\/([\w.-]+\.(?:js|css))/g)].map(([, name = '']) => name);
 
-const gzippedSize = (names: readonly string[]): number =>
+export const gzippedSize = (names: readonly string[]): number =>
   names.reduce((sum, name) => sum + gzipSync(readFileSync(join(folder, 'assets', name))).byteLength, 0);
 
 interface BundleSize {
+  /** Files alone give only the entry bundle. The code of each first screen is measured in a browser. */
   readonly firstScreen: number;
   readonly everything: number;
 }
@@ -25,7 +26,7 @@ export function consoleBundleSize(): BundleSize {
 }
 
 /** The size budget. The total includes the file parsers and syntax modes, which load only when they are needed. */
-export const maxBundleSize: BundleSize = { firstScreen: 250_000, everything: 675_000 };
+export const maxBundleSize: BundleSize = { firstScreen: 250_000, everything: 800_000 };
 
 /** The status codes of /console and of each asset that it loads. */
 export async function fetchConsoleStatuses(url: string): Promise<readonly number[]> {

@@ -8,7 +8,6 @@ const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
 interface AxeViolation {
   readonly id: string;
-  readonly impact: string | null;
   readonly nodes: readonly { readonly target: readonly string[]; readonly failureSummary?: string }[];
 }
 
@@ -93,7 +92,7 @@ export class ConsoleUser {
     await goTo(path);
   }
 
-  /** The serious and critical accessibility violations that axe finds. */
+  /** The accessibility violations that axe finds, of any impact. */
   async a11yViolations(page = this.page): Promise<readonly string[]> {
     // Wait for transitions, because axe reads semi-transparent text as low contrast. Poll from outside, because the
     // page's CSP forbids evaluating code. An editor's blinking cursor never stops, so it is ignored.
@@ -104,9 +103,7 @@ export class ConsoleUser {
     const violations = (await page.evaluate(
       `axe.run(document, { resultTypes: ['violations'] }).then(({ violations }) => violations)`,
     )) as readonly AxeViolation[];
-    return violations
-      .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-      .flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target.join(' ')}`));
+    return violations.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target.join(' ')}`));
   }
 
   /**

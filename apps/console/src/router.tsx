@@ -8,8 +8,6 @@ import { ProjectFrame } from './shell/project-frame';
 import { stringSearchOptions, stringParams } from './shell/search-params';
 import { readActivitySearch } from './screens/activity/activity-search';
 import { readAuditSearch } from './screens/audit/audit-search';
-import { ConfigsScreen } from './screens/configs/configs-screen';
-import { ProjectsScreen } from './screens/projects/projects-screen';
 import type { ConfigSearch } from './screens/config/config-search';
 import { readConfigSearch } from './screens/config/config-search';
 import { readCliLoginSearch } from './screens/cli-login/cli-login-search';
@@ -23,7 +21,7 @@ const projects = createRoute({
   getParentRoute: () => root,
   path: '/',
   validateSearch: (search) => stringParams(search, 'q'),
-  component: ProjectsScreen,
+  component: lazyRouteComponent(() => import('./screens/projects/projects-screen'), 'ProjectsScreen'),
 });
 
 const project = createRoute({ getParentRoute: () => root, path: 'projects/$projectId', component: ProjectFrame });
@@ -40,7 +38,7 @@ const configs = createRoute({
   getParentRoute: () => project,
   path: 'configs',
   validateSearch: (search) => stringParams(search, 'q', 'prefix'),
-  component: ConfigsScreen,
+  component: lazyRouteComponent(() => import('./screens/configs/configs-screen'), 'ConfigsScreen'),
 });
 
 const config = createRoute({
@@ -56,7 +54,6 @@ const newConfig = createRoute({
   component: lazyRouteComponent(() => import('./screens/new-config/new-config-screen'), 'NewConfigScreen'),
 });
 
-/** Less frequently used screens are lazy-loaded. */
 const projectRoutes = {
   activity: createRoute({
     getParentRoute: () => project,
@@ -117,10 +114,25 @@ const projectRoutes = {
     path: 'secrets',
     component: lazyRouteComponent(() => import('./screens/secrets/secrets-screen'), 'SecretsScreen'),
   }),
-  members: createRoute({
+  settings: createRoute({
+    getParentRoute: () => project,
+    path: 'settings',
+    component: lazyRouteComponent(() => import('./screens/settings/general-screen'), 'GeneralScreen'),
+  }),
+  environmentSettings: createRoute({
+    getParentRoute: () => project,
+    path: 'settings/environments',
+    component: lazyRouteComponent(() => import('./screens/settings/environments-screen'), 'EnvironmentsScreen'),
+  }),
+  deleteProject: createRoute({
+    getParentRoute: () => project,
+    path: 'settings/delete',
+    component: lazyRouteComponent(() => import('./screens/settings/delete-project-screen'), 'DeleteProjectScreen'),
+  }),
+  access: createRoute({
     getParentRoute: () => project,
     path: 'members',
-    component: lazyRouteComponent(() => import('./screens/members/members-screen'), 'MembersScreen'),
+    component: lazyRouteComponent(() => import('./screens/access/access-screen'), 'AccessScreen'),
   }),
   apiKey: createRoute({
     getParentRoute: () => project,
@@ -242,6 +254,7 @@ export const router = createRouter({
   // Loading a screen's code can take a while on a slow network.
   defaultPendingComponent: () => <Skeleton h={320} role="status" aria-label="Loading" />,
   defaultPendingMs: 400,
+  defaultPendingMinMs: 0,
   // Inside the router, because notifications contain links.
   InnerWrap: ({ children }) => (
     <>

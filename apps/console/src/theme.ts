@@ -23,6 +23,7 @@ export const theme = createTheme({
   },
   autoContrast: true,
   defaultRadius: 'md',
+  radius: { md: '0.375rem' },
   cursorType: 'pointer',
   fontFamily: 'system-ui, "Segoe UI", Roboto, "Noto Sans", "Helvetica Neue", Arial, sans-serif',
   fontFamilyMonospace: 'ui-monospace, "Cascadia Mono", "SF Mono", Menlo, "DejaVu Sans Mono", monospace',
@@ -31,13 +32,26 @@ export const theme = createTheme({
   fontWeights: { medium: '500' },
   headings: {
     fontWeight: '600',
-    sizes: { h1: { fontSize: '1.375rem', lineHeight: '1.3' }, h2: { fontSize: '1rem' } },
+    sizes: {
+      h1: { fontSize: '1.25rem', lineHeight: '1.3' },
+      h2: { fontSize: '0.9375rem' },
+      h3: { fontSize: '0.875rem' },
+    },
   },
   components: {
     Modal: {
-      defaultProps: { centered: true, closeButtonProps: { 'aria-label': 'Close' } },
+      defaultProps: {
+        centered: true,
+        radius: 10,
+        overlayProps: { backgroundOpacity: 0.45 },
+        closeButtonProps: { 'aria-label': 'Close' },
+      },
       styles: { title: { fontSize: '1rem', fontWeight: 600, lineHeight: 1.3 } },
     },
+    // A `header` element would be announced as a second banner of the page.
+    ModalHeader: { defaultProps: { component: 'div' } },
+    // Dialogs, menus and tooltips render inside a landmark, where screen reader users can find them.
+    Portal: { defaultProps: { target: '#overlays' } },
     // Mantine's placeholder takes the focus without being a menu item, which confuses screen reader users.
     Menu: { defaultProps: { withInitialFocusPlaceholder: false } },
     Tooltip: { defaultProps: { withArrow: true, openDelay: 300, events: { hover: true, focus: true, touch: false } } },
@@ -56,7 +70,8 @@ export const cssVariables: CSSVariablesResolver = () => ({
     '--mantine-color-error': '#c92a2a',
     '--console-line': '#e2e6eb',
     '--console-edge': '#8a94a0',
-    '--console-side': '#fafbfc',
+    '--console-side': '#f7f8fa',
+    '--console-selected': '#e8ebf0',
     '--console-sunken': '#f4f6f8',
     '--console-ink': '100%',
     '--console-tint': '10%',
@@ -75,7 +90,8 @@ export const cssVariables: CSSVariablesResolver = () => ({
     '--mantine-color-error': '#ff9b9b',
     '--console-line': '#2c3139',
     '--console-edge': '#7d8793',
-    '--console-side': '#131519',
+    '--console-side': '#101215',
+    '--console-selected': '#252930',
     '--console-sunken': '#1e2127',
     '--console-ink': '40%',
     '--console-tint': '30%',

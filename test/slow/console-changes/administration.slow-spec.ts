@@ -60,17 +60,6 @@ describeConsole('administration in the console', () => {
     expect(await status()).toBe(401);
   });
 
-  it('links to Users when a new member has no account', async () => {
-    await user.open(`/projects/${project.id}/members`);
-    await page.getByLabel('Add a member').fill(`${unique('nobody')}@example.com`);
-    await button('Add').click();
-    await page.getByText('No user has this email address').waitFor();
-    // The browser logs the 404.
-    expect(user.browserErrors.splice(0)).toEqual([expect.stringContaining('404')]);
-    await page.getByRole('main').getByRole('link', { name: 'Users' }).click();
-    await button('Create user').waitFor();
-  });
-
   it('creates, edits and deletes a user', async () => {
     const [email, password] = [`${unique('new')}@example.com`, 'a long password'];
     const logIn = (attempt = password) => world.http('post', '/v1/auth/login').send({ email, password: attempt });

@@ -53,7 +53,7 @@ describeConsole('deleting in the console', () => {
   it('shows an environment with its project, and highlights running instances', async () => {
     const client = await connect({ urls: world.url, apiKey: production.apiKey, app: 'shop', instance: 'a' });
     try {
-      await user.open(`/projects/${production.id}/environments`);
+      await user.open(`/projects/${production.id}/settings/environments`);
       await button('Delete production').click();
       await page.getByRole('dialog').getByText('1 instance running it').waitFor();
       const colour = await page.evaluate(`getComputedStyle(document.querySelector('[role=dialog] .error')).color`);
@@ -88,8 +88,8 @@ describeConsole('deleting in the console', () => {
 
   it('restores a project with its environments, under a new name if the old one is taken', async () => {
     const { name } = project;
-    await user.open(`/projects/${project.id}/environments`);
-    await button(`Delete ${name}`).click();
+    await user.open(`/projects/${project.id}/settings/delete`);
+    await button('Delete project').click();
     await page.getByRole('dialog').getByText('production 1 config').waitFor();
     await page.getByLabel(`Type ${name} to confirm`).fill(name);
     await inDialog('Delete').click();

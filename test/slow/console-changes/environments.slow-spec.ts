@@ -33,11 +33,11 @@ describeConsole('environments in the console', () => {
     await page.waitForURL(`**/projects/${staging}/configs/${key}`);
     await page.getByRole('button', { name: 'Environment: staging. Switch' }).waitFor();
     // Other screens are preserved too.
-    await page.getByRole('navigation').getByRole('link', { name: 'Members' }).click();
-    await page.getByRole('heading', { level: 1, name: 'Members' }).waitFor();
+    await page.getByRole('navigation').getByRole('link', { name: 'Secrets' }).click();
+    await page.getByRole('heading', { level: 1, name: 'Secrets' }).waitFor();
     await page.getByRole('button', { name: 'Environment: staging. Switch' }).click();
     await page.getByRole('menuitem', { name: 'base' }).click();
-    await page.waitForURL(`**/projects/${project.id}/members`);
+    await page.waitForURL(`**/projects/${project.id}/secrets`);
     await page.getByRole('button', { name: `Project: ${project.name}. Switch` }).click();
     await page.getByRole('menuitem', { name: 'All projects' }).click();
     await page.getByRole('button', { name: 'Projects: switch' }).waitFor();
@@ -94,13 +94,14 @@ describeConsole('environments in the console', () => {
     expect(await page.getByRole('menuitem').allInnerTexts()).toEqual(['base', 'staging']);
     await page.keyboard.press('Escape');
 
-    await page.getByRole('navigation').getByRole('link', { name: 'Members' }).click();
-    await page.getByRole('heading', { level: 1, name: 'Members' }).waitFor();
+    await page.getByRole('navigation').getByRole('link', { name: 'Settings' }).click();
+    await page.getByRole('navigation').getByRole('link', { name: 'Access' }).click();
+    await page.getByRole('heading', { level: 1, name: 'Access' }).waitFor();
     const add = async ({ email }: Session, ...environments: readonly string[]): Promise<void> => {
       await page.getByLabel('Add a member').fill(email);
-      for (const name of environments) await page.getByRole('checkbox', { name }).check();
+      await page.getByRole('checkbox', { name: 'staging' }).setChecked(environments.includes('staging'));
       await page.getByRole('button', { name: 'Add', exact: true }).click();
-      await page.getByRole('cell', { name: email, exact: true }).waitFor();
+      await page.getByRole('alert').filter({ hasText: email }).getByText('Nothing changed in production').waitFor();
     };
     const [one, other] = [await world.aUser(), await world.aUser()];
     await add(one, 'staging');

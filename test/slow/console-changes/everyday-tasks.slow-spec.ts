@@ -92,7 +92,7 @@ for (const [device, width] of sampleUnlessNightly(Object.entries(screens), ([nam
       const change = { content: { timeoutMs: 150 }, expectedVersion: 1, note: 'Faster' };
       await world.as(editor, 'put', `/v1/projects/${production.id}/configs/checkout`).send(change).expect(200);
       await user.signIn(world.admin);
-      await person.goTo('All activity');
+      await person.goTo('Activity');
       const row = page.getByRole('row').filter({ hasText: shop.name }).filter({ hasText: 'timeoutMs 30000 → 150' });
       await row.getByText('production').waitFor();
       await row.getByText('Faster').waitFor();

@@ -271,11 +271,13 @@ describeConsole('publishing from the console', () => {
     const production = `/v1/projects/${created.body.id}`;
     const { email } = (await world.asAdmin('get', `/v1/users/${member.userId}`)).body;
     await user.open(`/projects/${project.id}/members`);
-    await page.getByLabel(`Role of ${email}`).first().click();
-    await page.getByRole('option', { name: /^viewer/i }).click();
-    await page.getByText(`${email} is still admin of production.`).waitFor();
-    await page.getByRole('button', { name: 'Make viewer in all environments' }).click();
-    await page.getByText('viewer role in all environments').waitFor();
+    await page.getByLabel(`Role of ${email} in base`).click();
+    await page.getByRole('menuitemradio', { name: /^viewer/ }).click();
+    await page.getByText('now has the viewer role in base.').waitFor();
+    await page.getByLabel(`Role of ${email} in production: admin`).waitFor();
+    await page.getByRole('button', { name: `Set all roles of ${email}` }).click();
+    await page.getByRole('menuitemradio', { name: /^viewer/ }).click();
+    await page.getByText('now has the viewer role in base and production.').waitFor();
     expect((await world.as(member, 'get', production)).body.myRole).toBe('viewer');
 
     await user.open(`/projects/${project.id}/protection`);

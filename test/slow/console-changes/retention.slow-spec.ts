@@ -59,8 +59,10 @@ describeConsole('retention and erasure in the console', () => {
       const link = (name: string) => viewer.page.getByRole('link', { name, exact: true, includeHidden: true });
       // These need the user's permissions, so the other controls have been rendered by then.
       await viewer.page.getByRole('button', { name: 'Roll back to version 1' }).waitFor();
+      const eraseButtons = await viewer.page.getByRole('button', { name: /^Erase/ }).count();
+      await link('Settings').click();
       await link('Webhooks').waitFor({ state: 'attached' });
-      return [await link('Retention').count(), await viewer.page.getByRole('button', { name: /^Erase/ }).count()];
+      return [await link('Retention').count(), eraseButtons];
     };
     try {
       expect(await countControls(user)).toEqual([1, 1]);

@@ -60,13 +60,13 @@ describeConsole('undoing and revoking in the console', () => {
   it("changes a member's role and undoes it", async () => {
     const member = await world.aMember(project, 'viewer');
     await user.open(`/projects/${project.id}/members`);
-    await page.getByRole('combobox', { name: `Role of ${member.email}` }).click();
-    await page.getByRole('option', { name: /^editor/ }).click();
+    await page.getByRole('button', { name: `Role of ${member.email}` }).click();
+    await page.getByRole('menuitemradio', { name: /^editor/ }).click();
     await page.getByText(`${member.email} now has the editor role`).waitFor();
     const roleIn = async (id: string): Promise<string> =>
       (await world.as(member, 'get', `/v1/projects/${id}`).expect(200)).body.myRole;
     expect(await roleIn(project.id)).toBe('editor');
-    await button(`Change ${member.email} back to viewer`).click();
+    await button('Undo role change').click();
     await page.getByText(`${member.email} now has the viewer role`).waitFor();
     expect(await roleIn(project.id)).toBe('viewer');
   });
@@ -84,10 +84,10 @@ describeConsole('undoing and revoking in the console', () => {
     await dialog.getByText(`the viewer role in ${project.name}`).waitFor();
     await dialog.getByText('the editor role in staging').waitFor();
     await inDialog('Remove').click();
-    await button('Undo removal').waitFor();
+    await button('Undo role change').waitFor();
     expect([await statusIn(project.id), await statusIn(id)]).toEqual([404, 404]);
-    await button('Undo removal').click();
-    await page.getByText(`Restored the roles of ${email}`).waitFor();
+    await button('Undo role change').click();
+    await page.getByText(`${email} now has the editor role in staging`).waitFor();
     expect([await statusIn(project.id), await statusIn(id)]).toEqual([200, 200]);
   });
 

@@ -36,7 +36,7 @@ describeConsole('every dialog of the console', () => {
     ['Replace in all projects', ({ key }) => `/search?q=${key}`, press('Replace')],
     ['Reject', ({ requestId }) => `/requests/${requestId}`, press('Reject')],
     ['Withdraw?', ({ requestId }) => `/requests/${requestId}`, press('Withdraw')],
-    ['Create environment', (ids) => `${inProject(ids)}/environments`, press('Create environment')],
+    ['Create environment', (ids) => `${inProject(ids)}/settings/environments`, press('Create environment')],
     ['Promote to', (ids) => `${inProject(ids)}/environments`, press(/^Promote to/)],
     ['Add secret', (ids) => `${inProject(ids)}/secrets`, press('Add secret')],
     ['Rotate', (ids) => `${inProject(ids)}/secrets`, press(/^Rotate/)],

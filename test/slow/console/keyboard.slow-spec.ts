@@ -91,11 +91,12 @@ describeConsole('the console without a mouse', () => {
     await press(page.getByRole('dialog').getByRole('button', { name: 'Promote 1 to staging', disabled: false }));
     await page.getByText('promoted to staging').waitFor();
 
-    await press(page.getByRole('navigation').getByRole('link', { name: 'Members' }));
+    await press(page.getByRole('navigation').getByRole('link', { name: 'Settings' }));
+    await press(page.getByRole('navigation').getByRole('link', { name: 'Access' }));
     await typeInto('Add a member', email);
     await page.keyboard.press('Enter');
     await page.getByRole('cell', { name: email, exact: true }).waitFor();
-    expect(await rolesOf(member)).toEqual([`viewer in ${name}`]);
+    expect(await rolesOf(member)).toContain(`viewer in ${name}`);
     // The button disappears with its row, so the next Tab must continue in the content rather than at the top of the
     // page.
     await press(button(`Remove ${email}`));

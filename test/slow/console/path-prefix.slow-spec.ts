@@ -52,6 +52,7 @@ describeConsole('the console behind a proxy with a path prefix', () => {
     await page.reload();
     await field(page, 'port').fill('9090');
     await publish(page);
+    await page.getByRole('navigation').getByRole('link', { name: 'Settings' }).click();
     await page.getByRole('navigation').getByRole('link', { name: 'API key' }).click();
     await page.getByText(`curl ${url}/v1/read`).waitFor();
     await page.getByRole('button', { name: 'Your account' }).click();

@@ -2,6 +2,7 @@ import { pointerOf } from '@config-guardian/values';
 import type { Change } from './json-changes';
 import type { Path, JsonNode } from './json-tree';
 import { itemsOf, fieldsOf, parseJson } from './json-tree';
+import { referenceSuffix } from './pointer-labels';
 
 /**
  * Matches `{"$secret": "name"}` and `{"$template": "text"}` in JSON text. It cannot match inside a string, where the
@@ -56,9 +57,6 @@ export const formatSecretReferences = (text: string, isPlainData = false): strin
   text.replaceAll(referencePattern, (source, kind: string, value: string) =>
     isPlainData && kind === 'template' ? source : `${kind} ${value}`,
   );
-
-/** The end of a pointer into a reference or a template, which means nothing to users. */
-export const referenceSuffix = /\/\$(secret|template)$/;
 
 /** Formats the references in a change for display, including a switch from one secret to another. */
 export function formatSecretChange<Item extends Change>(

@@ -1,57 +1,88 @@
 import { useQuery } from '@tanstack/react-query';
+import { useMatches } from '@tanstack/react-router';
 import { currentUserQuery, projectPermissionsQuery } from '../api/queries';
 import type { IconName } from '../ui/icons';
 
-interface Destination<To extends string> {
-  readonly icon: IconName;
-  readonly label: string;
-  readonly to: To;
-  /** Whether the link belongs in the Settings group. */
-  readonly isSetting?: boolean;
+interface Options {
+  /** Marks a section of Settings, and says what it applies to. */
+  readonly scope?: 'project' | 'environment' | 'system' | 'account';
+  /** The permission without which the screen is not offered. */
+  readonly requires?: 'system-admin' | 'project.update' | 'audit.read';
+  /** Other words that find the screen in the command palette. */
+  readonly keywords?: string;
 }
 
-const destination = <To extends string>(icon: IconName, label: string, to: To): Destination<To> => ({
+const destination = <To extends string>(icon: IconName, label: string, to: To, options: Options = {}) => ({
   icon,
   label,
   to,
-});
-const setting = <To extends string>(icon: IconName, label: string, to: To): Destination<To> => ({
-  ...destination(icon, label, to),
-  isSetting: true,
+  ...options,
 });
 
-/** The screens in the navigation, in order, without the screens that the user cannot access. */
+const projectScreens = [
+  destination('configs', 'Configs', '/projects/$projectId/configs', { keywords: 'compare promote flags' }),
+  destination('changes', 'Drafts', '/projects/$projectId/changes'),
+  destination('requests', 'Change requests', '/projects/$projectId/requests'),
+  destination('rollouts', 'Rollouts', '/projects/$projectId/requests/rollouts'),
+  destination('activity', 'Activity', '/projects/$projectId/activity'),
+  destination('secret', 'Secrets', '/projects/$projectId/secrets'),
+  destination('settings', 'General', '/projects/$projectId/settings', {
+    scope: 'project',
+    keywords: 'settings rename',
+  }),
+  destination('environments', 'Environments', '/projects/$projectId/settings/environments', { scope: 'project' }),
+  destination('members', 'Access', '/projects/$projectId/members', {
+    scope: 'project',
+    keywords: 'members roles groups',
+  }),
+  destination('protection', 'Protection', '/projects/$projectId/protection', {
+    scope: 'environment',
+    keywords: 'approvals safeguards',
+  }),
+  destination('key', 'API key', '/projects/$projectId/api-key', { scope: 'environment' }),
+  destination('webhooks', 'Webhooks', '/projects/$projectId/webhooks', {
+    scope: 'environment',
+    requires: 'project.update',
+  }),
+  destination('clock', 'Retention', '/projects/$projectId/retention', {
+    scope: 'environment',
+    requires: 'system-admin',
+  }),
+  destination('audit', 'Audit log', '/projects/$projectId/audit', { scope: 'environment', requires: 'audit.read' }),
+  destination('trash', 'Delete project', '/projects/$projectId/settings/delete', {
+    scope: 'project',
+    requires: 'system-admin',
+  }),
+];
+
+const globalScreens = [
+  destination('home', 'Home', '/', { keywords: 'projects' }),
+  destination('requests', 'All change requests', '/requests'),
+  destination('rollouts', 'All rollouts', '/requests/rollouts'),
+  destination('activity', 'All activity', '/activity'),
+  destination('schemas', 'Schemas', '/schemas'),
+  destination('members', 'Users', '/users', { scope: 'system', requires: 'system-admin', keywords: 'settings' }),
+  destination('audit', 'System audit log', '/audit', { scope: 'system', requires: 'system-admin' }),
+  destination('cluster', 'Cluster', '/cluster', { scope: 'system' }),
+  destination('account', 'Sessions and tokens', '/account', { scope: 'account', keywords: 'account settings' }),
+];
+
+export type Destination = (typeof projectScreens | typeof globalScreens)[number];
+
+/** The screens that the user can open, in order. */
 export function useDestinations(projectId: string | undefined) {
   const { data: currentUser } = useQuery(currentUserQuery());
   const { data: access } = useQuery({ ...projectPermissionsQuery(projectId ?? ''), enabled: projectId !== undefined });
-  const projectScreens = [
-    destination('configs', 'Configs', '/projects/$projectId/configs'),
-    destination('activity', 'Activity', '/projects/$projectId/activity'),
-    destination('changes', 'Drafts', '/projects/$projectId/changes'),
-    destination('requests', 'Change requests', '/projects/$projectId/requests'),
-    destination('environments', 'Environments', '/projects/$projectId/environments'),
-    destination('compare', 'Compare', '/projects/$projectId/compare'),
-    setting('secret', 'Secrets', '/projects/$projectId/secrets'),
-    setting('members', 'Members', '/projects/$projectId/members'),
-    setting('protection', 'Protection', '/projects/$projectId/protection'),
-    ...(currentUser?.isAdmin ? [setting('clock', 'Retention', '/projects/$projectId/retention')] : []),
-    setting('key', 'API key', '/projects/$projectId/api-key'),
-    ...(access?.permissions.includes('project.update')
-      ? [setting('webhooks', 'Webhooks', '/projects/$projectId/webhooks')]
-      : []),
-    ...(access?.permissions.includes('audit.read')
-      ? [setting('audit', 'Audit log', '/projects/$projectId/audit')]
-      : []),
-  ];
-  const globalScreens = [
-    destination('projects', 'Projects', '/'),
-    destination('activity', 'All activity', '/activity'),
-    destination('requests', 'All change requests', '/requests'),
-    destination('schemas', 'Schemas', '/schemas'),
-    ...(currentUser?.isAdmin
-      ? [destination('members', 'Users', '/users'), destination('audit', 'System audit log', '/audit')]
-      : []),
-    destination('cluster', 'Cluster', '/cluster'),
-  ];
-  return { projectScreens: projectId === undefined ? [] : projectScreens, globalScreens };
+  const canOpen = ({ requires }: Options) =>
+    !requires || (requires === 'system-admin' ? currentUser?.isAdmin : access?.permissions.includes(requires));
+  return {
+    projectScreens: projectId === undefined ? [] : projectScreens.filter(canOpen),
+    globalScreens: globalScreens.filter(canOpen),
+  };
+}
+
+/** The current screen or, on a detail page, the list that it belongs to. */
+export function useCurrentDestination(): Destination | undefined {
+  const path = useMatches({ select: (matches) => matches.at(-1)?.fullPath });
+  return [...projectScreens, ...globalScreens].findLast(({ to }) => `${path}/`.startsWith(`${to}/`));
 }

@@ -1,24 +1,25 @@
-import { ActionIcon, Burger, Button, Group, Menu, UnstyledButton } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { Link, useMatches, useParams } from '@tanstack/react-router';
+import { useParams } from '@tanstack/react-router';
+import { lazy, Suspense } from 'react';
 import { nodeUrl } from '../urls';
 import { login } from '../api/login';
 import { reachableProjectsQuery } from '../api/queries';
 import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useSubject } from '../api/subject';
 import { hasDrafts } from '../document/drafts';
-import mark from '../icon.svg';
+import { Avatar } from '../ui/avatar';
 import { EnvironmentBadge, environmentNameOf, listedNameOf } from '../ui/environment';
 import { Icon } from '../ui/icons';
-import { MenuLink } from '../ui/links';
+import { MenuButton, MenuItem, MenuLink } from '../ui/menu-button';
 import { notifyError } from '../ui/notices';
-import { ConfirmDialog } from '../ui/confirm-dialog';
 import { revealBidiControls, UserText } from '../ui/user-text';
-import { useDestinations } from './destinations';
+import { useCurrentDestination } from './destinations';
 import type { ProjectFamily } from './project-family';
 import { useProjectFamily } from './project-family';
 import { openPalette } from './palette';
+
+const ConfirmDialog = lazy(async () => ({ default: (await import('../ui/confirm-dialog')).ConfirmDialog }));
 
 interface HeaderProps {
   readonly isMenuOpen: boolean;
@@ -29,91 +30,69 @@ export function Header({ isMenuOpen, onToggleMenu }: HeaderProps) {
   const { projectId } = useParams({ strict: false });
   const family = useProjectFamily(projectId);
   const { data: waiting = [] } = useQuery(waitingChangeRequestsQuery());
+  const name = family && (family.parent ?? family.current).name;
   return (
     <header>
-      <Group h="100%" px="sm" gap="sm" wrap="nowrap">
-        <span className="burger" data-waiting={(!isMenuOpen && waiting.length > 0) || undefined}>
-          <Burger
-            opened={isMenuOpen}
-            onClick={onToggleMenu}
-            size="sm"
-            aria-label={isMenuOpen ? 'Close menu' : 'Open menu'}
-            aria-expanded={isMenuOpen}
-          />
-        </span>
-        <Link to="/" className="brand" aria-label="Config Guardian: all projects">
-          <img src={mark} width={26} height={26} alt="" />
-          <span>Config Guardian</span>
-        </Link>
-        <Group gap="xs" wrap="nowrap" className="place">
-          <ProjectSwitcher family={family} />
-        </Group>
-        <Button
-          variant="default"
-          onClick={openPalette}
-          leftSection={<Icon name="search" size={16} />}
-          className="search"
-          aria-label="Search Ctrl K"
+      <button
+        type="button"
+        className="switch burger"
+        data-waiting={(!isMenuOpen && waiting.length > 0) || undefined}
+        onClick={onToggleMenu}
+        aria-label={isMenuOpen ? 'Close menu' : 'Open menu'}
+        aria-expanded={isMenuOpen}
+      >
+        <Icon name={isMenuOpen ? 'remove' : 'menu'} />
+      </button>
+      <div className="place">
+        <MenuButton
+          aria-label={name === undefined ? 'Projects: switch' : `Project: ${name}. Switch`}
+          title={name}
+          className="switch"
+          menu={<OtherProjects />}
         >
-          <span>Search</span> <kbd>Ctrl K</kbd>
-        </Button>
-        <Account />
-      </Group>
+          <span className="clipped" dir="auto">
+            {name === undefined ? 'Projects' : revealBidiControls(name)}
+          </span>
+          <Icon name="down" size={14} />
+        </MenuButton>
+        {family?.hasEnvironments && <EnvironmentSwitcher family={family} />}
+      </div>
+      <button type="button" onClick={openPalette} className="switch search" aria-label="Search Ctrl K">
+        <Icon name="search" size={15} />
+        <span>Search</span> <kbd>Ctrl K</kbd>
+      </button>
+      <Account />
     </header>
   );
 }
 
-/** The current project and environment, with menus for switching. */
-function ProjectSwitcher({ family }: { family: ProjectFamily | undefined }) {
-  const { key, projectId } = useParams({ strict: false });
-  const name = family && (family.parent ?? family.current).name;
-  const { projectScreens } = useDestinations(projectId);
-  const screen = useMatches({ select: (matches) => matches.at(-1)?.fullPath });
-  const sameScreen = projectScreens.find(({ to }) => to === screen)?.to ?? '/projects/$projectId/configs';
-  return (
+/** The current environment, with a menu that opens the same screen in another one. */
+function EnvironmentSwitcher({ family: { current, accessible } }: { family: ProjectFamily }) {
+  const { key } = useParams({ strict: false });
+  const screen = useCurrentDestination();
+  // These settings cover all environments.
+  if (screen?.scope === 'project') return null;
+  const menu = (
     <>
-      <Menu position="bottom-start" width={280}>
-        <Menu.Target>
-          <UnstyledButton
-            aria-label={name === undefined ? 'Projects: switch' : `Project: ${name}. Switch`}
-            title={name}
-            className="switch project"
-          >
-            <span className="clipped" dir="auto">
-              {name === undefined ? 'Projects' : revealBidiControls(name)}
-            </span>
-            <Icon name="down" size={16} />
-          </UnstyledButton>
-        </Menu.Target>
-        <Menu.Dropdown>
-          <OtherProjects />
-        </Menu.Dropdown>
-      </Menu>
-      {family?.hasEnvironments && (
-        <Menu position="bottom-start" width={280}>
-          <Menu.Target>
-            <UnstyledButton aria-label={`Environment: ${environmentNameOf(family.current)}. Switch`} className="switch">
-              <EnvironmentBadge project={family.current} />
-              <Icon name="down" size={16} />
-            </UnstyledButton>
-          </Menu.Target>
-          <Menu.Dropdown>
-            <Menu.Label>{key === undefined ? 'Go to' : 'Go to this config in'}</Menu.Label>
-            {family.accessible.map((project) => (
-              <MenuLink
-                key={project.id}
-                to={key === undefined ? sameScreen : '/projects/$projectId/configs/$key'}
-                params={{ projectId: project.id, key }}
-                search={key === undefined ? true : {}}
-                rightSection={project.id === family.current.id && <Icon name="check" size={16} />}
-              >
-                <EnvironmentBadge project={project} />
-              </MenuLink>
-            ))}
-          </Menu.Dropdown>
-        </Menu>
-      )}
+      <p>{key === undefined ? 'Go to' : 'Go to this config in'}</p>
+      {accessible.map((project) => (
+        <MenuLink
+          key={project.id}
+          to={key === undefined ? (screen?.to ?? '/projects/$projectId/configs') : '/projects/$projectId/configs/$key'}
+          params={{ projectId: project.id, key }}
+          search={key === undefined ? true : {}}
+        >
+          <EnvironmentBadge project={project} />
+          {project.id === current.id && <Icon name="check" size={16} />}
+        </MenuLink>
+      ))}
     </>
+  );
+  return (
+    <MenuButton aria-label={`Environment: ${environmentNameOf(current)}. Switch`} className="switch" menu={menu}>
+      <EnvironmentBadge project={current} />
+      <Icon name="down" size={14} />
+    </MenuButton>
   );
 }
 
@@ -123,14 +102,14 @@ function OtherProjects() {
   const { data: all = [] } = useInfiniteQuery(reachableProjectsQuery());
   return (
     <>
-      <Menu.Label>Go to</Menu.Label>
+      <p>Go to</p>
       {all.slice(0, maxProjects).map(({ id, ...project }) => (
         <MenuLink key={id} to="/projects/$projectId/configs" params={{ projectId: id }}>
           <UserText>{listedNameOf(project)}</UserText>
         </MenuLink>
       ))}
-      <Menu.Divider />
-      {all.length > maxProjects && <Menu.Item onClick={openPalette}>Find another project</Menu.Item>}
+      <hr />
+      {all.length > maxProjects && <MenuItem onClick={openPalette}>Find another project</MenuItem>}
       <MenuLink to="/">All projects</MenuLink>
     </>
   );
@@ -141,29 +120,31 @@ function Account() {
   const email = state.status === 'signedIn' ? state.user.email : '';
   const [isConfirming, confirmation] = useDisclosure();
   const signOut = (): void => void login.signOut().catch(notifyError);
+  const menu = (
+    <>
+      <p>
+        <UserText>{email}</UserText>
+      </p>
+      <MenuLink to="/account">Sessions and tokens</MenuLink>
+      <a role="menuitem" href={`${nodeUrl}/docs`}>
+        API documentation
+      </a>
+      <hr />
+      <MenuItem onClick={() => (hasDrafts() ? confirmation.open() : signOut())}>Sign out</MenuItem>
+    </>
+  );
   return (
     <>
-      <Menu position="bottom-end" width={260}>
-        <Menu.Target>
-          <ActionIcon variant="default" size="lg" radius="xl" aria-label="Your account">
-            <Icon name="account" />
-          </ActionIcon>
-        </Menu.Target>
-        <Menu.Dropdown>
-          <Menu.Label>
-            <UserText>{email}</UserText>
-          </Menu.Label>
-          <MenuLink to="/account">Sessions and tokens</MenuLink>
-          <Menu.Item component="a" href={`${nodeUrl}/docs`}>
-            API documentation
-          </Menu.Item>
-          <Menu.Divider />
-          <Menu.Item onClick={() => (hasDrafts() ? confirmation.open() : signOut())}>Sign out</Menu.Item>
-        </Menu.Dropdown>
-      </Menu>
-      <ConfirmDialog isOpen={isConfirming} onClose={confirmation.close} label="Sign out" onConfirm={signOut}>
-        Your unpublished drafts in this tab will be lost.
-      </ConfirmDialog>
+      <MenuButton className="switch" aria-label="Your account" menu={menu}>
+        <Avatar name={email} />
+      </MenuButton>
+      <Suspense>
+        {isConfirming && (
+          <ConfirmDialog isOpen onClose={confirmation.close} label="Sign out" onConfirm={signOut}>
+            Your unpublished drafts in this tab will be lost.
+          </ConfirmDialog>
+        )}
+      </Suspense>
     </>
   );
 }

@@ -1,5 +1,4 @@
 import { Kbd, Modal } from '@mantine/core';
-import { useDisclosure, useHotkeys } from '@mantine/hooks';
 
 const shortcuts = [
   ['Ctrl+K', 'Search configs, projects, schemas and screens'],
@@ -12,16 +11,9 @@ const shortcuts = [
   ['?', 'Show this list'],
 ] as const;
 
-/** Registers the global shortcuts, including `?`, which lists them all. */
-export function KeyboardShortcuts() {
-  const [isOpen, dialog] = useDisclosure();
-  useHotkeys([
-    ['shift+?', dialog.open],
-    ['?', dialog.open],
-    ['/', () => document.querySelector<HTMLInputElement>('main [data-filter]')?.focus()],
-  ]);
+export function KeyboardShortcuts({ onClose }: { onClose: () => void }) {
   return (
-    <Modal opened={isOpen} onClose={dialog.close} title="Keyboard shortcuts">
+    <Modal opened onClose={onClose} title="Keyboard shortcuts">
       <table className="rows">
         <tbody>
           {shortcuts.map(([key, description]) => (

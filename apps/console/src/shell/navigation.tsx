@@ -1,15 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from '@tanstack/react-router';
-import type { ReactNode } from 'react';
+import { useMatches, useParams } from '@tanstack/react-router';
+import { useState } from 'react';
 import type { NodeHealth } from '../api/node-health';
 import { health } from '../api/node-health';
-import { cluster } from '../api/queries';
+import { cluster, currentUserQuery } from '../api/queries';
 import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useSubject } from '../api/subject';
 import { useDrafts } from '../document/drafts';
+import logoUrl from '../icon.svg';
 import { NavigationLink, TextLink } from '../ui/links';
 import { UserText } from '../ui/user-text';
-import { useDestinations } from './destinations';
+import { useCurrentDestination } from './destinations';
+import { useProjectFamily } from './project-family';
 
 const statusLabels: Readonly<Record<NodeHealth['status'], string>> = {
   healthy: 'ready',
@@ -21,59 +23,119 @@ const statusLabels: Readonly<Record<NodeHealth['status'], string>> = {
 /** The number of items that need the user's attention. */
 const Badge = ({ count = 0 }: { count?: number | undefined }) => count > 0 && <span className="badge">{count}</span>;
 
-export function Navigation() {
+/** Schemas are shared by all projects, so their screens keep the entries of the project that the user came from. */
+function useNavigationProjectId(): string | undefined {
   const { projectId } = useParams({ strict: false });
+  const isInSchemas = useMatches({ select: (matches) => matches.some(({ fullPath }) => fullPath.includes('schema')) });
+  const [lastId, setLastId] = useState(projectId);
+  if (!isInSchemas && lastId !== projectId) setLastId(projectId);
+  return lastId;
+}
+
+export function Navigation() {
+  const projectId = useNavigationProjectId();
   const { data: node } = useQuery({ ...cluster(), staleTime: 60_000 });
-  const { status } = useSubject(health);
-  const { projectScreens, globalScreens } = useDestinations(projectId);
-  const drafts = useDrafts(projectId ?? '');
   const { data: waiting = [] } = useQuery(waitingChangeRequestsQuery());
-  const waitingInProject = waiting.filter(({ projectIds }) => projectIds.includes(projectId ?? ''));
-  const counts: Readonly<Record<string, number>> = {
-    Drafts: drafts.length,
-    'Change requests': waitingInProject.length,
-    'All change requests': waiting.length,
-  };
-  const projectLinks = (isSettingsGroup: boolean) =>
-    projectScreens
-      .filter(({ isSetting = false }) => isSetting === isSettingsGroup)
-      .map(({ icon, label, to }) => (
-        <NavigationLink key={to} icon={icon} to={to} params={{ projectId: projectId ?? '' }}>
-          {label} <Badge count={counts[label]} />
-        </NavigationLink>
-      ));
+  const { status } = useSubject(health);
+  const waitingHere = waiting.filter(({ projectIds }) => !projectId || projectIds.includes(projectId)).length;
+  const entries = { waiting: waitingHere, isInSettings: useCurrentDestination()?.scope !== undefined };
   return (
     <nav aria-label="Main">
+      <div className="brand">
+        <img src={logoUrl} width={22} height={22} alt="" />
+        Config Guardian
+      </div>
       <div className="entries">
-        {projectId !== undefined && (
-          <>
-            <Group>{projectLinks(false)}</Group>
-            <Group name="Settings">{projectLinks(true)}</Group>
-          </>
+        <NavigationLink icon="home" to="/" activeOptions={{ exact: true, includeSearch: false }}>
+          Home <Badge count={waiting.length - waitingHere} />
+        </NavigationLink>
+        {projectId === undefined ? (
+          <GlobalEntries {...entries} />
+        ) : (
+          <ProjectEntries {...entries} projectId={projectId} />
         )}
-        <Group name={projectId === undefined ? undefined : 'All projects'}>
-          {globalScreens.map(({ icon, label, to }) => (
-            <NavigationLink key={to} icon={icon} to={to} activeOptions={{ exact: to === '/', includeSearch: false }}>
-              {label} <Badge count={counts[label]} />
-            </NavigationLink>
-          ))}
-        </Group>
       </div>
       {node && (
-        <div className="node">
-          <TextLink to="/cluster" underline="always" inherit c="dimmed">
+        <div className="node" data-is={status}>
+          <TextLink to="/cluster" inherit c="dimmed">
             <UserText>{node.nodeId}</UserText>
           </TextLink>{' '}
-          <span data-is={status}>{statusLabels[status]}</span>
+          <span>{statusLabels[status]}</span>
         </div>
       )}
     </nav>
   );
 }
 
-const Group = ({ name, children }: { name?: string | undefined; children: ReactNode }) => (
-  <div role="group" aria-label={name}>
-    {name !== undefined && <p aria-hidden="true">{name}</p>}
-    {children}
-  </div>
-);
+interface EntriesProps {
+  /** The number of change requests that wait for the user. */
+  readonly waiting: number;
+  readonly isInSettings: boolean;
+}
+
+function GlobalEntries({ waiting, isInSettings }: EntriesProps) {
+  const { data: currentUser } = useQuery(currentUserQuery());
+  return (
+    <>
+      <NavigationLink icon="requests" to="/requests">
+        Change requests <Badge count={waiting} />
+      </NavigationLink>
+      <NavigationLink icon="activity" to="/activity">
+        Activity
+      </NavigationLink>
+      <NavigationLink icon="schemas" to="/schemas">
+        Schemas
+      </NavigationLink>
+      {currentUser && (
+        <NavigationLink
+          icon="settings"
+          to={currentUser.isAdmin ? '/users' : '/account'}
+          aria-current={isInSettings || undefined}
+        >
+          Settings
+        </NavigationLink>
+      )}
+    </>
+  );
+}
+
+function ProjectEntries({ projectId, waiting, isInSettings }: EntriesProps & { readonly projectId: string }) {
+  const family = useProjectFamily(projectId);
+  const drafts = useDrafts(projectId);
+  const params = { projectId };
+  return (
+    <>
+      <p className="entry-group clipped">
+        {family ? <UserText>{(family.parent ?? family.current).name}</UserText> : 'Project'}
+      </p>
+      <NavigationLink icon="configs" to="/projects/$projectId/configs" params={params}>
+        Configs
+      </NavigationLink>
+      {drafts.length > 0 && (
+        <NavigationLink icon="changes" to="/projects/$projectId/changes" params={params}>
+          Drafts <Badge count={drafts.length} />
+        </NavigationLink>
+      )}
+      <NavigationLink icon="requests" to="/projects/$projectId/requests" params={params}>
+        Change requests <Badge count={waiting} />
+      </NavigationLink>
+      <NavigationLink icon="activity" to="/projects/$projectId/activity" params={params}>
+        Activity
+      </NavigationLink>
+      <NavigationLink icon="secret" to="/projects/$projectId/secrets" params={params}>
+        Secrets
+      </NavigationLink>
+      <NavigationLink icon="schemas" to="/schemas">
+        Schemas
+      </NavigationLink>
+      <NavigationLink
+        icon="settings"
+        to="/projects/$projectId/settings"
+        params={params}
+        aria-current={isInSettings || undefined}
+      >
+        Settings
+      </NavigationLink>
+    </>
+  );
+}

@@ -2,7 +2,7 @@ import { TextLink } from '../ui/links';
 import { Empty } from '../ui/empty';
 
 export const NotFound = () => (
-  <Empty icon="search" title="Page not found">
+  <Empty isPage icon="search" title="Page not found">
     <TextLink to="/">All projects</TextLink>
   </Empty>
 );

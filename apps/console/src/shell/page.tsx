@@ -1,7 +1,8 @@
 import { Center, Loader } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { useDisclosure, useHotkeys } from '@mantine/hooks';
 import { Outlet, useLocation } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
+import type { User } from '../api/login';
 import { login } from '../api/login';
 import { watchHealth } from '../api/node-health';
 import { queryClient } from '../api/queries';
@@ -9,13 +10,12 @@ import { useSubject } from '../api/subject';
 import { ssoResult } from '../screens/sign-in/sso-result';
 import { SignInScreen } from '../screens/sign-in/sign-in-screen';
 import { ErrorAlert } from '../ui/error-alert';
-import { RestoreConflictDialog } from './restore-deleted';
-import { SessionExpiredDialog } from './session-expired-dialog';
 import { Header } from './header';
-import { KeyboardShortcuts } from './keyboard-shortcuts';
 import { Navigation } from './navigation';
 import { NodeBanner } from './node-banner';
 import { Palette } from './palette';
+import { SettingsFrame } from './settings-frame';
+import { ShellDialogs } from './shell-dialogs';
 import { ShortSessions } from './short-sessions';
 
 /** The root layout. Without a session, it shows the sign-in screen at the same URL. */
@@ -45,9 +45,10 @@ export function Page() {
   return <Shell expiredUser={state.status === 'signedOut' ? state.lastUser : undefined} />;
 }
 
-function Shell({ expiredUser }: { expiredUser: Parameters<typeof SessionExpiredDialog>[0]['user'] }) {
+function Shell({ expiredUser }: { expiredUser: User | undefined }) {
   const [isMenuOpen, menu] = useDisclosure();
   const { pathname } = useLocation();
+  useHotkeys([['/', () => document.querySelector<HTMLInputElement>('main [data-filter]')?.focus()]]);
   // oxlint-disable-next-line react/exhaustive-deps -- Close the menu on navigation; `menu.close` reads no props or state.
   useEffect(menu.close, [pathname]);
   // Refetch stale data, because requests may have failed while the user was signed out.
@@ -66,12 +67,13 @@ function Shell({ expiredUser }: { expiredUser: Parameters<typeof SessionExpiredD
       <main id="content" tabIndex={-1}>
         <NodeBanner />
         <ShortSessions />
-        <Outlet />
+        <SettingsFrame>
+          <Outlet />
+        </SettingsFrame>
       </main>
-      <SessionExpiredDialog user={expiredUser} />
-      <Palette />
-      <RestoreConflictDialog />
-      <KeyboardShortcuts />
+      {/* The palette would cover the sign-in dialog. */}
+      {!expiredUser && <Palette />}
+      <ShellDialogs expiredUser={expiredUser} />
     </div>
   );
 }

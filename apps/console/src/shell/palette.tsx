@@ -1,9 +1,8 @@
-import { Modal, TextInput } from '@mantine/core';
 import { useDebouncedValue, useHotkeys } from '@mantine/hooks';
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import type { KeyboardEvent, ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { currentUserQuery, reachableProjectsQuery, schemasQuery, usersQuery } from '../api/queries';
 import { configSearchQuery } from '../api/search';
 import { Subject, useSubject } from '../api/subject';
@@ -11,6 +10,7 @@ import { listedNameOf } from '../ui/environment';
 import type { IconName } from '../ui/icons';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
+import type { Destination } from './destinations';
 import { useDestinations } from './destinations';
 import { SearchMatches, searchTermsOf } from './search-matches';
 import { isInProduction, QualifiedName, useProjectInfos } from './project-info';
@@ -30,18 +30,28 @@ const close = (): void => isPaletteOpen.set(false);
 export function Palette() {
   // Also active in inputs and the JSON editor, where the browser would otherwise start its own search.
   useHotkeys([['mod+K', openPalette]], [], true);
+  return useSubject(isPaletteOpen) && <PaletteDialog />;
+}
+
+/** A native dialog in the entry bundle, because users keep typing right after Ctrl+K and a download would lose keys. */
+function PaletteDialog() {
+  const dialogRef = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const dialog = dialogRef.current;
+    dialog?.showModal();
+    // Closing the dialog before it is removed returns the focus.
+    return () => dialog?.close();
+  }, []);
   return (
-    <Modal
-      opened={useSubject(isPaletteOpen)}
-      onClose={close}
-      title="Search"
-      size="lg"
-      centered={false}
-      // No fade-out: if reopened while fading, it would still contain the previous query.
-      transitionProps={{ duration: 0 }}
+    <dialog
+      ref={dialogRef}
+      className="palette"
+      aria-label="Search"
+      onCancel={close}
+      onClick={({ target, currentTarget }) => target === currentTarget && close()}
     >
       <Search />
-    </Modal>
+    </dialog>
   );
 }
 
@@ -88,26 +98,29 @@ function Search() {
   };
   return (
     <>
-      <TextInput
-        aria-label="Search configs, projects, schemas and screens"
-        placeholder="Search configs, projects, schemas, screens"
-        leftSection={<Icon name="search" />}
-        // Focus immediately, because users keep typing right after Ctrl+K.
-        autoFocus
-        data-autofocus
-        maxLength={200}
-        value={query}
-        onChange={(event) => {
-          setQuery(event.currentTarget.value);
-          setSelectedId('');
-          setIsSubmitted(false);
-        }}
-        onKeyDown={onKeyDown}
-        role="combobox"
-        aria-expanded
-        aria-controls="found"
-        aria-activedescendant={results.length > 0 ? resultElementId(selectedIndex) : undefined}
-      />
+      <div className="palette-input">
+        <Icon name="search" />
+        <input
+          aria-label="Search configs, projects, schemas and screens"
+          placeholder="Search configs, projects, schemas, screens"
+          autoComplete="off"
+          maxLength={200}
+          value={query}
+          onChange={(event) => {
+            setQuery(event.currentTarget.value);
+            setSelectedId('');
+            setIsSubmitted(false);
+          }}
+          onKeyDown={onKeyDown}
+          role="combobox"
+          aria-expanded
+          aria-controls="found"
+          aria-activedescendant={results.length > 0 ? resultElementId(selectedIndex) : undefined}
+        />
+        <button type="button" className="switch" aria-label="Close" onClick={close}>
+          <Icon name="remove" size={16} />
+        </button>
+      </div>
       <div id="found" role="listbox" aria-label="Results" className="found">
         {results.map((result, index) => (
           <div
@@ -122,7 +135,8 @@ function Search() {
               if (movementX !== 0 || movementY !== 0) setSelectedId(result.id);
             }}
           >
-            <Icon name={result.icon} /> {result.text} {result.context && <span className="mark">{result.context}</span>}
+            <Icon name={result.icon} size={16} /> {result.text}{' '}
+            {result.context && <span className="mark">{result.context}</span>}
             {result.values}
           </div>
         ))}
@@ -168,8 +182,10 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
     (key === term ? 0 : 4 * (1 + words.length - countMatchingWords(key))) +
     (isInProduction(projectInfos.get(projectId)) ? 0 : 2) +
     Number(projectId !== currentProjectId);
-  const matchesQuery = ({ label }: { readonly label: string }): boolean =>
-    label.toLowerCase().includes(term.toLowerCase());
+  const matchesQuery = ({ label, keywords }: Destination): boolean =>
+    label.toLowerCase().includes(term.toLowerCase()) ||
+    // A keyword must not displace the configs that the user is looking for.
+    (items.length === 0 && keywords?.includes(term.toLowerCase()) === true);
   const screens = [
     ...projectScreens.filter(matchesQuery).map(({ icon, label, to }): Result => ({
       id: to,
@@ -178,7 +194,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
       context: 'in this project',
       open: () => navigate({ to, params: { projectId: currentProjectId ?? '' } }),
     })),
-    ...[...globalScreens, { icon: 'account', label: 'Sessions and tokens', to: '/account' } as const]
+    ...globalScreens
       .filter(matchesQuery)
       .map(({ icon, label, to }): Result => ({ id: to, icon, text: label, open: () => navigate({ to }) })),
   ];

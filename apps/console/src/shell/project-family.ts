@@ -25,8 +25,9 @@ const byStage = (a: Project, b: Project): number => stageRank(a) - stageRank(b);
  * Loads the family of a project. Only admins of the base project can list all its environments; other users see only
  * the environments in which they have a role.
  */
-export function useProjectFamily(projectId: string | undefined): ProjectFamily | undefined {
-  const { data: currentUser } = useQuery(currentUserQuery());
+function useFamilyQueries(projectId: string | undefined) {
+  const userResult = useQuery(currentUserQuery());
+  const currentUser = userResult.data;
   const { data: current } = useQuery({ ...projectQuery(projectId ?? ''), enabled: projectId !== undefined });
   const parentId = current && (current.parentId ?? current.id);
   const parentRole = currentUser?.roles.find((role) => role.projectId === parentId);
@@ -35,17 +36,20 @@ export function useProjectFamily(projectId: string | undefined): ProjectFamily |
   const environmentRoles = canListEnvironments
     ? []
     : (currentUser?.roles ?? []).filter((role) => role.parentId === parentId && parentId);
-  const { data: parent, isLoading } = useQuery({ ...projectQuery(parentId ?? ''), enabled: canReadParent });
-  const { data: allEnvironments = [] } = useQuery({
+  const parentResult = useQuery({ ...projectQuery(parentId ?? ''), enabled: canReadParent });
+  const listResult = useQuery({
     ...environmentsQuery(parentId ?? ''),
     enabled: canListEnvironments,
   });
-  const memberEnvironments = useQueries({
-    queries: environmentRoles.map((role) => projectQuery(role.projectId)),
-    combine: (results) => results.flatMap(({ data }) => data ?? []).toSorted(byEnvironment),
-  });
+  const memberResults = useQueries({ queries: environmentRoles.map((role) => projectQuery(role.projectId)) });
+  const { data: parent, isLoading } = parentResult;
+  const allEnvironments = listResult.data ?? [];
+  const memberEnvironments = memberResults.flatMap(({ data }) => data ?? []).toSorted(byEnvironment);
+  const missing = [userResult, parentResult, listResult, ...memberResults].filter(
+    ({ isEnabled, data }) => isEnabled && !data,
+  );
   // Wait for the parent, or an environment would briefly look like a standalone project.
-  if (!current || !currentUser || isLoading) return undefined;
+  if (!current || !currentUser || isLoading) return { family: undefined, missing };
   const canOpen = ({ id }: Project): boolean =>
     currentUser.isAdmin || currentUser.roles.some((role) => role.projectId === id);
   const accessible = [
@@ -54,5 +58,26 @@ export function useProjectFamily(projectId: string | undefined): ProjectFamily |
   ].toSorted(byStage);
   const inaccessible = allEnvironments.filter((each) => !canOpen(each));
   const hasEnvironments = current.parentId !== null || accessible.length + inaccessible.length > 1;
-  return { current, parent, accessible: accessible.length > 0 ? accessible : [current], inaccessible, hasEnvironments };
+  const family: ProjectFamily = {
+    current,
+    parent,
+    accessible: accessible.length > 0 ? accessible : [current],
+    inaccessible,
+    hasEnvironments,
+  };
+  return { family, missing };
+}
+
+/** The family of a project, with the environments that have loaded so far. */
+export const useProjectFamily = (projectId: string | undefined): ProjectFamily | undefined =>
+  useFamilyQueries(projectId).family;
+
+/** The family as a query that has data only once it is complete, for screens that act on all environments. */
+export function useCompleteFamily(projectId: string) {
+  const { family, missing } = useFamilyQueries(projectId);
+  return {
+    data: missing.length === 0 ? family : undefined,
+    error: missing.find(({ error }) => error)?.error,
+    refetch: () => Promise.all(missing.map(({ refetch }) => refetch())),
+  };
 }

@@ -17,7 +17,7 @@ export function ProjectFrame() {
   useEffect(() => (isLoaded ? watchProject(projectId) : undefined), [projectId, isLoaded]);
   if (hasCode(error, 'project-not-found'))
     return (
-      <Empty icon="projects" title="Project not found">
+      <Empty isPage icon="projects" title="Project not found">
         <p>It may not exist, or you may not be a member. A project admin can add you.</p>
         <TextLink to="/">All projects</TextLink>
       </Empty>

@@ -1,6 +1,5 @@
 import type { ApiSchemas } from '../api/client';
-import { referenceSuffix } from '../json/secret-references';
-import { formatPointer } from '../ui/change-list';
+import { formatPointer, referenceSuffix } from '../json/pointer-labels';
 import { UserText } from '../ui/user-text';
 
 /** Splits a query into terms, the same way as the node. */

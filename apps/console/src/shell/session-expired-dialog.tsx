@@ -9,10 +9,9 @@ const pauseMs = 2_000;
  * True once the user has stopped typing for a moment. A dialog that opened mid-typing would swallow the next
  * keystrokes.
  */
-function useTypingPause(isEnabled: boolean): boolean {
+function useTypingPause(): boolean {
   const [isPaused, setIsPaused] = useState(false);
   useEffect(() => {
-    if (!isEnabled) return undefined;
     const markPaused = (): void => setIsPaused(true);
     let timer = setTimeout(markPaused, pauseMs);
     const restartTimer = (): void => {
@@ -23,17 +22,16 @@ function useTypingPause(isEnabled: boolean): boolean {
     return () => {
       removeEventListener('keydown', restartTimer, { capture: true });
       clearTimeout(timer);
-      setIsPaused(false);
     };
-  }, [isEnabled]);
+  }, []);
   return isPaused;
 }
 
 /**
  * Asks the user to sign in again without leaving the page: no edits are lost, and pending requests resume afterwards.
  */
-export function SessionExpiredDialog({ user }: { user: User | undefined }) {
-  const isPaused = useTypingPause(user !== undefined);
+export function SessionExpiredDialog({ user }: { user: User }) {
+  const isPaused = useTypingPause();
   return (
     <Modal
       opened={isPaused}
@@ -45,7 +43,7 @@ export function SessionExpiredDialog({ user }: { user: User | undefined }) {
     >
       <Stack>
         <Text size="sm">Sign in again to continue. Your edits are still here.</Text>
-        <SignInOptions key={user?.id} knownEmail={user?.email} isInDialog />
+        <SignInOptions key={user.id} knownEmail={user.email} isInDialog />
       </Stack>
     </Modal>
   );

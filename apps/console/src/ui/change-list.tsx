@@ -1,18 +1,16 @@
 import { useMemo, useState } from 'react';
-import { shortenPair, truncate, unescapeToken } from '@config-guardian/values';
+import { shortenPair, truncate } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
-import { formatSecretChange, referenceSuffix } from '../json/secret-references';
+import type { ChangeLocation } from '../json/pointer-labels';
+import { formatChangePath, referenceSuffix } from '../json/pointer-labels';
+import { formatSecretChange } from '../json/secret-references';
 import { textChangeOf } from '../json/text-values';
 import { useIsPlainData } from '../secrets/plain-data-context';
 import type { ShownHunk } from './line-diff';
 import { LineDiff, TextDiff } from './line-diff';
 import { UserText } from './user-text';
 
-interface ChangeLocation {
-  readonly pointer: string;
-  /** Which segments of the pointer are array indexes. */
-  readonly positions?: readonly number[] | undefined;
-}
+export { formatChangePath, formatPointer } from '../json/pointer-labels';
 
 export interface DisplayChange extends ChangeLocation {
   /** The old and new values as JSON. `before` is undefined for an added value, and `after` for a removed one. */
@@ -62,19 +60,6 @@ interface ChangeListProps {
 
 const maxCollapsedChanges = 8;
 const maxValueLength = 200;
-
-/** Formats `/pool/max` as `pool › max`. */
-export const formatPointer = (pointer: string): string => formatChangePath({ pointer });
-
-/** Formats `/rules/16/share` as `rules › entry 17 › share`, because forms number list entries from 1. */
-export const formatChangePath = ({ pointer, positions = [] }: ChangeLocation): string =>
-  pointer
-    .split('/')
-    .slice(1)
-    .map((segment, position) =>
-      positions.includes(position) ? `entry ${Number(segment) + 1}` : unescapeToken(segment),
-    )
-    .join(' › ') || 'the whole value';
 
 type OptionalText = string | undefined;
 

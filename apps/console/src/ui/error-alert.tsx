@@ -1,6 +1,6 @@
 import { Alert, Button, Group } from '@mantine/core';
 import { hasCode, messageOf, Problem } from '../api/problem';
-import { formatPointer } from './change-list';
+import { formatPointer } from '../json/pointer-labels';
 import { Icon } from './icons';
 
 /** Labels for request fields that have a different name on the page. */

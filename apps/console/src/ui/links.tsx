@@ -1,5 +1,5 @@
-import type { AnchorProps, ButtonProps, MenuItemProps } from '@mantine/core';
-import { Anchor, Button, Menu } from '@mantine/core';
+import type { AnchorProps, ButtonProps } from '@mantine/core';
+import { Anchor, Button } from '@mantine/core';
 import { createLink } from '@tanstack/react-router';
 import type { AnchorHTMLAttributes, ReactNode, Ref } from 'react';
 import type { IconName } from './icons';
@@ -10,7 +10,6 @@ type WithAnchorProps<Props> = Props &
 
 export const TextLink = createLink((props: WithAnchorProps<AnchorProps>) => <Anchor {...props} />);
 export const ButtonLink = createLink((props: WithAnchorProps<ButtonProps>) => <Button component="a" {...props} />);
-export const MenuLink = createLink((props: WithAnchorProps<MenuItemProps>) => <Menu.Item component="a" {...props} />);
 
 interface NavigationLinkProps {
   readonly icon: IconName;
@@ -21,7 +20,7 @@ interface NavigationLinkProps {
 export const NavigationLink = createLink(
   ({ icon, children, className = '', ...props }: WithAnchorProps<NavigationLinkProps>) => (
     <a {...props} className={`entry ${className}`}>
-      <Icon name={icon} />
+      <Icon name={icon} size={16} />
       {children}
     </a>
   ),

@@ -2,10 +2,14 @@ import { Group, Stack, Text, Title } from '@mantine/core';
 import { useDocumentTitle } from '@mantine/hooks';
 import { useParams } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
+import { createContext, use } from 'react';
 import { useProjectFamily } from '../shell/project-family';
 import { environmentNameOf } from './environment';
 import { Icon } from './icons';
 import { UserText } from './user-text';
+
+/** Lets a layout add a row below the heading of the screens inside it. */
+export const ScreenTabs = createContext<ReactNode>(null);
 
 interface ScreenProps {
   readonly title: string;
@@ -54,6 +58,7 @@ export function Screen({ title, isUserText = false, back, subtitle, actions, chi
           </Group>
         )}
       </Group>
+      {use(ScreenTabs)}
       {children}
     </Stack>
   );

@@ -1,4 +1,4 @@
-import { Button, Group, PasswordInput, Title } from '@mantine/core';
+import { Button, PasswordInput, Title } from '@mantine/core';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -38,6 +38,11 @@ export function AccountScreen() {
         currentUser &&
         `Active sessions for ${currentUser.email}. Revoke any that you do not recognize${isSsoUser ? '' : ', and change your password'}.`
       }
+      actions={
+        <Button variant="default" onClick={() => setRevocation({})}>
+          Sign out everywhere
+        </Button>
+      }
     >
       <QueryView query={list}>
         {(items) => (
@@ -67,11 +72,6 @@ export function AccountScreen() {
         )}
       </QueryView>
       <LoadMore {...list} />
-      <Group>
-        <Button variant="default" onClick={() => setRevocation({})}>
-          Sign out everywhere
-        </Button>
-      </Group>
       <Title order={2}>API tokens</Title>
       {currentUser && <Tokens userId={currentUser.id} isAdmin={currentUser.isAdmin} />}
       {currentUser && hasPassword && (

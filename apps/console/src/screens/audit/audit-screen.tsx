@@ -47,7 +47,7 @@ export function AuditScreen() {
   const canRead = projectId === undefined ? currentUser?.isAdmin : access?.permissions.includes('audit.read');
   if (canRead !== false) return <AuditLog projectId={projectId} />;
   return (
-    <Empty icon="audit" title="Only administrators can view the audit log">
+    <Empty isPage icon="audit" title="Only administrators can view the audit log">
       {projectId === undefined ? (
         <TextLink to="/activity">View config activity</TextLink>
       ) : (

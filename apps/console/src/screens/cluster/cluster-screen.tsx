@@ -5,6 +5,7 @@ import { useChange } from '../../api/use-change';
 import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { Screen } from '../../ui/screen';
+import { StatusBadge } from '../../ui/status-badge';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
@@ -50,13 +51,11 @@ export function ClusterScreen() {
                   </td>
                   <td>
                     {isUnreachable && !isLeader ? (
-                      <span className="tag" data-is="error">
-                        unreachable
-                      </span>
+                      <StatusBadge tone="red">unreachable</StatusBadge>
                     ) : lag > 100 ? (
-                      `${lag.toLocaleString('en')} entries behind`
+                      <StatusBadge tone="orange">{`${lag.toLocaleString('en')} entries behind`}</StatusBadge>
                     ) : (
-                      'healthy'
+                      <StatusBadge tone="green">healthy</StatusBadge>
                     )}
                   </td>
                   <td className="col-narrow" data-label="Version">

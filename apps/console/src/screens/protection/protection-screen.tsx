@@ -46,10 +46,7 @@ export function ProtectionScreen() {
   const permissionsQuery = useQuery(projectPermissionsQuery(projectId));
   const environments = useEnvironments(projectId);
   return (
-    <Screen
-      title="Protection"
-      subtitle="In a protected project, config changes require approval. Each environment has its own protection settings."
-    >
+    <Screen title="Protection" subtitle="Require approvals for config changes, and limit the damage of a bad one.">
       <QueryView query={protectionQuery}>
         {(current) => (
           <QueryView query={permissionsQuery}>

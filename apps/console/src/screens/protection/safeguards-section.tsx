@@ -181,7 +181,7 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
   );
 }
 
-function summarize({ stages, checks, sizeGuard }: Settings): string {
+export function summarizeSafeguards({ stages, checks, sizeGuard }: Settings): string {
   const parts = [stages && 'required rollouts', checks.length > 0 && 'checks', sizeGuard && 'size guard'];
   return parts.filter(Boolean).join(', ') || 'no safeguards';
 }
@@ -197,7 +197,7 @@ function EnvironmentSafeguards({ environments }: Pick<SafeguardsProps, 'environm
             <TextLink to="/projects/$projectId/protection" params={{ projectId: id }} underline="always" inherit>
               <UserText>{name}</UserText>
             </TextLink>
-            : {data ? summarize(data) : error ? `unknown. ${error.message}` : '…'}
+            : {data ? summarizeSafeguards(data) : error ? `unknown. ${error.message}` : '…'}
           </li>
         );
       })}

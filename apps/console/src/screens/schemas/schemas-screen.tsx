@@ -52,13 +52,15 @@ export function SchemasScreen() {
               {createButton}
             </Empty>
           ) : (
-            <Table columns={['Name', 'Editable by', 'Version', 'Updated']}>
+            <Table columns={['Name', 'Description', 'Editable by', 'Version', 'Updated']}>
               {items.map(({ id, name, description, projectId, version, updatedAt }) => (
                 <tr key={id}>
                   <td className="row-link">
-                    <TextLink to="/schemas/$schemaId" params={{ schemaId: id }} fw={600}>
+                    <TextLink to="/schemas/$schemaId" params={{ schemaId: id }} fw={500} c="inherit">
                       <ClampedText text={name} />
                     </TextLink>
+                  </td>
+                  <td>
                     {description && (
                       <div className="aside">
                         <UserText>{description}</UserText>

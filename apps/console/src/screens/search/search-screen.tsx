@@ -59,7 +59,12 @@ export function SearchScreen() {
                   return (
                     <tr key={`${projectId} ${key}`}>
                       <td className="row-link">
-                        <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
+                        <TextLink
+                          to="/projects/$projectId/configs/$key"
+                          params={{ projectId, key }}
+                          fw={500}
+                          c="inherit"
+                        >
                           <UserText isCode>{Highlighted({ text: key, words })}</UserText>
                         </TextLink>
                       </td>

@@ -6,6 +6,7 @@ import { projectPermissionsQuery } from '../../api/queries';
 import type { Secret } from '../../api/secrets';
 import { secretsQuery } from '../../api/secrets';
 import { PutSecret } from '../../secrets/put-secret';
+import { EnvironmentTabs } from '../../shell/environment-tabs';
 import type { Project } from '../../shell/project-family';
 import { useProjectFamily } from '../../shell/project-family';
 import { QueryView } from '../../ui/query-view';
@@ -61,6 +62,7 @@ export function SecretsScreen() {
       subtitle="Configs reference passwords and keys by name. Only services receive the values."
       actions={!(isEmpty && missingSecrets.length === 0) && addButton}
     >
+      <EnvironmentTabs projectId={projectId} to="/projects/$projectId/secrets" />
       <QueryView query={list}>
         {(items) =>
           items.length > 0 ? (

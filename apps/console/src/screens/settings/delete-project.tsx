@@ -8,13 +8,15 @@ import { useChange } from '../../api/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import type { Project } from '../../shell/project-family';
+import { useProjectFamily } from '../../shell/project-family';
 import { notifySuccess } from '../../ui/notices';
 import { toRestorableProject } from '../projects/deleted-project';
 
-/** Deletes the current environment, or the base project together with its environments. */
+/** Deletes an environment, or the base project together with its environments. */
 export function DeleteProject({ project }: { project: Project }) {
   const { id: projectId, name, parentId } = project;
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const remaining = useProjectFamily(projectId)?.accessible.find(({ id }) => id !== projectId);
   const navigate = useNavigate();
   const [isConfirming, dialog] = useDisclosure();
   const remove = useChange(
@@ -28,9 +30,9 @@ export function DeleteProject({ project }: { project: Project }) {
       invalidates: [['projects'], ['me']],
       onDone: () => {
         const navigation =
-          parentId === null
+          parentId === null || !remaining
             ? navigate({ to: '/' })
-            : navigate({ to: '/projects/$projectId/environments', params: { projectId: parentId } });
+            : navigate({ to: '/projects/$projectId/settings/environments', params: { projectId: remaining.id } });
         // Invalidate only after navigating away, or this screen would refetch the deleted project.
         void navigation.then(() => queryClient.invalidateQueries({ queryKey: ['project', parentId ?? projectId] }));
         notifySuccess(`Deleted ${name}.`, {
@@ -43,9 +45,15 @@ export function DeleteProject({ project }: { project: Project }) {
   if (!access?.permissions.includes('project.delete')) return null;
   return (
     <>
-      <Button variant="subtle" color="gray" onClick={dialog.open}>
-        Delete {name}
-      </Button>
+      {parentId === null ? (
+        <Button color="red" onClick={dialog.open}>
+          Delete project
+        </Button>
+      ) : (
+        <Button size="compact-sm" variant="default" aria-label={`Delete ${name}`} onClick={dialog.open}>
+          Delete
+        </Button>
+      )}
       {isConfirming && (
         <DeletionDialog
           kind="project"

@@ -22,12 +22,13 @@ export function SignInScreen({ blockedReason, signedOutElsewhere = false }: Sign
   const provider = useSubject(login.provider);
   const result = useSubject(ssoResult);
   return (
-    <Center component="main" mih="100dvh" p="md">
-      <Paper withBorder p="xl" w="100%" maw={400} shadow="sm">
+    <Center component="main" mih="100dvh" p="md" className="sign-in">
+      <Paper p="xl" w="100%" maw={380} radius={12} shadow="md" bd="1px solid var(--console-line)">
         <Stack>
-          <Stack gap={6} align="center">
+          <Stack gap={6} align="center" mb="xs">
             <img src={logoUrl} width={44} height={44} alt="" />
             <Title order={1}>Config Guardian</Title>
+            <Text c="dimmed">Configuration for all your services</Text>
           </Stack>
           {blockedReason ? (
             <Alert color="orange" title="You cannot sign in here">

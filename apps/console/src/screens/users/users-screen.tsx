@@ -11,6 +11,7 @@ import { useChange } from '../../api/use-change';
 import { DeletedList } from '../../shell/deleted-list';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { restoreDeleted, type Restorable } from '../../shell/restore-deleted';
+import { Avatar } from '../../ui/avatar';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { FormDialog } from '../../ui/form-dialog';
@@ -47,8 +48,8 @@ export function UsersScreen() {
   if (!currentUser) return <Skeleton h={240} />;
   if (currentUser.isAdmin) return <AllUsers />;
   return (
-    <Empty icon="members" title="Only system administrators can view all users">
-      You can find your teammates on a project's Members page. <TextLink to="/">All projects</TextLink>
+    <Empty isPage icon="members" title="Only system administrators can view all users">
+      You can find your teammates under Access in a project's settings. <TextLink to="/">All projects</TextLink>
     </Empty>
   );
 }
@@ -75,7 +76,7 @@ function AllUsers() {
   return (
     <Screen
       title="Users"
-      subtitle="Everyone who can sign in. Their access is set on each project's Members page."
+      subtitle="Everyone who can sign in. Roles are set under Access in each project's settings."
       actions={
         <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
           Create user
@@ -93,13 +94,18 @@ function AllUsers() {
           items.length === 0 ? (
             <Empty icon="members" title="No matching users" />
           ) : (
-            <Table columns={['User', 'Created']} hasActions>
+            <Table columns={['User', 'Name', 'Created']} hasActions>
               {items.map((user) => (
                 <tr key={user.id}>
                   <td>
-                    <UserText>{user.email}</UserText>{' '}
-                    {user.isAdmin && <span className="tag">system administrator</span>}{' '}
-                    {user.suspendedAt && <span className="tag">suspended</span>}
+                    <span className="place-name">
+                      <Avatar name={user.email} />
+                      <UserText>{user.email}</UserText>
+                      {user.isAdmin && <span className="tag">system administrator</span>}{' '}
+                      {user.suspendedAt && <span className="tag">suspended</span>}
+                    </span>
+                  </td>
+                  <td>
                     {user.name && (
                       <div className="aside">
                         <UserText>{user.name}</UserText>

@@ -1,55 +1,17 @@
 import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
-import type { QueryKey } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import { hasCode } from '../api/problem';
-import { queryClient } from '../api/queries';
-import { Subject, useSubject } from '../api/subject';
 import { useChange } from '../api/use-change';
-import { notifySuccess, notifyError } from '../ui/notices';
 import { ErrorAlert } from '../ui/error-alert';
 import { UserText } from '../ui/user-text';
-
-/** A deleted resource that can be restored. */
-export interface Restorable {
-  readonly id: string;
-  readonly name: string;
-  /** The label of the input that asks for another name if the old name is in use. Defaults to `New name`. */
-  readonly nameLabel?: string;
-  /** Sends the restore request, optionally with a new name. */
-  readonly restore: (name?: string) => Promise<unknown>;
-  /** The query keys to invalidate afterwards. */
-  readonly invalidates: readonly QueryKey[];
-}
-
-/** The resource that needs a new name, because its old one has been reused. */
-const nameConflict = new Subject<Restorable | undefined>(undefined);
-
-function notifyRestored({ invalidates }: Restorable, name: string): void {
-  for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
-  notifySuccess(`Restored ${name}.`);
-}
-
-export async function restoreDeleted(deleted: Restorable): Promise<void> {
-  try {
-    await deleted.restore();
-    notifyRestored(deleted, deleted.name);
-  } catch (error) {
-    if (hasCode(error, 'name-taken') || hasCode(error, 'email-taken')) nameConflict.set(deleted);
-    else notifyError(error);
-  }
-}
+import type { Restorable } from './restore-deleted';
+import { nameConflict, notifyRestored } from './restore-deleted';
 
 /**
  * Asks for a new name if the old name is in use. The dialog is part of the shell, because the Undo button of a
  * notification can start a restore on any screen.
  */
-export function RestoreConflictDialog() {
-  const deleted = useSubject(nameConflict);
-  return deleted && <NewNameDialog key={deleted.id} deleted={deleted} />;
-}
-
-function NewNameDialog({ deleted }: { deleted: Restorable }) {
+export function RestoreConflictDialog({ deleted }: { deleted: Restorable }) {
   const [name, setName] = useState('');
   const close = (): void => nameConflict.set(undefined);
   const change = useChange((_input: undefined) => deleted.restore(name), {

@@ -1,0 +1,101 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { screen } from '@testing-library/react';
+import { mockApi, postedBodies, problem, renderPage } from '../../../test/render-page';
+import { login } from '../../api/login';
+import type { Project } from '../../shell/project-family';
+import { Notices } from '../../ui/notices';
+import { FamilyAccess } from './access-screen';
+
+const base = { id: 'base', name: 'shop', parentId: null, environment: null } as Project;
+const live = { id: 'live', name: 'live', parentId: 'base', environment: 'live' } as Project;
+const ada = { userId: 'u1', email: 'ada@example.com', role: 'viewer' };
+const listOf = (...items: readonly object[]) => ({ items, nextCursor: null });
+
+function open(responses: Record<string, unknown> = {}) {
+  const readsOf = ({ id }: Project) => ({
+    [`GET /v1/projects/${id}/permissions`]: { permissions: ['role.change'] },
+    [`GET /v1/projects/${id}/roles?limit=200`]: listOf(ada),
+    [`GET /v1/projects/${id}/group-roles`]: listOf({ group: '/ops', role: 'editor' }),
+  });
+  mockApi({ ...readsOf(base), ...readsOf(live), ...responses });
+  const family = { current: base, parent: base, accessible: [base, live], inaccessible: [], hasEnvironments: true };
+  const { user } = renderPage(
+    <>
+      <FamilyAccess family={family} />
+      <Notices />
+    </>,
+  );
+  const click = async (name: string | RegExp, role = 'button') => user.click(await screen.findByRole(role, { name }));
+  const add = async (name: string): Promise<void> => {
+    await click(/^Add a/, 'textbox');
+    await user.paste(name);
+    await click('Add');
+  };
+  return { click, add };
+}
+
+const alertText = async () => (await screen.findByRole('alert')).textContent;
+
+describe('the access table', () => {
+  afterEach(() => {
+    jest.restoreAllMocks();
+    login.provider.set(undefined);
+  });
+
+  it('continues after a failed write, and reports the partial result as a warning', async () => {
+    const { click } = open({
+      'PATCH /v1/projects/base/roles/u1': problem(403, 'forbidden'),
+      'PATCH /v1/projects/live/roles/u1': ada,
+    });
+    await click(`Set all roles of ${ada.email}`);
+    await click(/^editor/, 'menuitemradio');
+    expect(await alertText()).toMatch(/now has the editor role in live. Could not change base: forbidden/i);
+  });
+
+  it('keeps and names an existing role when adding a member', async () => {
+    const { click, add } = open({
+      'GET /v1/projects/base/roles?limit=200': listOf(),
+      'POST /v1/projects/base/roles': ada,
+    });
+    await click('admin', 'radio');
+    await add('Ada@example.com');
+    expect(await alertText()).toContain('now has the admin role in base. The viewer role in live is unchanged.');
+  });
+
+  it('is read-only where the user is not an admin, and warns that a removal leaves the role there', async () => {
+    const { click } = open({
+      'GET /v1/projects/base/permissions': { permissions: [] },
+      'DELETE /v1/projects/live/roles/u1': {},
+    });
+    await click(`Remove ${ada.email}`);
+    await click('Remove');
+    expect(await alertText()).toContain('was removed from live. Nothing changed in base, where you are not an admin.');
+    expect(screen.getAllByRole('button', { name: /^Role of/ }).map((cell) => cell.getAttribute('aria-label'))).toEqual([
+      'Role of group /ops in live: editor',
+      `Role of ${ada.email} in live: viewer`,
+    ]);
+  });
+
+  it('shows an error instead of the table if the roles of one environment fail to load', async () => {
+    open({ 'GET /v1/projects/live/group-roles': problem(403, 'forbidden') });
+    await screen.findByRole('button', { name: 'Try again' });
+    expect(screen.queryByRole('table')).toBeNull();
+  });
+
+  it('tells a project admin who can create a missing account', async () => {
+    await open({ 'POST /v1/projects/base/roles': problem(404, 'user-not-found') }).add('new@example.com');
+    expect(await alertText()).toContain('A system administrator can create the account.');
+    expect(screen.queryByLabelText('SSO group')).toBeNull();
+  });
+
+  it('trims a pasted group name, and keeps its case and length', async () => {
+    login.provider.set({ name: 'Example', passwords: 'everybody' });
+    const { click, add } = open({ 'POST /v1/projects/base/group-roles': {} });
+    const group = 'G'.repeat(251);
+    await click('SSO group', 'checkbox');
+    await click('live', 'checkbox');
+    await add(` ${group} `);
+    await screen.findByText(`Group ${group} now has the viewer role in base.`);
+    expect(postedBodies('/group-roles')).toEqual([{ group, role: 'viewer' }]);
+  });
+});

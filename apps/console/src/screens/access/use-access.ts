@@ -1,0 +1,60 @@
+import { queryOptions, useQueries } from '@tanstack/react-query';
+import type { ApiSchemas } from '../../api/client';
+import { api, dataOf } from '../../api/client';
+import { allMembersQuery, projectPermissionsQuery } from '../../api/queries';
+import type { Project, ProjectFamily } from '../../shell/project-family';
+import type { Member } from './roles';
+
+type Grant = Pick<ApiSchemas['RoleDto'], 'role' | 'higher'>;
+
+export interface MemberRoles extends Member {
+  /** The member's roles by project ID. */
+  readonly roles: ReadonlyMap<string, Grant>;
+}
+
+/** The roles in a base project and its environments. */
+export interface Access extends ProjectFamily {
+  /** Groups first, then users, each sorted by name. */
+  readonly members: readonly MemberRoles[];
+  /** The projects in which the current user can change roles. */
+  readonly managed: readonly Project[];
+  readonly unmanaged: readonly Project[];
+}
+
+const groupRolesQuery = (projectId: string) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'roles', 'groups'],
+    queryFn: ({ signal }) =>
+      dataOf(api.GET('/v1/projects/{projectId}/group-roles', { params: { path: { projectId } }, signal })),
+  });
+
+/** Has no data while any list is missing, because that environment would look as if no one had access. */
+export function useAccess(family: ProjectFamily) {
+  const { accessible, inaccessible } = family;
+  const users = useQueries({ queries: accessible.map(({ id }) => ({ ...allMembersQuery(id), staleTime: 0 })) });
+  const groups = useQueries({ queries: accessible.map(({ id }) => groupRolesQuery(id)) });
+  const permissions = useQueries({ queries: accessible.map(({ id }) => projectPermissionsQuery(id)) });
+  const results = [...users, ...groups, ...permissions];
+
+  const members = new Map<string, MemberRoles>();
+  for (const [index, { id }] of accessible.entries()) {
+    const add = (member: Member, grant: Grant): void => {
+      const key = `${member.kind} ${member.name}`;
+      members.set(key, { ...member, roles: new Map(members.get(key)?.roles).set(id, grant) });
+    };
+    for (const grant of users[index]?.data ?? []) add({ kind: 'user', name: grant.email, userId: grant.userId }, grant);
+    for (const grant of groups[index]?.data?.items ?? []) add({ kind: 'group', name: grant.group }, grant);
+  }
+  const managed = accessible.filter((_project, index) => permissions[index]?.data?.permissions.includes('role.change'));
+  const access: Access = {
+    ...family,
+    members: [...members].toSorted(([a], [b]) => a.localeCompare(b)).map(([, member]) => member),
+    managed,
+    unmanaged: [...accessible.filter((project) => !managed.includes(project)), ...inaccessible],
+  };
+  return {
+    data: results.every(({ isSuccess }) => isSuccess) ? access : undefined,
+    error: results.find(({ error }) => error)?.error,
+    refetch: () => Promise.all(results.map(({ refetch }) => refetch())),
+  };
+}

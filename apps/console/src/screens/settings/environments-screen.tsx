@@ -1,0 +1,119 @@
+import { Button, Group, Modal } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { useQuery } from '@tanstack/react-query';
+import { useParams } from '@tanstack/react-router';
+import { projectProtectionQuery } from '../../api/change-requests';
+import { projectPermissionsQuery } from '../../api/queries';
+import { safeguardsQuery } from '../../api/rollouts';
+import { InstanceCount } from '../../shell/connected-instances';
+import type { Project } from '../../shell/project-family';
+import { useCompleteFamily } from '../../shell/project-family';
+import { EnvironmentBadge } from '../../ui/environment';
+import { Icon } from '../../ui/icons';
+import { TextLink } from '../../ui/links';
+import { QueryView } from '../../ui/query-view';
+import { Screen } from '../../ui/screen';
+import { Table } from '../../ui/table';
+import { UserText } from '../../ui/user-text';
+import { summarizeSafeguards } from '../protection/safeguards-section';
+import { CreateEnvironment } from './create-environment';
+import { DeleteProject } from './delete-project';
+import { ProjectForm } from './project-form';
+
+export function EnvironmentsScreen() {
+  const { projectId } = useParams({ from: '/projects/$projectId/settings/environments' });
+  const family = useCompleteFamily(projectId);
+  const parentId = family.data?.parent?.id;
+  const { data: access } = useQuery({ ...projectPermissionsQuery(parentId ?? ''), enabled: parentId !== undefined });
+  const canCreate = access?.permissions.includes('project.update');
+  const [isCreating, createDialog] = useDisclosure();
+  return (
+    <Screen
+      title="Environments"
+      subtitle="An environment gets its configs when you promote them from base, and can override individual values."
+      actions={
+        canCreate && (
+          <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
+            Create environment
+          </Button>
+        )
+      }
+    >
+      <QueryView query={family}>
+        {({ accessible, inaccessible, hasEnvironments }) => (
+          <>
+            <Table columns={['Environment', 'Protection', 'Safeguards', 'Instances']} hasActions>
+              {accessible.map((project) => (
+                <EnvironmentRow key={project.id} project={project} />
+              ))}
+              {inaccessible.map((project) => (
+                <tr key={project.id}>
+                  <td>
+                    <EnvironmentBadge project={project} />
+                  </td>
+                  <td colSpan={4} className="hint">
+                    You have no role in <UserText>{project.name}</UserText>. Ask an admin there to add you.
+                  </td>
+                </tr>
+              ))}
+            </Table>
+            {!canCreate && <p className="hint">Only the environments in which you have a role are listed.</p>}
+            {canCreate && !hasEnvironments && (
+              <p className="hint">No environments yet. Create staging to try configs before they reach production.</p>
+            )}
+          </>
+        )}
+      </QueryView>
+      {isCreating && parentId && <CreateEnvironment parentId={parentId} onClose={createDialog.close} />}
+    </Screen>
+  );
+}
+
+function EnvironmentRow({ project }: { project: Project }) {
+  const { id: projectId, name, description, parentId } = project;
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const [isEditing, editDialog] = useDisclosure();
+  return (
+    <tr>
+      <td>
+        <EnvironmentBadge project={project} />
+        {parentId && description && (
+          <div className="aside">
+            <UserText>{description}</UserText>
+          </div>
+        )}
+      </td>
+      <td>
+        <QueryView query={useQuery(projectProtectionQuery(projectId))} height={16}>
+          {({ approvals }) => (
+            <TextLink to="/projects/$projectId/protection" params={{ projectId }} className="place-name">
+              {approvals > 0 && <Icon name="protection" size={15} />}
+              {approvals === 0 ? 'Not protected' : `${approvals} ${approvals === 1 ? 'approval' : 'approvals'}`}
+            </TextLink>
+          )}
+        </QueryView>
+      </td>
+      <td className="hint">
+        <QueryView query={useQuery(safeguardsQuery(projectId))} height={16}>
+          {summarizeSafeguards}
+        </QueryView>
+      </td>
+      <td>
+        <InstanceCount projectId={projectId}>{(count) => `${count} connected`}</InstanceCount>
+      </td>
+      <td className="col-narrow">
+        {parentId && access?.permissions.includes('project.update') && (
+          <Group gap="xs" wrap="nowrap">
+            <Button size="compact-sm" variant="default" aria-label={`Edit ${name}`} onClick={editDialog.open}>
+              Edit
+            </Button>
+            <DeleteProject project={project} />
+            <Modal opened={isEditing} onClose={editDialog.close} title={`Edit ${name}`}>
+              <ProjectForm project={project} onSaved={editDialog.close} />
+            </Modal>
+          </Group>
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,35 @@
+import type { QueryKey } from '@tanstack/react-query';
+import { hasCode } from '../api/problem';
+import { queryClient } from '../api/queries';
+import { Subject } from '../api/subject';
+import { notifySuccess, notifyError } from '../ui/notices';
+
+/** A deleted resource that can be restored. */
+export interface Restorable {
+  readonly id: string;
+  readonly name: string;
+  /** The label of the input that asks for another name if the old name is in use. Defaults to `New name`. */
+  readonly nameLabel?: string;
+  /** Sends the restore request, optionally with a new name. */
+  readonly restore: (name?: string) => Promise<unknown>;
+  /** The query keys to invalidate afterwards. */
+  readonly invalidates: readonly QueryKey[];
+}
+
+/** The resource that needs a new name, because its old one has been reused. */
+export const nameConflict = new Subject<Restorable | undefined>(undefined);
+
+export function notifyRestored({ invalidates }: Restorable, name: string): void {
+  for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
+  notifySuccess(`Restored ${name}.`);
+}
+
+export async function restoreDeleted(deleted: Restorable): Promise<void> {
+  try {
+    await deleted.restore();
+    notifyRestored(deleted, deleted.name);
+  } catch (error) {
+    if (hasCode(error, 'name-taken') || hasCode(error, 'email-taken')) nameConflict.set(deleted);
+    else notifyError(error);
+  }
+}

@@ -1,0 +1,98 @@
+import type { Locator, Page } from 'playwright-core';
+import { countClicks } from '../../support/console-clicks';
+import type { ConsoleUser } from '../../support/console-page';
+import { field } from '../../support/console-page';
+import { describeConsole, setUpConsole } from '../../support/console-suite';
+import type { TestProject, World } from '../../support/world';
+import { unique } from '../../support/world';
+
+describeConsole('settings in the console', () => {
+  let world: World;
+  let user: ConsoleUser;
+  let page: Page;
+  let project: TestProject;
+  let ids: readonly [base: string, staging: string, production: string];
+
+  setUpConsole((setup) => ({ world, user, page } = setup));
+  beforeEach(async () => {
+    project = await world.aProject();
+    const create = async (name: string): Promise<string> =>
+      (await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201)).body.id;
+    ids = [project.id, await create('staging'), await create('production')];
+  });
+  afterEach(() => expect(user.browserErrors).toEqual([]));
+
+  const link = (name: string): Locator => page.getByRole('link', { name, exact: true });
+  const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  const readEach = (name: string, session: { readonly accessToken: string } = world.admin) =>
+    Promise.all(ids.map(async (id) => (await world.as(session, 'get', `/v1/projects/${id}`)).body[name]));
+
+  it('gives a colleague without an account access to all environments in 5 clicks, then edits it by keyboard', async () => {
+    const [email, password] = [`${unique('colleague')}@example.com`, 'a long password'];
+    await user.open(`/?q=${project.name}`);
+    const clicks = await countClicks(page, async () => {
+      await link(project.name).click();
+      await link('Secrets').waitFor();
+      await link('Settings').click();
+      await link('Access').click();
+      await page.getByLabel('Add a member').fill(email);
+      await page.getByLabel('Initial password').fill(password);
+      await page.getByRole('radio', { name: 'editor' }).check();
+      await button('Create account and add').click();
+      await page.getByText(`${email} now has the editor role in base, staging, and production.`).waitFor();
+    });
+    expect(clicks).toBe(5);
+    const colleague = await world.logIn(email, password);
+    expect(await readEach('myRole', colleague)).toEqual(['editor', 'editor', 'editor']);
+
+    await button(`Role of ${email} in production: editor`).press('Enter');
+    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Enter');
+    await button(`Role of ${email} in production: no role`).and(page.locator(':focus')).waitFor();
+    expect(await readEach('myRole', colleague)).toEqual(['editor', 'editor', undefined]);
+  });
+
+  it('renames the project and an environment, and switches a section between environments', async () => {
+    const name = unique('renamed');
+    await user.open(`/projects/${ids[1]}/settings`);
+    await field(page, 'Name').fill(name);
+    await button('Save').click();
+    await button(`Project: ${name}. Switch`).waitFor();
+    await link('Environments').click();
+    await button('Edit production').click();
+    await field(page, 'Name').fill('live');
+    await button('Save').click();
+    await button('Edit live').waitFor();
+    expect(await readEach('name')).toEqual([name, 'staging', 'live']);
+
+    await link('Protection').click();
+    const tabs = page.getByRole('group', { name: 'Applies to' });
+    expect(await tabs.locator('[aria-current]').innerText()).toBe('staging');
+    await tabs.getByRole('link', { name: 'live' }).click();
+    await page.waitForURL(`**/projects/${ids[2]}/protection`);
+  });
+
+  it('has few navigation entries, and reaches the other screens with Ctrl+K', async () => {
+    const entries = async () =>
+      (await page.getByRole('navigation', { name: 'Main' }).locator('.entry').allInnerTexts()).map((text) =>
+        text.replace(/\s*\d*$/, ''),
+      );
+    await user.open(`/projects/${project.id}/secrets`);
+    await link('Schemas').click();
+    await page.getByRole('heading', { level: 1, name: 'Schemas' }).waitFor();
+    expect(await entries()).toEqual([
+      'Home',
+      'Configs',
+      'Change requests',
+      'Activity',
+      'Secrets',
+      'Schemas',
+      'Settings',
+    ]);
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('system audit\n');
+    await page.getByRole('heading', { level: 1, name: 'System audit log' }).waitFor();
+    expect(await entries()).toEqual(['Home', 'Change requests', 'Activity', 'Schemas', 'Settings']);
+  });
+});
