@@ -1,6 +1,10 @@
+import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { request as httpRequest } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Client } from 'pg';
 import { windowLength } from '../../apps/server/src/consensus/outcome-window';
@@ -183,28 +187,31 @@ async function latenciesDuring(
 
 async function measureWaits(url: string, database: Client, lastVersion: number): Promise<void> {
   announce('Pruning the backlog in the background, on a node in its own process with the real clock');
-  const headers: Record<string, string> = { ...json };
-  const call = async (method: string, path: string, body?: object, extra = {}): Promise<string> => {
-    const init = { method, headers: { ...headers, ...extra }, ...(body && { body: JSON.stringify(body) }) };
-    const response = await fetch(`${url}/v1${path}`, init);
-    if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${await response.text()}`);
-    return response.text();
+  // `fetch` allocates so much that this process's garbage collections would be measured as the node's latency.
+  const call = async (method: string, path: string, body?: object, headers = {}): Promise<string> => {
+    const sent = httpRequest(`${url}/v1${path}`, { method, headers: { ...json, ...headers } });
+    const [response] = (await once(sent.end(body && JSON.stringify(body)), 'response')) as [IncomingMessage];
+    const received = await text(response);
+    if (response.statusCode !== 200) throw new Error(`${method} ${path}: ${response.statusCode} ${received}`);
+    return received;
   };
   const login = await call('POST', '/auth/login', { email: 'admin@example.com', password });
-  headers.authorization = `Bearer ${(JSON.parse(login) as { accessToken: string }).accessToken}`;
+  const authorization = `Bearer ${(JSON.parse(login) as { accessToken: string }).accessToken}`;
   const config = `/projects/${projectId}/configs/${key}`;
   const requests = {
-    'read the config': () => fetch(`${url}/v1/read/${apiKey}/${key}`).then(requireBody),
-    'read its history': () => call('GET', `${config}/revisions?limit=1`),
-    'write 20 kB to it': () => call('PUT', config, { content: largeContent() }, { 'if-match': '*' }),
+    'read the config': () => call('GET', `/read/${apiKey}/${key}`),
+    'read its history': () => call('GET', `${config}/revisions?limit=1`, undefined, { authorization }),
+    'write 20 kB to it': () => call('PUT', config, { content: largeContent() }, { authorization, 'if-match': '*' }),
   };
   const prunedSql = 'SELECT last_version FROM content_removals ORDER BY index DESC LIMIT 1';
   const prunedBefore = await numberOf(database, prunedSql);
-  await latenciesDuring(requests, () => wait(4_000));
+  // Collect the simulation's garbage now, and let V8 compile the node's code, which competes for the CPU.
+  globalThis.gc?.();
+  await latenciesDuring(requests, () => wait(30_000));
   const idle = await latenciesDuring(requests, () => wait(10_000));
   const start = performance.now();
   const pruning = await latenciesDuring(requests, async () => {
-    await call('PUT', `/projects/${projectId}/retention`, { versions: 100, days: 0 });
+    await call('PUT', `/projects/${projectId}/retention`, { versions: 100, days: 0 }, { authorization });
     for (; (await numberOf(database, prunedSql)) < lastVersion; await wait(100))
       if (performance.now() - start > 300_000) throw new Error('the backlog was not pruned within five minutes');
   });
@@ -240,11 +247,6 @@ async function checkRequestItems(database: Client, readBefore: number): Promise<
   ];
   check(kept === 0, `${items - kept} of the backlog's ${items} change requests are pruned`);
   check(read <= items * 5, `pruning read ${read} rows of request_items, which has ${items + closedRequests}`);
-}
-
-async function requireBody(response: Response): Promise<string> {
-  if (!response.ok) throw new Error(`reading the config: ${response.status}`);
-  return response.text();
 }
 
 /** Returns the last version of the backlog. */
