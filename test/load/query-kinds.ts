@@ -58,6 +58,9 @@ export function queryKinds({
     'activity: small project, since': (n) => `/v1/activity?limit=50&projectId=${smallProjectId(n)}&since=${timeAt(n)}`,
     'activity: busy actor': (n) => `/v1/activity?limit=50&actorId=${busyActor(n)}`,
     'activity: rare actor': () => `/v1/activity?limit=50&projectId=${projects[0]}&actorId=${users[1]}`,
+    'activity: until': (n) => `/v1/activity?limit=50&until=${timeAt(n)}`,
+    'activity: config, until': (n) => `/v1/activity?limit=50&key=${keyOf(0)}&until=${timeAt(n)}`,
+    'activity: config, rare actor': () => `/v1/activity?limit=50&key=${keyOf(0)}&actorId=${users[1]}`,
     'revisions: first page': (n) => `${configPath(n)}/revisions?limit=50`,
     'revisions: of a config with many': () => `${largeProjectConfigs}/${keyOf(0)}/revisions?limit=50`,
     'revisions: page after a cursor': (n) =>

@@ -27,6 +27,7 @@ export { shortenPair, truncate } from './text/excerpts';
 export { describeNotUtf8 } from './text/not-utf8';
 export { maxQuotedLength, shorten, sliceWellFormed } from './text/shorten';
 export { describeOuterWhitespace } from './text/outer-whitespace';
+export { isProductionName } from './text/production-name';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { webhookLabel } from './text/webhook-label';
 export {

@@ -30,6 +30,7 @@ const contentOf = async ({ id }: TestProject, key: string): Promise<unknown> =>
 
 interface Entry {
   readonly index: number;
+  readonly at: string;
   readonly items: readonly { readonly key: string; readonly changes: readonly object[] }[];
   readonly isUndone: boolean;
   readonly undo: { readonly isExact: boolean; readonly needsApproval: boolean } | null;
@@ -115,6 +116,118 @@ describe('the activity feed', () => {
     });
     expectProblem(await world.as(member, 'get', `/v1/activity?projectId=${other.id}`), 404, 'project-not-found');
     expectProblem(await world.asAdmin('get', `/v1/activity?projectId=${other.name}`), 404, 'project-not-found');
+  });
+});
+
+describe('activity filters', () => {
+  const anEnvironment = ({ id }: TestProject, name: string): Promise<TestProject> =>
+    expectBody(post(`/v1/projects/${id}/environments`, { name }), 201);
+
+  it('find an environment, or any production, in the projects that the caller can read', async () => {
+    const other = await world.aProject();
+    const key = `key-${project.id}`;
+    const production = await anEnvironment(project, 'production');
+    const [preprod, live] = [await anEnvironment(project, 'preprod'), await anEnvironment(other, 'live-eu')];
+    for (const target of [project, production, preprod, live]) await create(target, key, 1);
+    await create(production, 'unrelated', 1);
+    const inProjects = (...targets: readonly TestProject[]) => targets.map(({ id }) => ({ places: [{ projectId: id }] }));
+    expect(await list(`key=${key}&production=true`)).toMatchObject(inProjects(live, production));
+    expect(await list(`key=${key}&environment=preprod`)).toMatchObject(inProjects(preprod));
+    expect(await list(`key=${key}&production=false`)).toHaveLength(4);
+    expect(await projectActivity('&production=true')).toMatchObject(inProjects(production, production));
+    expect(await projectActivity('&environment=live-eu')).toEqual([]);
+    expect(await list('production=true', await world.aMember(live, 'viewer'))).toMatchObject(inProjects(live));
+  });
+
+  it('find a deleted config inside a large changeset, by author and up to a time', async () => {
+    const creation = { projectId: project.id, operation: 'create', schemaId: anySchema.id, content: 1 };
+    const items = Array.from('abcdefg', (key) => ({ ...creation, key }));
+    const { createdAt } = await expectBody(post('/v1/changesets', { title: 'Many', items }), 201);
+    const ada = await world.aMember(project, 'admin');
+    await world.as(ada, 'delete', `/v1/projects/${project.id}/configs/g`).expect(204);
+    const [deletion, changeset] = await projectActivity('&key=g');
+    expect(changeset?.items.map(({ key }) => key)).toEqual(['g', 'a', 'b', 'c', 'd']);
+    expect(await projectActivity(`&key=g&actorId=${ada.userId}`)).toEqual([deletion]);
+    expect(await projectActivity(`&key=g&since=${createdAt}&until=${createdAt}`)).toEqual([changeset]);
+    expect(await projectActivity(`&until=${new Date(Date.parse(createdAt) - 1).toISOString()}`)).toEqual([]);
+  });
+
+  it.each(['until=noon', 'production=maybe', 'key=%00', 'key=a&key=b', 'environment='])('reject %s', async (query) => {
+    expectProblem(await world.asAdmin('get', `/v1/activity?${query}`), 400, 'validation-failed');
+  });
+});
+
+describe('the origin of a change', () => {
+  const change = ({ id }: TestProject) => ({ projectId: id, key: 'app', operation: 'update', content: 2, expectedVersion: 1 });
+  beforeEach(async () => {
+    await create(project, 'app', 1);
+    const protection = { approvals: 1, undoHours: 24, emergency: 'admin' };
+    await expectBody(world.asAdmin('put', `/v1/projects/${project.id}/protection`).send(protection));
+  });
+
+  it.each([
+    ['change request', {}],
+    ['temporary change', { until: new Date(Date.now() + 86_400_000).toISOString() }],
+    ['rollout', { stages: [{ percent: 50, seconds: 60 }] }],
+  ])('names the requester and the approver of a %s', async (kind, options) => {
+    const [ada, bob] = [await world.aMember(project, 'editor'), await world.aMember(project, 'editor')];
+    const body = { title: 'Two', items: [change(project)], publishOnApproval: kind !== 'rollout', ...options };
+    const { id, hash } = await expectBody(post('/v1/requests', body, ada), 201);
+    await expectBody(post(`/v1/requests/${id}/approve`, { hash }, bob));
+    if (kind === 'rollout') await expectBody(post('/v1/rollouts', { requestId: id, hash, unstaged: true }, ada), 201);
+    await eventually('it is published', async () => (await contentOf(project, 'app')) === 2);
+    expect(await projectActivity()).toMatchObject([
+      {
+        changeRequestId: id,
+        isRollout: kind === 'rollout',
+        requestedBy: { id: ada.userId, name: ada.email },
+        approvers: [{ id: bob.userId, name: bob.email }],
+        emergency: null,
+      },
+      { changeRequestId: null, requestedBy: null, approvers: [] },
+    ]);
+    expect(await projectActivity(`&actorId=${ada.userId}`)).toMatchObject([{ changeRequestId: id }]);
+  });
+
+  it('shows the reason for an emergency only to members of the protected project', async () => {
+    const other = await world.aProject();
+    await create(other, 'app', 1);
+    const body = { title: 'Both', note: 'Fix', items: [change(project), change(other)], emergency: 'The shop is down' };
+    const { id } = await expectBody(post('/v1/changesets', body), 201);
+    expect((await projectActivity())[0]).toMatchObject({ changeRequestId: id, emergency: { reason: body.emergency } });
+    const [outside] = await list('', await world.aMember(other, 'viewer'));
+    expect(outside).toMatchObject({ title: 'Both', changeRequestId: null, emergency: null });
+  });
+});
+
+describe('rolling back to a change', () => {
+  const propose = (body: object) => post(`/v1/projects/${project.id}/restorations`, body);
+
+  it('separates changes that have the same timestamp', async () => {
+    let entries: readonly Entry[] = [];
+    const findTie = () => entries.findIndex(({ at }, position) => at === entries[position - 1]?.at);
+    await eventually('two changes share a millisecond', async () => {
+      project = await world.aProject();
+      await Promise.all(Array.from({ length: 30 }, (_, n) => create(project, `key-${n}`, n)));
+      entries = await projectActivity();
+      return findTie() !== -1;
+    });
+    const laterKeys = entries.slice(0, findTie()).flatMap(({ items }) => items.map(({ key }) => key));
+    const { items } = await expectBody(propose({ index: entries[findTie()]?.index }));
+    expect(items).toMatchObject(laterKeys.sort().map((key) => ({ key, operation: 'delete' })));
+  });
+
+  it('restores a config that was recreated since', async () => {
+    const { modIndex: index } = await create(project, 'app', 1);
+    await world.asAdmin('delete', `/v1/projects/${project.id}/configs/app`).expect(204);
+    await create(project, 'app', 2);
+    expect((await expectBody(propose({ index }))).items).toMatchObject([{ key: 'app', content: 1 }]);
+  });
+
+  it('rejects a change of another project, and requires either an index or a time', async () => {
+    const [own, foreign] = [await create(project, 'app', 1), await create(await world.aProject(), 'app', 1)];
+    for (const body of [{}, { index: null }, { index: foreign.modIndex }, { index: own.modIndex, at: own.createdAt }])
+      expectProblem(await propose(body), 400, 'validation-failed');
   });
 });
 

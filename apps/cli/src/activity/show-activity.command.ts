@@ -1,3 +1,4 @@
+import { Option } from 'commander';
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Api, Query } from '../api/api';
@@ -5,6 +6,7 @@ import { defineCommand, withContext, parsePositiveInteger } from '../command-lin
 import { formatCount } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { describePreviewedChange } from '../configs/describe-changes';
+import { shortId } from '../change-requests/change-request';
 import { parsePastTime } from '../change-requests/time-arguments';
 import { describeMissingChanges } from '../retention/removed-content';
 
@@ -13,34 +15,59 @@ type Activity = ApiSchemas['ActivityDto'];
 interface Options {
   readonly limit: number;
   readonly since?: string;
+  readonly until?: string;
+  readonly around?: string;
+  readonly environment?: string;
+  readonly production?: true;
+  readonly key?: string;
   readonly mine?: true;
   readonly everywhere?: true;
 }
 
+const aroundMinutes = 30;
+
 export const activityCommand = (): Command =>
   defineCommand('activity', 'List recent changes in a project and its environments', [
     'cg activity --since 2h',
+    'cg activity --everywhere --production --around "yesterday 14:05"',
+    'cg activity --environment staging --key checkout',
     'cg activity --mine --everywhere --limit 5',
   ])
     .option('-n, --limit <n>', 'Maximum number of changes to list', parsePositiveInteger, 20)
     .option('--since <time>', 'Only changes since this time: 2h, "yesterday 18:00" or 2026-12-24T18:00')
+    .option('--until <time>', 'Only changes up to this time')
+    .addOption(new Option('--around <time>', `Only changes within ${aroundMinutes} minutes of this time`).conflicts(['since', 'until']))
+    .option('--environment <name>', 'Only changes in environments with this name')
+    .option('--production', 'Only changes in production environments')
+    .option('--key <key>', 'Only changes to this config')
     .option('--mine', 'Only your own changes')
     .option('--everywhere', 'Include all projects and environments in which you have a role')
     .action(
-      withContext(async ({ api, out, currentProject }, { limit, since, mine, everywhere }: Options) => {
+      withContext(async ({ api, out, currentProject }, options: Options) => {
+const { limit, environment, production, key, mine, everywhere } = options;
         const query = {
           projectId: everywhere ? undefined : (await currentProject()).id,
-          since: since && parsePastTime(since, { option: '--since', now: new Date() }).toISOString(),
+...parseTimeRange(options), environment, production, key,
           actorId: mine && (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).id,
         };
-        const changes = await fetchLatest(api, query, limit);
+        const { changes, hasMore } = await fetchLatest(api, query, limit);
         if (changes.length === 0) out.message('No changes found.');
         out.object(changes, changes.flatMap(formatActivity));
+        if (hasMore && (options.since ?? options.around)) out.message('This time range has earlier changes. To list them, raise --limit.');
         if (changes.length > 0) out.message('To undo a change, run: cg undo NUMBER');
       }),
     );
 
-async function fetchLatest(api: Api, query: Query, maxItems: number): Promise<readonly Activity[]> {
+function parseTimeRange({ since, until, around }: Options): Query {
+  const now = new Date();
+  const parse = (text: string | undefined, option: string, offsetMinutes = 0) =>
+    text && new Date(parsePastTime(text, { option, now }).getTime() + offsetMinutes * 60_000).toISOString();
+  return around === undefined
+    ? { since: parse(since, '--since'), until: parse(until, '--until') }
+    : { since: parse(around, '--around', -aroundMinutes), until: parse(around, '--around', aroundMinutes) };
+}
+
+async function fetchLatest(api: Api, query: Query, maxItems: number) {
   const changes: Activity[] = [];
   for (let cursor: string | undefined; ;) {
     const limit = Math.min(200, maxItems - changes.length);
@@ -50,7 +77,7 @@ async function fetchLatest(api: Api, query: Query, maxItems: number): Promise<re
       cursor,
     });
     changes.push(...page.items);
-    if (page.nextCursor === null || changes.length >= maxItems) return changes;
+    if (page.nextCursor === null || changes.length >= maxItems) return { changes, hasMore: page.nextCursor !== null };
     cursor = page.nextCursor;
   }
 }

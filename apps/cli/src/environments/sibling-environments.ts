@@ -1,3 +1,4 @@
+import { isProductionName } from '@config-guardian/values';
 import { Option } from 'commander';
 import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
@@ -5,12 +6,10 @@ import { abortCommand } from '../command-line/command-error';
 import { quoteForShell } from '../command-line/shell-quoting';
 import type { Project } from '../projects/find-project';
 
-const isProduction = ({ name }: Project): boolean => /^(?:prod|production|live)(?![a-z])/i.test(name);
-
 /** Environments have no stored order, so hints assume the order of creation, with production last. */
 export const inPromotionOrder = (environments: readonly Project[]): readonly Project[] =>
   environments.toSorted(
-    (a, b) => Number(isProduction(a)) - Number(isProduction(b)) || Date.parse(a.createdAt) - Date.parse(b.createdAt),
+    (a, b) => Number(isProductionName(a.name)) - Number(isProductionName(b.name)) || Date.parse(a.createdAt) - Date.parse(b.createdAt),
   );
 
 /** Lists the project's environments in which the user has a role. */

@@ -1,10 +1,10 @@
+import { isProductionName } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
 import { UserText } from './user-text';
 
 type Project = ApiSchemas['ProjectDto'];
 
 const stagePatterns: readonly (readonly [RegExp, string])[] = [
-  [/prod|live|prd/i, 'red'],
   [/stag|pre|uat|accept/i, 'orange'],
   [/test|qa|dev|sandbox|local/i, 'teal'],
 ];
@@ -13,6 +13,7 @@ const fallbackColours = ['grape', 'cyan', 'pink', 'lime', 'violet'];
 /** The colour depends only on the name, so it is the same everywhere: production is always red. */
 export function colourOf({ environment }: Pick<Project, 'environment'>): string {
   if (!environment) return 'indigo';
+  if (isProductionName(environment)) return 'red';
   const [, colour] = stagePatterns.find(([pattern]) => pattern.test(environment)) ?? [];
   const sum = [...environment].reduce((total, letter) => total + (letter.codePointAt(0) ?? 0), 0);
   return colour ?? fallbackColours[sum % fallbackColours.length] ?? 'grape';

@@ -22,7 +22,7 @@ export class ActivityController {
     summary: 'List recent changes',
     description:
       'Returns config changes and changesets, newest first, from the projects and environments where you have a ' +
-      'role. Each entry includes the author, time, note, and the old and new values.',
+      'role. Each entry includes the author, approvers, time, note, and the old and new values.',
   })
   @Reads(PageOf(ActivityDto), { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
   list(@Query() query: ActivityQuery, @Ctx() context: RequestContext) {

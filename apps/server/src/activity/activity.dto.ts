@@ -1,11 +1,14 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsOptional, IsString, Length, MaxLength } from 'class-validator';
+import { IsOptional, IsString, Length, Matches, MaxLength } from 'class-validator';
 import { AuditPlaceDto } from '../audit/audit.dto';
 import { IsTimestamp } from '../audit/is-timestamp';
+import { PersonDto } from '../change-requests/change-request.dto';
 import { ChangesetItemDto } from '../changesets/changesets.dto';
+import { IsFlag } from '../common/http/is-flag';
 import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
 import { ShownChangeDto } from '../configs/config-revisions.dto';
+import { keyPattern } from '../configs/config.rules';
 import { UndoDto } from '../undo/undo.dto';
 import { ContentRemovedProperty } from '../configs/config-revisions.dto';
 import type { RemovalReason } from '../database/columns';
@@ -32,6 +35,36 @@ export class ActivityQuery extends PageQuery {
   @IsTimestamp()
   readonly since?: string;
 
+  @ApiPropertyOptional({
+    format: 'date-time',
+    example: '2026-01-31T13:00:00Z',
+    description: 'Only return changes made at or before this time (RFC 3339).',
+  })
+  @IsOptional()
+  @IsTimestamp()
+  readonly until?: string;
+
+  @ApiPropertyOptional({ example: 'staging', description: 'Only return changes in environments with this name.' })
+  @IsOptional()
+  @IsString()
+  @Length(1, 200)
+  readonly environment?: string;
+
+  @ApiPropertyOptional({
+    type: Boolean,
+    default: false,
+    description:
+      'Only return changes in production environments. Their names contain `prod`, `prd` or `live`, other than in ' +
+      'words such as `preprod`, `non-prod`, `product` and `delivery`.',
+  })
+  @IsFlag()
+  readonly production?: boolean;
+
+  @ApiPropertyOptional({ example: 'checkout', description: 'Only return changes to configs with this key.' })
+  @IsOptional()
+  @Matches(keyPattern, { message: 'must be a valid config key' })
+  readonly key?: string;
+
   @ApiPropertyOptional({ ...actorIdExample, description: 'Only return changes made by this user.' })
   @IsOptional()
   @IsString()
@@ -45,6 +78,11 @@ export class ActivityItemDto extends ChangesetItemDto {
 
   @ApiProperty({ type: [ShownChangeDto], maxItems: 5, description: 'The first few changed values.' })
   readonly changes: readonly ShownChangeDto[];
+}
+
+export class ActivityEmergencyDto {
+  @ApiProperty({ example: 'Checkout is down.' })
+  readonly reason: string;
 }
 
 export class ActivityDto {
@@ -84,6 +122,35 @@ export class ActivityDto {
   })
   readonly note: string | null;
 
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description:
+      'The change request that this change published, that records it as an emergency, or whose temporary values it ended.',
+  })
+  readonly changeRequestId: string | null;
+
+  @ApiProperty({ example: false, description: 'Whether a rollout published the change. Its ID is `changeRequestId`.' })
+  readonly isRollout: boolean;
+
+  @ApiProperty({
+    type: PersonDto,
+    nullable: true,
+    description: 'The user who opened the published change request. `actorId` may be another user, who published it.',
+  })
+  readonly requestedBy: PersonDto | null;
+
+  @ApiProperty({ type: [PersonDto], description: 'The users who approved the change.' })
+  readonly approvers: readonly PersonDto[];
+
+  @ApiProperty({
+    type: ActivityEmergencyDto,
+    nullable: true,
+    description: 'Set if the change bypassed the approvals or stages that one of your projects requires.',
+  })
+  readonly emergency: ActivityEmergencyDto | null;
+
   @ApiProperty({ type: [AuditPlaceDto], description: 'The affected projects and environments where you have a role.' })
   readonly places: readonly AuditPlaceDto[];
 
@@ -93,7 +160,7 @@ export class ActivityDto {
   @ApiProperty({
     type: [ActivityItemDto],
     maxItems: 5,
-    description: 'The first few changed configs, with at most five changed values in total.',
+    description: 'The first few changed configs, with at most five changed values in total. Configs that match the filters come first.',
   })
   readonly items: readonly ActivityItemDto[];
 

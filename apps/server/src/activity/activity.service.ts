@@ -1,5 +1,7 @@
+import { isProductionName } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
 import type { AppliedItem } from '../changesets/changeset-payload';
+import { lastVersionOf } from '../changesets/changeset.rules';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
@@ -27,6 +29,8 @@ import { describeUndo } from '../undo/undo.rules';
 import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
 import { loadAppliedChanges } from './applied-changes';
 import type { AppliedChange } from './applied-changes';
+import { loadChangeOrigins } from './change-origins';
+import type { ChangeOrigin } from './change-origins';
 import { findNewestChanges } from './newest-changes';
 import { includesVersion, removalMarkOf, removedRangesOf } from '../configs/removed-versions.rules';
 import type { StateView } from '../consensus/state/state';
@@ -36,6 +40,7 @@ const batchLimits = { items: 25, size: 25 } as const;
 
 /** A change, filtered to the projects that the caller can see. */
 interface VisibleChange extends AppliedChange {
+  readonly origin: ChangeOrigin | undefined;
   readonly visibleItems: readonly AppliedItem[];
   /** The first few visible items. Only these include a diff in the response. */
   readonly previewItems: readonly AppliedItem[];
@@ -56,21 +61,28 @@ export class ActivityService {
   /** Changes made after the first page was fetched do not appear on later pages. */
   async list(query: ActivityQuery, context: RequestContext): Promise<Page<ActivityDto>> {
     this.consensus.requireSupported(applyChangeset);
-    const { limit, cursor, since, actorId } = query;
+    const { limit, cursor, since, until, actorId, key } = query;
     const beforeIndex = cursor === undefined ? Infinity : parseCursorIndex(cursor);
     const visibleProjects = projectsVisibleTo(this.consensus.state, context);
-    const projectIds = this.#resolveProjectIds(query, visibleProjects, context);
+    const projectIds = this.#resolveProjectIds(query, visibleProjects, context).filter((id) => matchesFilters(this.consensus.state, id, query));
     const after = since === undefined ? 0 : await this.pointsInTime.indexBefore(since, context);
+    const lastIndex = until === undefined ? Infinity : await this.pointsInTime.indexAt(until, context);
     const { appliedIndex } = this.consensus;
-    const range = { after, below: Math.min(beforeIndex, appliedIndex + 1) };
-    const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) =>
-      loadAppliedChanges(
-        transaction,
-        await findNewestChanges(transaction, { projectIds, range, limit: limit + 1, actorId }),
-      ),
-    );
+    const range = { after, below: Math.min(beforeIndex, lastIndex + 1, appliedIndex + 1) };
+    const requestedIds = new Set(projectIds);
+    const isRequested = (item: AppliedItem): boolean => requestedIds.has(item.projectId) && (key === undefined || item.key === key);
+    const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
+      const locations = await findNewestChanges(transaction, { projectIds, range, limit: limit + 1, actorId, key });
+      const indexes = locations.map(({ index }) => index);
+      const origins = await loadChangeOrigins(transaction, indexes, visibleProjects);
+      return (await loadAppliedChanges(transaction, locations)).map((change) => ({
+        ...change,
+        ...selectItems(change, visibleProjects, isRequested),
+        origin: origins.get(change.index),
+      }));
+    });
     const limits = { limit, maxBytes: this.settings.maxResponseBytes };
-    const dtos = await this.#toDtos(changes.map(toVisibleChange(visibleProjects, new Set(projectIds))), context);
+    const dtos = await this.#toDtos(changes, context);
     return toPage(
       dtos,
       limits,
@@ -141,6 +153,7 @@ export class ActivityService {
       changesetId,
       title,
       note,
+      ...describeOrigin(change.origin, (id) => actorName(state, context, id, projectIds)),
       places: projectIds.map((projectId) => {
         const { projectName = null, environment = null } = findProjectLabel(state, projectId) ?? {};
         return { projectId, projectName, environment };
@@ -179,15 +192,31 @@ export class ActivityService {
   }
 }
 
-/** For a changeset that spans projects, items from the requested projects are listed first. */
-const toVisibleChange =
-  (visibleProjects: VisibleProjects, requestedProjectIds: ReadonlySet<string>) =>
-  (change: AppliedChange): VisibleChange => {
-    const visibleItems = change.items.filter(({ projectId }) => visibleProjects?.has(projectId) ?? true);
-    const previewItems = visibleItems.filter(({ projectId }) => requestedProjectIds.has(projectId));
-    const otherItems = visibleItems.filter(({ projectId }) => !requestedProjectIds.has(projectId));
-    return { ...change, visibleItems, previewItems: [...previewItems, ...otherItems].slice(0, maxPreviewChanges) };
+function matchesFilters(state: StateView, projectId: string, { environment, production, key }: ActivityQuery): boolean {
+  if (key !== undefined && lastVersionOf(state, { projectId, key }) === 0) return false;
+  if (environment === undefined && !production) return true;
+  const name = findProjectLabel(state, projectId)?.environment ?? null;
+  return (environment === undefined || name === environment) && (!production || isProductionName(name));
+}
+
+/** The items of a changeset that match the filters are listed first. */
+function selectItems({ items }: AppliedChange, visibleProjects: VisibleProjects, isRequested: (item: AppliedItem) => boolean) {
+  const visibleItems = items.filter(({ projectId }) => visibleProjects?.has(projectId) ?? true);
+  const ordered = [...visibleItems.filter(isRequested), ...visibleItems.filter((item) => !isRequested(item))];
+  return { visibleItems, previewItems: ordered.slice(0, maxPreviewChanges) };
+}
+
+function describeOrigin(origin: ChangeOrigin | undefined, nameOf: (userId: string) => string | null) {
+  const { changeRequestId = null, isRollout = false, requesterId, approverIds = [], emergencyReason } = origin ?? {};
+  const toPerson = (id: string) => ({ id, name: nameOf(id) });
+  return {
+    changeRequestId,
+    isRollout,
+    requestedBy: requesterId ? toPerson(requesterId) : null,
+    approvers: approverIds.map(toPerson),
+    emergency: emergencyReason ? { reason: emergencyReason } : null,
   };
+}
 
 function parseCursorIndex(cursor: string): number {
   const index = Number(decodeCursor(cursor, 1)[0]);

@@ -1,4 +1,5 @@
 import type { EntityManager } from 'typeorm';
+import { maxEarlyVersion } from '../configs/config-audit-lookup';
 import type { IndexBounds } from '../consensus/record-lists';
 
 /** Locates a change in the log. `projectId` is null for a changeset, whose items carry the project IDs. */
@@ -31,6 +32,25 @@ const newestByActorSql = `SELECT project_id AS "projectId", index FROM audit_rec
         WHERE items.index = audit_records.index AND items.project_id = ANY ($1) LIMIT 1)))
   ORDER BY index DESC LIMIT $4`;
 
+/** The system publishes a rollout for its author, so the audit record does not name the author. */
+const newestRolloutsByActorSql = `SELECT project.id AS "projectId", newest.index FROM unnest($1::text[]) AS project(id), LATERAL (
+    SELECT index FROM rollout_events AS events
+      WHERE project_id = project.id AND index > $2 AND index < $3 AND type = 'finished' AND $5 = (
+        SELECT created_by FROM config_revisions WHERE project_id = project.id AND mod_index = events.index LIMIT 1)
+      ORDER BY index DESC LIMIT $4
+  ) AS newest`;
+
+const revisionsOfKeySql = `SELECT mod_index FROM config_revisions
+  WHERE project_id = project.id AND key = $5 AND mod_index > $2 AND mod_index < $3 AND ($6::text IS NULL OR created_by = $6)`;
+
+/** Early and later versions of a config are in different indexes. */
+const newestByKeySql = `SELECT min(project.id) AS "projectId", newest.mod_index AS index FROM unnest($1::text[]) AS project(id), LATERAL (
+    (${revisionsOfKeySql} AND version > ${maxEarlyVersion} ORDER BY mod_index DESC LIMIT $4)
+    UNION ALL
+    (${revisionsOfKeySql} AND version <= ${maxEarlyVersion} ORDER BY version DESC LIMIT $4)
+  ) AS newest
+  GROUP BY newest.mod_index ORDER BY newest.mod_index DESC LIMIT $4`;
+
 interface Row {
   readonly projectId: string | null;
   readonly index: string;
@@ -41,12 +61,13 @@ export interface ChangeFilter {
   readonly range: IndexBounds;
   readonly limit: number;
   readonly actorId?: string | undefined;
+  readonly key?: string | undefined;
 }
 
 /** Returns the most recent changes in the given projects, newest first. */
 export async function findNewestChanges(
   transaction: EntityManager,
-  { projectIds, range: { after, below }, limit, actorId }: ChangeFilter,
+  { projectIds, range: { after, below }, limit, actorId, key }: ChangeFilter,
 ): Promise<readonly ChangeLocation[]> {
   const find = async (
     sql: string,
@@ -56,7 +77,13 @@ export async function findNewestChanges(
     const rows = await transaction.query<Row[]>(sql, [ids, after, below, ...extraParameters]);
     return rows.map(({ projectId, index }) => ({ projectId, index: Number(index) })).sort((a, b) => b.index - a.index);
   };
-  if (actorId !== undefined) return find(newestByActorSql, projectIds, limit, actorId);
+  if (projectIds.length === 0) return [];
+  if (key !== undefined) return find(newestByKeySql, projectIds, limit, key, actorId ?? null);
+  if (actorId !== undefined) {
+    const direct = await find(newestByActorSql, projectIds, limit, actorId);
+    const rolledOut = await find(newestRolloutsByActorSql, projectIds, limit, actorId);
+    return [...direct, ...rolledOut].sort((a, b) => b.index - a.index).slice(0, limit);
+  }
   let candidateIds = projectIds;
   if (projectIds.length > limit) {
     // Narrow the search to the projects that were changed most recently.

@@ -6,7 +6,7 @@ import { configs, configTombstones } from './configs.table';
  * Revisions with a higher version are covered by a partial index that is sorted by log index. Earlier ones are found
  * through the primary key.
  */
-const maxEarlyVersion = 1_000;
+export const maxEarlyVersion = 1_000;
 
 /** Sorts by version because it is in the primary key. The order is the same as by log index. */
 const newestChangesSql = `SELECT mod_index FROM config_revisions

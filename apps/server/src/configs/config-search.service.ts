@@ -1,3 +1,4 @@
+import { isProductionName } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
@@ -31,9 +32,7 @@ type SearchPass = 'all' | 'production' | 'others';
 /** Maximum number of content characters that are rescanned to build excerpts. */
 const maxExcerptScanChars = 4 * 1024 ** 2;
 
-/** Guesses from the name whether an environment is production. The console highlights the same environments in red. */
-const isProduction = (project: Pick<ProjectEntity, 'name'>): boolean =>
-  /prod|live|prd/i.test(parseProjectName(project).environment ?? '');
+const isProduction = (project: Pick<ProjectEntity, 'name'>): boolean => isProductionName(parseProjectName(project).environment);
 
 const belongsToPass = (pass: SearchPass, project: ProjectEntity): boolean =>
   pass === 'all' || isProduction(project) === (pass === 'production');

@@ -1,5 +1,5 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsString, Matches, ValidateIf } from 'class-validator';
+import { ApiPropertyOptional } from '@nestjs/swagger';
+import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsInt, IsString, Matches, Max, Min, ValidateIf } from 'class-validator';
 import { IsTimestamp } from '../audit/is-timestamp';
 import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 import { keyPattern } from '../configs/config.rules';
@@ -7,13 +7,27 @@ import { keyPattern } from '../configs/config.rules';
 const maxKeys = 1_000;
 
 export class RestoreDto {
-  @ApiProperty({
+  @ApiPropertyOptional({
     format: 'date-time',
     example: '2026-01-31T12:00:00Z',
-    description: 'The point in time to restore to.',
+    description: 'The point in time to restore to. Required unless you send `index`.',
   })
+  @ValidateIf(({ index }: RestoreDto) => index === undefined)
   @IsTimestamp()
-  readonly at: string;
+  readonly at?: string;
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    minimum: 1,
+    description:
+      'Instead of `at`: the `index` of a change to this project, from `GET /v1/activity`. Restores the state just ' +
+      'after that change, even if later changes have the same timestamp.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsInt()
+  @Min(1)
+  @Max(Number.MAX_SAFE_INTEGER)
+  readonly index?: number;
 
   @ApiPropertyOptional({
     type: [String],

@@ -44,10 +44,10 @@ export class RestorationsService {
 
   async propose(
     projectId: string,
-    { at, keys, after }: RestoreDto,
+    { keys, after, ...target }: RestoreDto,
     context: RequestContext,
   ): Promise<Proposal & { readonly changedSecrets?: readonly string[] }> {
-    const pointInTime = await this.pointsInTime.find({ projectId }, at, { pointer: '/at' }, context);
+    const pointInTime = await this.#resolveTarget(projectId, target, context);
     const project = { projectId, pointInTime };
     const changedKeyBatches = keys
       ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
@@ -61,6 +61,13 @@ export class RestorationsService {
     const changes = this.#generateChanges(project, changedKeyBatches, onPastContent, context);
     const proposal = await this.proposals.propose(changes, context);
     return { ...proposal, ...(names.size > 0 && { changedSecrets: [...names].sort() }) };
+  }
+
+  async #resolveTarget(projectId: string, { at, index }: RestoreDto, context: RequestContext): Promise<PointInTime> {
+    if (index === undefined) return this.pointsInTime.find({ projectId }, at ?? '', { pointer: '/at' }, context);
+    const fail = (message: string): never => reject('validation-failed', { errors: [{ pointer: '/index', message }] });
+    if (at !== undefined) fail('cannot be combined with at');
+    return (await this.pointsInTime.findByIndex(projectId, index, context)) ?? fail('is not a change to this project');
   }
 
   #requestedKeys(projectId: string, pointInTime: PointInTime, keys: readonly string[]): readonly ChangedKey[] {

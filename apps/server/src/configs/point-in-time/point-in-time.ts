@@ -10,11 +10,11 @@ import { ConsensusService } from '../../consensus/consensus.service';
 import { History } from '../../consensus/history';
 import { DeletedKeys } from './deleted-keys';
 
-/** A point in a project's history. Inclusive: it covers writes made in the same millisecond. */
+/** A point in a project's history. A timestamp covers all writes in its millisecond, and a log index may not. */
 export interface PointInTime {
   /** In the same format as row timestamps, so that the two can be compared as strings. */
   readonly at: string;
-  /** The last log index written at or before that time. */
+  /** The last log index that is included. */
   readonly index: number;
   /** The keys deleted since that time. */
   readonly deleted: DeletedKeys;
@@ -29,10 +29,14 @@ export interface PointInTimeRange {
 
 /** Relies on log timestamps never decreasing. */
 const lastIndexSql = 'SELECT index FROM audit_records WHERE at <= $1 ORDER BY at DESC, index DESC LIMIT 1';
-const pointInTimeSql = `SELECT point.index, ARRAY(
+const deletedKeysSql = `ARRAY(
     SELECT DISTINCT key FROM config_revisions
       WHERE project_id = $2 AND operation = 'delete' AND key > $3 AND mod_index > point.index ORDER BY key LIMIT $4
-  ) AS deleted FROM (SELECT coalesce((${lastIndexSql}), 0) AS index) AS point`;
+  ) AS deleted`;
+const pointInTimeSql = `SELECT point.index, ${deletedKeysSql} FROM (SELECT coalesce((${lastIndexSql}), 0) AS index) AS point`;
+const pointAtIndexSql = `SELECT point.at, ${deletedKeysSql} FROM (
+    SELECT created_at AS at, mod_index AS index FROM config_revisions WHERE project_id = $2 AND mod_index = $1 LIMIT 1
+  ) AS point`;
 
 /** Enough for any page, unless most of the project's configs were deleted. */
 const maxDeletedKeys = 1_000;
@@ -66,6 +70,22 @@ export class PointInTimeResolver {
     const { index = 0, deleted = [] } = row ?? {};
     const coverage = { index: appliedIndex, isComplete: deleted.length < maxDeletedKeys };
     return { at, index: Number(index), deleted: new DeletedKeys(deleted, coverage) };
+  }
+
+  /** Returns the point just after a change to the project, or undefined if it has no change with this log index. */
+  async findByIndex(projectId: string, index: number, { deadline }: Pick<RequestContext, 'deadline'>): Promise<PointInTime | undefined> {
+    const { appliedIndex } = this.consensus;
+    const [row] = await this.history.at(appliedIndex, deadline, (transaction) =>
+      transaction.query<{ at: Date | string; deleted: string[] }[]>(pointAtIndexSql, [index, projectId, '', maxDeletedKeys]),
+    );
+    if (!row) return undefined;
+    const coverage = { index: appliedIndex, isComplete: row.deleted.length < maxDeletedKeys };
+    return { at: new Date(row.at).toISOString(), index, deleted: new DeletedKeys(row.deleted, coverage) };
+  }
+
+  /** Returns the last log index at or before a time, which may be in the future. `text` must be a validated timestamp. */
+  indexAt(text: string, { deadline }: Pick<RequestContext, 'deadline'>): Promise<number> {
+    return this.#lastIndexAt(toUpperBound(parseRfc3339(text) ?? { epochMs: 0, nanoseconds: 0 }), deadline);
   }
 
   /**
