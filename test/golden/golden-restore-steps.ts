@@ -7,7 +7,8 @@ import { grantRole } from '../../apps/server/src/roles/commands/grant-role.comma
 import { createToken } from '../../apps/server/src/tokens/commands/create-token.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
 import { deleteUser } from '../../apps/server/src/users/commands/delete-user.command';
-import { removeUser } from '../../apps/server/src/users/commands/remove-user.command';
+import { eraseUser } from '../../apps/server/src/users/commands/erase-user.command';
+import { removeUser, removeUserKeepingName } from '../../apps/server/src/users/commands/remove-user.command';
 import { restoreUser } from '../../apps/server/src/users/commands/restore-user.command';
 import { createWebhookV1 } from '../../apps/server/src/webhooks/commands/create-webhook.command';
 import { deleteWebhook } from '../../apps/server/src/webhooks/commands/delete-webhook.command';
@@ -96,4 +97,16 @@ export const userRestoreSteps: readonly GoldenStep[] = [
   step('gil-delete-for-good', deleteUser, gilDeletion, 'root'),
   step('gil-remove-early', removeUser, { userId: 'gil' }),
   step('gil-remove', removeUser, { userId: 'gil' }, onFebruaryDay(5)),
+];
+
+export const formerUserSteps: readonly GoldenStep[] = [
+  ...['leaver', 'erased'].flatMap((userId) => [
+    step(`${userId}-create`, createUser, { ...gil, userId, email: `${userId}@example.com` }, 'root'),
+    step(`${userId}-delete`, deleteUser, { userId, ifMatch: null }, 'root'),
+  ]),
+  step('erased-erase', eraseUser, { userId: 'erased' }, 'root'),
+  step('leaver-remove-early', removeUserKeepingName, { userId: 'leaver' }),
+  step('leaver-remove', removeUserKeepingName, { userId: 'leaver' }, { at: Date.UTC(2030, 0, 1) }),
+  step('leaver-erase', eraseUser, { userId: 'leaver' }, 'root'),
+  step('leaver-erase-again', eraseUser, { userId: 'leaver' }, 'root'),
 ];

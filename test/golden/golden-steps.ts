@@ -34,7 +34,7 @@ import { clusterSteps } from './golden-cluster-steps';
 import { deletionSteps } from './golden-deletion-steps';
 import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
-import { schemaRestoreSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
+import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
 import { secretSteps, templateSteps } from './golden-secret-steps';
 import { retentionSteps } from './golden-retention-steps';
 import { rolloutSteps } from './golden-rollout-steps';
@@ -378,4 +378,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...templateSteps,
   ...retentionSteps,
   ...backupTokenSteps,
+  ...formerUserSteps,
 ];

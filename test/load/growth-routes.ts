@@ -77,6 +77,7 @@ export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCas
     instances: routeAt(`/v1/projects/${project}/instances`),
     'permissions in a project': routeAt(`/v1/projects/${project}/permissions`),
     user: routeAt(`/v1/users/${user}`),
+    'names of deleted users': routeAt(`/v1/deleted-users?ids=${seeded.users.slice(0, 100).join()}`),
     people: routeAt(`/v1/people?ids=${seeded.users.slice(0, 100).join()}`),
     me: routeAt('/v1/auth/me'),
     sessions: routeAt('/v1/auth/sessions'),

@@ -2,7 +2,8 @@ import { deletions } from '../../apps/server/src/consensus/deletions/deletions.t
 import { purgeProjectRows } from '../../apps/server/src/projects/commands/purge-project-rows.command';
 import { removeProject } from '../../apps/server/src/projects/commands/remove-project.command';
 import { removeSchema } from '../../apps/server/src/schemas/commands/remove-schema.command';
-import { removeUser } from '../../apps/server/src/users/commands/remove-user.command';
+import { eraseUser } from '../../apps/server/src/users/commands/erase-user.command';
+import { removeUser, removeUserKeepingName } from '../../apps/server/src/users/commands/remove-user.command';
 import { removeWebhook } from '../../apps/server/src/webhooks/commands/remove-webhook.command';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
@@ -27,6 +28,8 @@ export const removalGenerators: readonly ProposalGenerator[] = [
   ...projectRemovals,
   generatorFor(removeSchema, (context) => ({ schemaId: pickExpiredId(context, 'schemas') })),
   generatorFor(removeUser, (context) => ({ userId: pickExpiredId(context, 'users') })),
+  generatorFor(removeUserKeepingName, (context) => ({ userId: pickExpiredId(context, 'users') })),
+  generatorFor(eraseUser, (context) => ({ userId: pickExpiredId(context, 'users') })),
   generatorFor(removeWebhook, (context) => ({ webhookId: pickExpiredId(context, 'webhooks') })),
 ];
 

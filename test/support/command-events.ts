@@ -86,6 +86,8 @@ export const commandsWithoutEvents: readonly string[] = [
   'schema.remove',
   'webhook.remove',
   'user.remove',
+  // The deletion has emitted the event already.
+  'user.erase',
 ];
 
 /** The events of all other commands. Rows deleted by a cascade emit no events of their own. */

@@ -54,6 +54,37 @@ it('activity lists who changed what, and undo reverts one change', async () => {
   });
 });
 
+it('activity filters by environment, config and time, and shows emergencies', async () => {
+  for (const key of ['app', 'web']) await createConfig(key, { port: 1, host: 'a' });
+  const production = `${project.name}/production`;
+  await shell.cg('env', 'create', 'production');
+  await shell.cg('promote', 'production');
+  await shell.cg('protect', production);
+  await shell.cg('set', 'app#/port', '2', '-p', production, '--emergency', 'Port clash');
+  const count = async (...flags: string[]) => JSON.parse((await shell.cg('activity', ...flags, '-o', 'json')).out).length;
+  expect(await count('--production', '--key', 'web', '--around', '20m')).toBe(1);
+  expect(await count('--environment', 'production')).toBe(2);
+  expect([await count('--around', '40m'), await count('--until', '20m')]).toEqual([0, 0]);
+  expect(await shell.cg('activity', '--around', '1m', '-n', '1')).toMatchObject({
+    out: like(/emergency change \w+: Port clash/),
+    err: like(/has earlier changes/),
+  });
+});
+
+it('history and activity name a deleted user until the user is erased', async () => {
+  await createConfig('app', { port: 1, host: 'a' });
+  const ada = await world.aMember(project, 'editor');
+  const change = { content: { port: 2, host: 'a' }, expectedVersion: 1 };
+  await world.as(ada, 'put', `/v1/projects/${project.id}/configs/app`).send(change).expect(200);
+  await world.as(ada, 'get', `/v1/deleted-users?email=${ada.email}`).expect(403);
+  await world.asAdmin('delete', `/v1/users/${ada.userId}`).expect(204);
+  expect(await shell.cg('user', 'erase', ada.email)).toMatchObject({ code: 2, err: like(/add --yes/) });
+  for (const command of [['activity'], ['history', 'app']])
+    expect((await shell.cg(...command)).out).toContain(`${ada.email} (deleted)`);
+  expect(await shell.cg('user', 'erase', ada.email, '--yes')).toMatchObject({ code: 0 });
+  expect((await shell.cg('activity')).out).toContain('a deleted user');
+});
+
 it('replace previews the changes, and applies them with --yes', async () => {
   await createConfig('app', { port: 1, host: 'old.example.com' });
   await createConfig('web', { port: 1, host: 'db.old.example.com' });

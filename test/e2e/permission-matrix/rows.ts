@@ -50,6 +50,12 @@ const users: Readonly<Record<string, Row>> = {
     async ({ world }) => ({ parameters: { userId: (await world.aUser()).userId } }),
     204,
   ),
+  getDeletedUsers: row(may.anyUser, ({ viewer }) => ({ query: `?ids=${viewer.userId}` })),
+  eraseUser: row(may.systemAdmin, async ({ world }) => {
+    const { userId } = await world.aUser();
+    await world.asAdmin('delete', `/v1/users/${userId}`).expect(204);
+    return { parameters: { userId } };
+  }, 204),
   restoreUser: row(may.systemAdmin, async ({ world }) => {
     const { userId } = await world.aUser();
     await world.asAdmin('delete', `/v1/users/${userId}`).expect(204);

@@ -158,6 +158,7 @@ export const contentFreeOperations: readonly string[] = `
   listProjects createProject getProject updateProject restoreProject getProjectPermissions
   listGroupRoles grantGroupRole changeGroupRole revokeGroupRole listRolesOfUser listRoles grantRole changeRole revokeRole
   login refreshTokens logout registerUser listSessions endSessions grantLogin takeLogin getMe getPeople
+  getDeletedUsers eraseUser
   listTokens createToken revokeToken listUsers createUser getUser updateUser deleteUser restoreUser regenerateApiKey
 `
   .trim()

@@ -1,6 +1,6 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
-import type { ApiSchemas } from '../api/api-schemas';
+import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import type { Api, Query } from '../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { formatCount } from '../command-line/output';
@@ -9,8 +9,12 @@ import { describePreviewedChange } from '../configs/describe-changes';
 import { shortId } from '../change-requests/change-request';
 import { parsePastTime } from '../change-requests/time-arguments';
 import { describeMissingChanges } from '../retention/removed-content';
+import { loadUserNames } from '../users/user-names';
 
-type Activity = ApiSchemas['ActivityDto'];
+/** Older servers do not report the origin of a change. */
+type Activity = WithOptional<ApiSchemas['ActivityDto'], 'approvers' | 'requestedBy' | 'changeRequestId' | 'emergency'>;
+type Person = Readonly<Record<'id' | 'name', string | null>>;
+type NameOf = (person: Person) => string | null;
 
 interface Options {
   readonly limit: number;
@@ -52,7 +56,8 @@ const { limit, environment, production, key, mine, everywhere } = options;
         };
         const { changes, hasMore } = await fetchLatest(api, query, limit);
         if (changes.length === 0) out.message('No changes found.');
-        out.object(changes, changes.flatMap(formatActivity));
+const nameOf = await loadUserNames(api, changes.flatMap(peopleOf), ({ id, name }) => [id, name]);
+out.object(changes, changes.flatMap((change) => formatActivity(change, nameOf)));
         if (hasMore && (options.since ?? options.around)) out.message('This time range has earlier changes. To list them, raise --limit.');
         if (changes.length > 0) out.message('To undo a change, run: cg undo NUMBER');
       }),
@@ -87,14 +92,28 @@ const formatProject = ({ projectName, environment }: ApiSchemas['AuditPlaceDto']
 
 const operationLabels = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;
 
-function formatActivity(change: Activity): readonly string[] {
+const actorOf = ({ actorId: id, actorName: name }: Activity): Person => ({ id, name });
+const peopleOf = (change: Activity): readonly Person[] => [change.requestedBy ?? [], actorOf(change), change.approvers ?? []].flat();
+
+function formatOrigin(change: Activity, nameOf: NameOf): string | null {
+  const { changeRequestId: id, isRollout, requestedBy, approvers = [], emergency } = change;
+  if (!id) return null;
+  if (emergency) return `emergency change ${shortId({ id })}: ${emergency.reason}`;
+  return [
+    `${isRollout ? 'rollout' : 'change request'} ${shortId({ id })}`,
+    ...(requestedBy && requestedBy.id !== change.actorId ? [`requested by ${nameOf(requestedBy)}`] : []),
+    ...(approvers.length > 0 ? [`approved by ${approvers.map(nameOf).join(' and ')}`] : []),
+  ].join(', ');
+}
+
+function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
   // `places` are the projects and environments that the change affected, and `configs` is the number of changed
   // configs.
-  const { index, at, actorName, places, title, note, items, configs, hasMore, isUndone, isPartlyUndone } = change;
-  const descriptions = [title, note].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
+  const { index, at, places, title, note, items, configs, hasMore, isUndone, isPartlyUndone } = change;
+  const descriptions = [title, note, formatOrigin(change, nameOf)].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
   const moreLines = hasMore ? [`… and more (${formatCount(configs, 'config')} in total)`] : [];
   const entry = [
-    `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
+    `${index}  ${at}  ${nameOf(actorOf(change)) ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
     ...descriptions,
     ...(isUndone ? ['(undone)'] : isPartlyUndone ? ['(partly undone)'] : []),
     ...items.flatMap(({ key, operation, changes, contentRemoved }) => {

@@ -10,6 +10,7 @@ import { qualifiedName } from '../projects/find-project';
 import type { Project } from '../projects/find-project';
 import { describeMissingChanges } from '../retention/removed-content';
 import { describeRolloutStep, describeStaging } from '../rollouts/staged-request';
+import { loadUserNames } from '../users/user-names';
 import { formatTime } from './time-arguments';
 
 type Person = ApiSchemas['PersonDto'];
@@ -113,12 +114,14 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
   for (const id of request.projectIds)
     projectLabels.set(id, await qualifiedName(api, await api.get<Project>(`/v1/projects/${id}`)));
   const { title, state, problem, emergency, note, events } = request;
+  const authorOf = await loadUserNames(api, request.authors, ({ id, name }) => [id, name]);
+  const actorOf = await loadUserNames(api, events, ({ actorId, actorName }) => [actorId, actorName]);
   const { publishAt, until, timeZone } = request;
   // The server starts the reason for a rejection with "Rejected: ", which would repeat the state.
   const reason = state === 'rejected' ? problem?.replace(/^Rejected: /, '') : problem;
   const lines = [
     `${title} (${shortId(request)})`,
-    `  in ${[...projectLabels.values()].join(', ')}, by ${request.authors.map(nameOf).join(', ')}, ${request.createdAt}`,
+    `  in ${[...projectLabels.values()].join(', ')}, by ${request.authors.map(authorOf).join(', ')}, ${request.createdAt}`,
     ...(note ? [`  ${note}`] : []),
     ...(publishAt === null ? [] : [`  from ${formatTime(publishAt, timeZone)}`]),
     ...(until === null ? [] : [`  until ${formatTime(until, timeZone)}`]),
@@ -127,7 +130,8 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
     ...describeNextAction(request).map((line) => `  ${line}`),
     // Expiry events have no actor. Edit events repeat the change request's note, so omit it.
-    ...events.slice(1).map(({ type, actorName, at, ...event }) => {
+    ...events.slice(1).map((event) => {
+const [{ type, at }, actorName] = [event, actorOf(event)];
       const noteSuffix = event.note === null || event.note === note ? '' : `: ${event.note}`;
       return `  ${type}${actorName ? ` by ${actorName}` : ''}, ${at}${noteSuffix}`;
     }),

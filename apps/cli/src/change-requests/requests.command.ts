@@ -5,6 +5,7 @@ import { asSubcommand, defineCommand, withContext } from '../command-line/comman
 import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
 import { formatStages } from '../rollouts/stages';
+import { loadUserNames } from '../users/user-names';
 import { expireCommand, updateCommand } from './decide-request.commands';
 import { findRequest, listPending } from './find-request';
 import { reopenCommand } from './reopen-request.command';
@@ -71,7 +72,7 @@ const withListAction = (command: Command): Command =>
             approvalsNeeded === 0 || emergency !== null ? null : `${approvals.length} of ${approvalsNeeded}`,
           PROJECT: ({ projectIds }) => projectIds.map((id) => projectLabels.get(id) ?? id).join(' '),
           TITLE: ({ title }) => title,
-          BY: ({ createdByName }) => createdByName,
+          BY: await loadUserNames(api, items, (item) => [item.createdBy, item.createdByName]),
           AT: ({ publishAt, timeZone }) => publishAt && formatTime(publishAt, timeZone),
           UNTIL: ({ until, timeZone }) => until && formatTime(until, timeZone),
           ...(items.some(({ stages }) => stages) && { STAGES: ({ stages = [] }) => formatStages(stages) }),

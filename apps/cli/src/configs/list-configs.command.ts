@@ -3,6 +3,7 @@ import { Option } from 'commander';
 import type { Context } from '../command-line/command';
 import { defineCommand, asOfOption, withContext } from '../command-line/command';
 import type { Project } from '../projects/find-project';
+import { loadUserNames } from '../users/user-names';
 import type { ConfigItem } from './stored-config';
 
 interface Options {
@@ -37,7 +38,7 @@ export const listCommand = (): Command =>
           KEY: ({ key }) => key,
           VERSION: ({ version }) => version,
           CHANGED: ({ updatedAt }) => updatedAt,
-          BY: ({ updatedByName = null }) => updatedByName,
+          BY: await loadUserNames(api, items, (item) => [item.updatedBy, item.updatedByName]),
         });
       }),
     );
@@ -53,7 +54,7 @@ async function listDeleted(
     KEY: ({ key }) => key,
     VERSION: ({ version }) => version,
     DELETED: ({ deletedAt = null }) => deletedAt,
-    BY: ({ deletedByName = null }) => deletedByName,
+    BY: await loadUserNames(api, items, (item) => [item.deletedBy, item.deletedByName]),
   });
   if (items.length > 0) out.message(`To restore a config, run: cg restore KEY${targetFlags}`);
 }

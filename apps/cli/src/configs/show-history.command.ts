@@ -3,6 +3,7 @@ import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import { defineCommand, withContext, parsePositiveInteger } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
+import { loadUserNames } from '../users/user-names';
 import { requireKey } from './config-path';
 import { describeChanges, describeSchemas } from './describe-changes';
 import type { Revision } from './revisions';
@@ -47,7 +48,7 @@ export const historyCommand = (): Command =>
             VERSION: ({ version }) => version,
             OPERATION: ({ operation }) => operation,
             AT: ({ createdAt }) => createdAt,
-            BY: ({ createdByName = null }) => createdByName,
+            BY: await loadUserNames(api, items, (item) => [item.createdBy, item.createdByName]),
             SCHEMA: ({ schemaName, schemaVersion }) => (schemaName ? `${schemaName} ${schemaVersion}` : null),
             NOTE: ({ note }) => note,
             ...(hasRemoved && { CONTENT: ({ contentRemoved }: Revision) => contentRemoved ?? null }),

@@ -12,6 +12,7 @@ import { abortCommand } from '../command-line/command-error';
 import type { Examples } from '../command-line/examples';
 import type { Project } from '../projects/find-project';
 import { findProject, qualifiedName } from '../projects/find-project';
+import { loadUserNames } from '../users/user-names';
 import { awaitChangeRequest, describeFollowHint, followRollout, hasStarted, withExitNotice } from './follow-rollout';
 import type { Rollout } from './rollout';
 import { describeEnd, describeRollout, rethrowIfUnsupported, rolloutId } from './rollout';
@@ -56,7 +57,7 @@ const listCommand = (): Command =>
             unstaged ? 'unstaged' : `${stage} of ${stages.length} (${stages[stage - 1]?.percent}%)`,
           PROJECT: (rollout) => projectLabels.get(rollout.projectId) ?? rollout.projectId,
           TITLE: ({ title }) => title,
-          BY: ({ startedByName }) => startedByName,
+          BY: await loadUserNames(api, items, (item) => [item.startedBy, item.startedByName]),
           STARTED: ({ startedAt }) => formatTime(startedAt),
         });
         if (items.length === 0) out.message(active ? 'No active rollouts.' : 'No rollouts.');

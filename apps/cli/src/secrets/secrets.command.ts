@@ -9,6 +9,7 @@ import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import type { Project } from '../projects/find-project';
+import { loadUserNames } from '../users/user-names';
 import { warnAboutUnresolvedReferences, reportSecretUsage } from './describe-secret';
 import { readSecret } from './read-secret';
 import type { Secret } from './secrets';
@@ -35,7 +36,7 @@ const listCommand = (): Command =>
         NAME: ({ name }) => name,
         VERSION: ({ version }) => version,
         CHANGED: ({ updatedAt }) => updatedAt,
-        BY: ({ updatedByName }) => updatedByName,
+        BY: await loadUserNames(api, items, (item) => [item.updatedBy, item.updatedByName]),
         'USED BY': ({ usedBy }) => usedBy.join(' '),
       });
       for (const secret of items) await warnAboutUnresolvedReferences(context, project, secret);

@@ -11,7 +11,7 @@ import { removeProject } from '../projects/commands/remove-project.command';
 import { projects } from '../projects/projects.table';
 import { removeSchema } from '../schemas/commands/remove-schema.command';
 import { schemas } from '../schemas/schemas.table';
-import { removeUser } from '../users/commands/remove-user.command';
+import { removeUserKeepingName } from '../users/commands/remove-user.command';
 import { users } from '../users/users.table';
 import { removeWebhook } from '../webhooks/commands/remove-webhook.command';
 import { webhooks } from '../webhooks/webhooks.table';
@@ -36,7 +36,7 @@ export class DeletionPurger implements LeaderTask, OnModuleInit {
       [projects.name]: (projectId) => this.#purgeProject(projectId),
       [schemas.name]: (schemaId) => consensus.executeAsSystem(removeSchema, { schemaId }),
       [webhooks.name]: (webhookId) => consensus.executeAsSystem(removeWebhook, { webhookId }),
-      [users.name]: (userId) => consensus.executeAsSystem(removeUser, { userId }),
+      [users.name]: (userId) => consensus.executeAsSystem(removeUserKeepingName, { userId }),
     };
   }
 

@@ -2,6 +2,7 @@ import type { Caller } from '../common/caller';
 import type { StateView } from '../consensus/state/state';
 import type { UserEntity } from '../users/user.entity';
 import { isAdministratorId } from '../users/administrator.rules';
+import { localPartOf } from '../users/user.rules';
 import { users } from '../users/users.table';
 import { roleOf } from './roles.permissions';
 import { roleIn } from './role.rules';
@@ -21,7 +22,7 @@ export function actorName(
   if (!actor) return null;
   const showsEmail = actor.id === reader.actorId || canSeeEmail(state, reader, actor, projectIds);
   // Do not use the self-chosen name, which would allow impersonation.
-  return showsEmail ? actor.email : actor.email.slice(0, actor.email.lastIndexOf('@'));
+  return showsEmail ? actor.email : localPartOf(actor.email);
 }
 
 function canSeeEmail(

@@ -11,9 +11,11 @@ import { tokensFeature } from '../tokens/tokens.feature';
 import { tokens } from '../tokens/tokens.table';
 import { createUser } from './commands/create-user.command';
 import { deleteUser } from './commands/delete-user.command';
-import { removeUser } from './commands/remove-user.command';
+import { eraseUser } from './commands/erase-user.command';
+import { removeUser, removeUserKeepingName } from './commands/remove-user.command';
 import { restoreUser } from './commands/restore-user.command';
 import { updateUser } from './commands/update-user.command';
+import { deletedUserIdsOf, nameDeletedUsers } from './deleted-users.rules';
 import { refreshFamilies } from './refresh-families.table';
 import { users } from './users.table';
 
@@ -108,7 +110,7 @@ describe('a deleted user', () => {
     machine.run(deleteUser, deletePayload('root'), asRoot);
   });
 
-  it('is purged after a day, leaving only the ID', () => {
+  it('is purged after a day, leaving only the ID below cluster version 4', () => {
     const machine = aMachineWithAdam();
     machine.run(deleteUser, deletePayload('adam'), asRoot);
     expect(machine.expectRejection(removeUser, adam)).toBe('user-not-found');
@@ -120,6 +122,22 @@ describe('a deleted user', () => {
     const records = changes.filter(({ table }) => table.kind === 'history').map(({ after }) => after);
     expect(JSON.stringify(records)).toContain('remove a deleted user for good');
     expect(JSON.stringify(records)).not.toContain('adam@');
+  });
+
+  it.each(['restorable', 'purged'])('keeps a name while %s, until it is erased', (stage) => {
+    const machine = aMachineWithAdam();
+    const namesFor = (actorId: string) => nameDeletedUsers(machine.state, { actorId }, ['adam', 'vic', 'nobody']);
+    const allRows = () => JSON.stringify([...machine.state.tables].flatMap((table) => [...table.rows()]));
+    expect(machine.expectRejection(eraseUser, adam, asRoot)).toBe('user-not-found');
+    machine.run(deleteUser, deletePayload('adam'), asRoot);
+    if (stage === 'purged') machine.run(removeUserKeepingName, adam, { at: Date.UTC(2026, 0, 3) });
+    expect(allRows().includes('adam-hash')).toBe(stage === 'restorable');
+    expect(namesFor('root')).toEqual([{ id: 'adam', name: 'adam@example.com' }]);
+    expect(namesFor('vic')).toEqual([{ id: 'adam', name: 'adam' }]);
+    expect([...deletedUserIdsOf(machine.state, 'adam@example.com')]).toEqual(['adam']);
+    machine.run(eraseUser, adam, asRoot);
+    expect(namesFor('root')).toEqual([]);
+    expect(allRows()).not.toMatch(/adam@|adam-hash/);
   });
 
   it('is deleted permanently while a node does not support restoring users', () => {

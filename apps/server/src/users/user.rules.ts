@@ -29,3 +29,6 @@ export function requireAnotherAdmin(state: StateView, user: UserEntity): void {
   if (others.every(({ suspendedAt }) => suspendedAt))
     reject('last-admin', 'All other system administrators are suspended. Appoint another one first.');
 }
+
+/** Names a user for readers who may not see the email address. */
+export const localPartOf = (email: string): string => email.slice(0, email.lastIndexOf('@'));

@@ -80,7 +80,7 @@ export class UsersController {
     summary: 'Delete a user',
     description:
       "Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The " +
-      'last system administrator cannot be deleted.',
+      'last system administrator cannot be deleted. History names the user until `DELETE /v1/deleted-users/{userId}`.',
   })
   @ApiDeletionPreview()
   @Writes(null, { status: 204, problems: ['user-not-found', 'last-admin', 'version-conflict'] })

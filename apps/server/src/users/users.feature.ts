@@ -3,7 +3,8 @@ import { createFirstAdmin } from './commands/create-first-admin.command';
 import { createUser } from './commands/create-user.command';
 import { deleteUser } from './commands/delete-user.command';
 import { hardDeleteUser } from './commands/hard-delete-user.command';
-import { removeUser } from './commands/remove-user.command';
+import { eraseUser } from './commands/erase-user.command';
+import { removeUser, removeUserKeepingName } from './commands/remove-user.command';
 import { resetPassword } from './commands/reset-password.command';
 import { restoreUser } from './commands/restore-user.command';
 import { unlinkUser } from './commands/unlink-user.command';
@@ -13,10 +14,10 @@ import { userPermissions } from './users.permissions';
 import { normalizeEmail } from './user.rules';
 import { accountOfUser, accounts } from './accounts.table';
 import { groupOfUser, userGroups } from './user-groups.table';
-import { users } from './users.table';
+import { formerUsers, users } from './users.table';
 
 export const usersFeature: Feature = {
-  tables: [users, refreshFamilies, accounts, userGroups],
+  tables: [users, refreshFamilies, accounts, userGroups, formerUsers],
   commands: [
     createUser,
     createFirstAdmin,
@@ -27,6 +28,7 @@ export const usersFeature: Feature = {
     deleteUser,
     restoreUser,
     removeUser,
+removeUserKeepingName, eraseUser,
   ],
   references: [refreshFamilyOfUser, accountOfUser, groupOfUser],
   permissions: userPermissions,

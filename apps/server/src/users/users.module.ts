@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { CredentialCheck } from './credential-check';
+import { DeletedUsersController } from './deleted-users.controller';
 import { FirstAdmin } from './first-admin';
 import { LoginHint } from './login-hint';
 import { PasswordReset } from './password-reset';
@@ -10,7 +11,7 @@ import { UsersController } from './users.controller';
 import { UsersService } from './users.service';
 
 @Module({
-  controllers: [UsersController],
+  controllers: [UsersController, DeletedUsersController],
   providers: [
     UsersService,
     CredentialCheck,

@@ -1,4 +1,5 @@
 import { defineTable, stamps } from '../consensus/state/table-definition';
+import { FormerUserEntity } from './former-user.entity';
 import { UserEntity } from './user.entity';
 
 export const users = defineTable<UserEntity>()({
@@ -9,4 +10,11 @@ export const users = defineTable<UserEntity>()({
   unique: { email: ['email'] },
   indexes: { byAdmin: ['isAdmin'] },
   isRestorable: true,
+});
+
+export const formerUsers = defineTable<FormerUserEntity>()({
+  name: 'former_users',
+  entity: FormerUserEntity,
+  originalColumns: ['id', 'email', 'modIndex'],
+  key: ['id'],
 });
