@@ -61,7 +61,8 @@ it('activity filters by environment, config and time, and shows emergencies', as
   await shell.cg('promote', 'production');
   await shell.cg('protect', production);
   await shell.cg('set', 'app#/port', '2', '-p', production, '--emergency', 'Port clash');
-  const count = async (...flags: string[]) => JSON.parse((await shell.cg('activity', ...flags, '-o', 'json')).out).length;
+  const count = async (...flags: string[]) =>
+    JSON.parse((await shell.cg('activity', ...flags, '-o', 'json')).out).length;
   expect(await count('--production', '--key', 'web', '--around', '20m')).toBe(1);
   expect(await count('--environment', 'production')).toBe(2);
   expect([await count('--around', '40m'), await count('--until', '20m')]).toEqual([0, 0]);

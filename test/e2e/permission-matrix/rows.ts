@@ -51,11 +51,15 @@ const users: Readonly<Record<string, Row>> = {
     204,
   ),
   getDeletedUsers: row(may.anyUser, ({ viewer }) => ({ query: `?ids=${viewer.userId}` })),
-  eraseUser: row(may.systemAdmin, async ({ world }) => {
-    const { userId } = await world.aUser();
-    await world.asAdmin('delete', `/v1/users/${userId}`).expect(204);
-    return { parameters: { userId } };
-  }, 204),
+  eraseUser: row(
+    may.systemAdmin,
+    async ({ world }) => {
+      const { userId } = await world.aUser();
+      await world.asAdmin('delete', `/v1/users/${userId}`).expect(204);
+      return { parameters: { userId } };
+    },
+    204,
+  ),
   restoreUser: row(may.systemAdmin, async ({ world }) => {
     const { userId } = await world.aUser();
     await world.asAdmin('delete', `/v1/users/${userId}`).expect(204);

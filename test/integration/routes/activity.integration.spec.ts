@@ -130,7 +130,8 @@ describe('activity filters', () => {
     const [preprod, live] = [await anEnvironment(project, 'preprod'), await anEnvironment(other, 'live-eu')];
     for (const target of [project, production, preprod, live]) await create(target, key, 1);
     await create(production, 'unrelated', 1);
-    const inProjects = (...targets: readonly TestProject[]) => targets.map(({ id }) => ({ places: [{ projectId: id }] }));
+    const inProjects = (...targets: readonly TestProject[]) =>
+      targets.map(({ id }) => ({ places: [{ projectId: id }] }));
     expect(await list(`key=${key}&production=true`)).toMatchObject(inProjects(live, production));
     expect(await list(`key=${key}&environment=preprod`)).toMatchObject(inProjects(preprod));
     expect(await list(`key=${key}&production=false`)).toHaveLength(4);
@@ -158,7 +159,13 @@ describe('activity filters', () => {
 });
 
 describe('the origin of a change', () => {
-  const change = ({ id }: TestProject) => ({ projectId: id, key: 'app', operation: 'update', content: 2, expectedVersion: 1 });
+  const change = ({ id }: TestProject) => ({
+    projectId: id,
+    key: 'app',
+    operation: 'update',
+    content: 2,
+    expectedVersion: 1,
+  });
   beforeEach(async () => {
     await create(project, 'app', 1);
     const protection = { approvals: 1, undoHours: 24, emergency: 'admin' };

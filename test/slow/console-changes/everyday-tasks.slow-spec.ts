@@ -105,8 +105,6 @@ for (const [device, width] of sampleUnlessNightly(Object.entries(screens), ([nam
       expect(await contentOf(production, 'checkout')).toEqual({ timeoutMs: 30_000 });
       expect(person.taps).toBe(width < 400 ? 4 : 3);
 
-      const timeRange = page.getByRole('combobox', { name: 'Time range' });
-      expect(await timeRange.isVisible()).toBe(width > 400);
       const [request] = await Promise.all([
         page.waitForRequest((request) => request.url().includes('since=')),
         person.press('Last hour'),

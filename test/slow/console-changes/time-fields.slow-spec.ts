@@ -118,6 +118,7 @@ describeConsole('the date and time fields', () => {
 
   it('flag a half-filled or impossible time in the audit log, and do not filter by it', async () => {
     await user.navigate(`/projects/${project.id}/audit`);
+    await button('Custom').click();
     for (const label of ['From', 'To']) {
       await type(label, '0701');
       expect(await page.getByRole('search').last().innerText()).toContain('Enter a complete, valid date and time');

@@ -278,9 +278,10 @@ describeConsole('navigating the console', () => {
     await page.getByText('No matching records').waitFor();
     await page.getByLabel('Actor').fill(world.admin.email);
     await record.waitFor();
+    await page.getByRole('button', { name: 'Custom' }).click();
     await page.getByLabel('From', { exact: true }).fill('2099-01-31T22:30');
     await page.getByText('No matching records').waitFor();
-    await page.waitForURL('**from=2099-01-31T22**');
+    await page.waitForURL('**from=2099-**');
     await page.getByLabel('From', { exact: true }).fill('');
     await record.getByRole('button', { name: 'Show changes' }).click();
     await page.getByText('the whole value new: {"port":8080}').waitFor();

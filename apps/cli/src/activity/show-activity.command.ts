@@ -40,7 +40,12 @@ export const activityCommand = (): Command =>
     .option('-n, --limit <n>', 'Maximum number of changes to list', parsePositiveInteger, 20)
     .option('--since <time>', 'Only changes since this time: 2h, "yesterday 18:00" or 2026-12-24T18:00')
     .option('--until <time>', 'Only changes up to this time')
-    .addOption(new Option('--around <time>', `Only changes within ${aroundMinutes} minutes of this time`).conflicts(['since', 'until']))
+    .addOption(
+      new Option('--around <time>', `Only changes within ${aroundMinutes} minutes of this time`).conflicts([
+        'since',
+        'until',
+      ]),
+    )
     .option('--environment <name>', 'Only changes in environments with this name')
     .option('--production', 'Only changes in production environments')
     .option('--key <key>', 'Only changes to this config')
@@ -48,17 +53,24 @@ export const activityCommand = (): Command =>
     .option('--everywhere', 'Include all projects and environments in which you have a role')
     .action(
       withContext(async ({ api, out, currentProject }, options: Options) => {
-const { limit, environment, production, key, mine, everywhere } = options;
+        const { limit, environment, production, key, mine, everywhere } = options;
         const query = {
           projectId: everywhere ? undefined : (await currentProject()).id,
-...parseTimeRange(options), environment, production, key,
+          ...parseTimeRange(options),
+          environment,
+          production,
+          key,
           actorId: mine && (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).id,
         };
         const { changes, hasMore } = await fetchLatest(api, query, limit);
         if (changes.length === 0) out.message('No changes found.');
-const nameOf = await loadUserNames(api, changes.flatMap(peopleOf), ({ id, name }) => [id, name]);
-out.object(changes, changes.flatMap((change) => formatActivity(change, nameOf)));
-        if (hasMore && (options.since ?? options.around)) out.message('This time range has earlier changes. To list them, raise --limit.');
+        const nameOf = await loadUserNames(api, changes.flatMap(peopleOf), ({ id, name }) => [id, name]);
+        out.object(
+          changes,
+          changes.flatMap((change) => formatActivity(change, nameOf)),
+        );
+        if (hasMore && (options.since ?? options.around))
+          out.message('This time range has earlier changes. To list them, raise --limit.');
         if (changes.length > 0) out.message('To undo a change, run: cg undo NUMBER');
       }),
     );
@@ -93,7 +105,8 @@ const formatProject = ({ projectName, environment }: ApiSchemas['AuditPlaceDto']
 const operationLabels = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;
 
 const actorOf = ({ actorId: id, actorName: name }: Activity): Person => ({ id, name });
-const peopleOf = (change: Activity): readonly Person[] => [change.requestedBy ?? [], actorOf(change), change.approvers ?? []].flat();
+const peopleOf = (change: Activity): readonly Person[] =>
+  [change.requestedBy ?? [], actorOf(change), change.approvers ?? []].flat();
 
 function formatOrigin(change: Activity, nameOf: NameOf): string | null {
   const { changeRequestId: id, isRollout, requestedBy, approvers = [], emergency } = change;
@@ -110,7 +123,9 @@ function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
   // `places` are the projects and environments that the change affected, and `configs` is the number of changed
   // configs.
   const { index, at, places, title, note, items, configs, hasMore, isUndone, isPartlyUndone } = change;
-  const descriptions = [title, note, formatOrigin(change, nameOf)].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
+  const descriptions = [title, note, formatOrigin(change, nameOf)].flatMap((text) =>
+    text ? [text.replace(/\s+/g, ' ')] : [],
+  );
   const moreLines = hasMore ? [`… and more (${formatCount(configs, 'config')} in total)`] : [];
   const entry = [
     `${index}  ${at}  ${nameOf(actorOf(change)) ?? 'the server'}  ${places.map(formatProject).join(', ')}`,

@@ -131,7 +131,7 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     ...describeNextAction(request).map((line) => `  ${line}`),
     // Expiry events have no actor. Edit events repeat the change request's note, so omit it.
     ...events.slice(1).map((event) => {
-const [{ type, at }, actorName] = [event, actorOf(event)];
+      const [{ type, at }, actorName] = [event, actorOf(event)];
       const noteSuffix = event.note === null || event.note === note ? '' : `: ${event.note}`;
       return `  ${type}${actorName ? ` by ${actorName}` : ''}, ${at}${noteSuffix}`;
     }),

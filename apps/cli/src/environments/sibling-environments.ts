@@ -9,7 +9,9 @@ import type { Project } from '../projects/find-project';
 /** Environments have no stored order, so hints assume the order of creation, with production last. */
 export const inPromotionOrder = (environments: readonly Project[]): readonly Project[] =>
   environments.toSorted(
-    (a, b) => Number(isProductionName(a.name)) - Number(isProductionName(b.name)) || Date.parse(a.createdAt) - Date.parse(b.createdAt),
+    (a, b) =>
+      Number(isProductionName(a.name)) - Number(isProductionName(b.name)) ||
+      Date.parse(a.createdAt) - Date.parse(b.createdAt),
   );
 
 /** Lists the project's environments in which the user has a role. */

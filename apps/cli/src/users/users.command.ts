@@ -139,14 +139,18 @@ const restoreCommand = (): Command =>
     );
 
 const eraseCommand = (): Command =>
-  defineCommand('erase', "Permanently remove a deleted user's name from history", ['cg user erase ada@example.com --yes'])
+  defineCommand('erase', "Permanently remove a deleted user's name from history", [
+    'cg user erase ada@example.com --yes',
+  ])
     .argument('<email>', 'Email address that the user had')
     .option('--yes', 'Confirm the erasure')
     .action(
       withContext(async ({ api, out }, email: string, { yes }: { readonly yes?: true }) => {
         const { items } = await api.get<ApiSchemas['DeletedUserNamesDto']>('/v1/deleted-users', { email });
-        if (items.length === 0) abortCommand('failed', `No deleted user has the address ${email}. Delete the user first.`);
-        if (!yes) abortCommand('failed', `After this, ${email} cannot be restored or named in history. To confirm, add --yes.`);
+        if (items.length === 0)
+          abortCommand('failed', `No deleted user has the address ${email}. Delete the user first.`);
+        if (!yes)
+          abortCommand('failed', `After this, ${email} cannot be restored or named in history. To confirm, add --yes.`);
         for (const { id } of items) await api.change('DELETE', `/v1/deleted-users/${id}`);
         out.message(`Erased ${email}. History now shows "a deleted user".`);
       }),

@@ -1,5 +1,3 @@
-import type { TimeRange } from '../screens/activity/activity-search';
-import { startOfTimeRange } from '../screens/activity/activity-search';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { filteredPagedQuery } from './queries';
@@ -11,19 +9,14 @@ export interface ActivityFilter {
   readonly projectId?: string | undefined;
   readonly actorId?: string | undefined;
   readonly production?: boolean | undefined;
-  readonly last?: TimeRange | undefined;
+  readonly environment?: string | undefined;
+  readonly key?: string | undefined;
+  readonly since?: string | undefined;
+  readonly until?: string | undefined;
 }
 
 /** The activity feed, newest first. */
-export const activityQuery = ({ projectId, actorId, production, last }: ActivityFilter) =>
-  filteredPagedQuery(['activity', { projectId, actorId, production, last }], (cursor, signal) => {
-    const query = {
-      limit: 30,
-      cursor,
-      ...(projectId && { projectId }),
-      ...(actorId && { actorId }),
-      ...(production && { production }),
-      ...(last && { since: startOfTimeRange(last) }),
-    };
-    return dataOf(api.GET('/v1/activity', { params: { query }, signal }));
-  });
+export const activityQuery = (filter: ActivityFilter) =>
+  filteredPagedQuery(['activity', filter], (cursor, signal) =>
+    dataOf(api.GET('/v1/activity', { params: { query: { ...filter, limit: 30, cursor } }, signal })),
+  );

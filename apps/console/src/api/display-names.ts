@@ -1,37 +1,31 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api, dataOf } from './client';
 
-type ResolveName = (name: string | null) => void;
-
-/** Pending lookups by user ID. A list shows many users, so their lookups are batched. */
-let pending = new Map<string, ResolveName[]>();
 const batchSize = 100;
 
-async function resolveBatch(lookups: ReadonlyMap<string, readonly ResolveName[]>): Promise<void> {
-  const ids = [...lookups.keys()];
-  for (let from = 0; from < ids.length; from += batchSize) {
-    const batch = ids.slice(from, from + batchSize);
-    // If the lookup fails, users are shown by email address.
-    const people = await dataOf(api.GET('/v1/people', { params: { query: { ids: batch.join() } } })).catch(
-      () => undefined,
-    );
-    const names = new Map(people?.items.map(({ id, name }) => [id, name]));
-    for (const id of batch) for (const resolveName of lookups.get(id) ?? []) resolveName(names.get(id) ?? null);
-  }
-}
-
-function lookUpName(userId: string): Promise<string | null> {
-  return new Promise((resolve) => {
-    if (pending.size === 0)
-      setTimeout(() => {
-        const lookups = pending;
-        pending = new Map();
-        void resolveBatch(lookups);
-      });
-    pending.set(userId, [...(pending.get(userId) ?? []), resolve]);
-  });
+/** A list shows many users, so the lookups of one render share a request. */
+function createNameQuery(path: '/v1/people' | '/v1/deleted-users') {
+  const startBatch = () => {
+    const ids: string[] = [];
+    const response = new Promise((resolve) => setTimeout(resolve)).then(() => {
+      batch = undefined;
+      // If the lookup fails, the caller shows its fallback.
+      return dataOf(api.GET(path, { params: { query: { ids: ids.join() } } })).catch(() => undefined);
+    });
+    return { ids, response };
+  };
+  let batch: ReturnType<typeof startBatch> | undefined;
+  const lookUp = async (userId: string): Promise<string | null> => {
+    if (!batch || batch.ids.length === batchSize) batch = startBatch();
+    batch.ids.push(userId);
+    return (await batch.response)?.items.find(({ id }) => id === userId)?.name ?? null;
+  };
+  return (userId: string) =>
+    queryOptions({ queryKey: ['person', userId, path], staleTime: 10 * 60_000, queryFn: () => lookUp(userId) });
 }
 
 /** A user's display name from the identity provider, or null if there is none that the caller may see. */
-export const displayNameQuery = (userId: string) =>
-  queryOptions({ queryKey: ['person', userId], staleTime: 10 * 60_000, queryFn: () => lookUpName(userId) });
+export const displayNameQuery = createNameQuery('/v1/people');
+
+/** The name of a deleted user, or null if it was erased. */
+export const deletedUserNameQuery = createNameQuery('/v1/deleted-users');

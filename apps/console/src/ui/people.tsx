@@ -1,6 +1,6 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { login } from '../api/login';
-import { displayNameQuery } from '../api/display-names';
+import { deletedUserNameQuery, displayNameQuery } from '../api/display-names';
 import { useSubject } from '../api/subject';
 import { UserText } from './user-text';
 
@@ -14,6 +14,11 @@ export function EmailAddress({ text }: { text: string }) {
       {domain.join('')}
     </UserText>
   );
+}
+
+export function DeletedUser({ id }: { readonly id: string }) {
+  const { data: name } = useQuery(deletedUserNameQuery(id));
+  return <span title={id}>{name ? <EmailAddress text={`${name} (deleted)`} /> : 'a deleted user'}</span>;
 }
 
 interface PersonProps {
@@ -34,7 +39,7 @@ export function Person({ id, name }: PersonProps) {
   const { data: fullName } = useQuery({ ...displayNameQuery(id ?? ''), enabled: shouldLookUp });
   if (id === null) return 'system';
   if (isSelf) return 'you';
-  if (name === null) return <span title={id}>a deleted user</span>;
+  if (name === null) return <DeletedUser id={id} />;
   if (!fullName) return <EmailAddress text={name} />;
   return (
     <span title={name}>

@@ -6,7 +6,7 @@ interface TableProps {
   /** Adds a last column for row actions, with a heading that only screen readers announce. */
   readonly hasActions?: boolean;
   /** An additional CSS class that selects an alternative layout. */
-  readonly variant?: 'feed' | 'grid';
+  readonly variant?: 'grid';
   /** The `<tr>` elements of the table body. */
   readonly children: ReactNode;
 }

@@ -160,7 +160,8 @@ export class ActivityDto {
   @ApiProperty({
     type: [ActivityItemDto],
     maxItems: 5,
-    description: 'The first few changed configs, with at most five changed values in total. Configs that match the filters come first.',
+    description:
+      'The first few changed configs, with at most five changed values in total. Configs that match the filters come first.',
   })
   readonly items: readonly ActivityItemDto[];
 

@@ -64,13 +64,16 @@ export class ActivityService {
     const { limit, cursor, since, until, actorId, key } = query;
     const beforeIndex = cursor === undefined ? Infinity : parseCursorIndex(cursor);
     const visibleProjects = projectsVisibleTo(this.consensus.state, context);
-    const projectIds = this.#resolveProjectIds(query, visibleProjects, context).filter((id) => matchesFilters(this.consensus.state, id, query));
+    const projectIds = this.#resolveProjectIds(query, visibleProjects, context).filter((id) =>
+      matchesFilters(this.consensus.state, id, query),
+    );
     const after = since === undefined ? 0 : await this.pointsInTime.indexBefore(since, context);
     const lastIndex = until === undefined ? Infinity : await this.pointsInTime.indexAt(until, context);
     const { appliedIndex } = this.consensus;
     const range = { after, below: Math.min(beforeIndex, lastIndex + 1, appliedIndex + 1) };
     const requestedIds = new Set(projectIds);
-    const isRequested = (item: AppliedItem): boolean => requestedIds.has(item.projectId) && (key === undefined || item.key === key);
+    const isRequested = (item: AppliedItem): boolean =>
+      requestedIds.has(item.projectId) && (key === undefined || item.key === key);
     const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
       const locations = await findNewestChanges(transaction, { projectIds, range, limit: limit + 1, actorId, key });
       const indexes = locations.map(({ index }) => index);
@@ -200,7 +203,11 @@ function matchesFilters(state: StateView, projectId: string, { environment, prod
 }
 
 /** The items of a changeset that match the filters are listed first. */
-function selectItems({ items }: AppliedChange, visibleProjects: VisibleProjects, isRequested: (item: AppliedItem) => boolean) {
+function selectItems(
+  { items }: AppliedChange,
+  visibleProjects: VisibleProjects,
+  isRequested: (item: AppliedItem) => boolean,
+) {
   const visibleItems = items.filter(({ projectId }) => visibleProjects?.has(projectId) ?? true);
   const ordered = [...visibleItems.filter(isRequested), ...visibleItems.filter((item) => !isRequested(item))];
   return { visibleItems, previewItems: ordered.slice(0, maxPreviewChanges) };

@@ -32,7 +32,8 @@ type SearchPass = 'all' | 'production' | 'others';
 /** Maximum number of content characters that are rescanned to build excerpts. */
 const maxExcerptScanChars = 4 * 1024 ** 2;
 
-const isProduction = (project: Pick<ProjectEntity, 'name'>): boolean => isProductionName(parseProjectName(project).environment);
+const isProduction = (project: Pick<ProjectEntity, 'name'>): boolean =>
+  isProductionName(parseProjectName(project).environment);
 
 const belongsToPass = (pass: SearchPass, project: ProjectEntity): boolean =>
   pass === 'all' || isProduction(project) === (pass === 'production');

@@ -24,7 +24,8 @@ export class DeletedUsersController {
   @ApiOperation({
     operationId: 'getDeletedUsers',
     summary: 'Get the names of deleted users',
-    description: 'Fields such as `actorName` and `createdByName` are null for a deleted user. Look up the name by the ID next to them.',
+    description:
+      'Fields such as `actorName` and `createdByName` are null for a deleted user. Look up the name by the ID next to them.',
   })
   @Reads(DeletedUserNamesDto, { list: true, problems: ['forbidden'] })
   get(@Query() { ids, email }: DeletedUsersQuery, @Ctx() context: RequestContext): DeletedUserNamesDto {

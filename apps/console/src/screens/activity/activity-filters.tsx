@@ -1,20 +1,16 @@
-import { Button, Select } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
 import type { Activity } from '../../api/activity';
-import { allMembersQuery } from '../../api/queries';
-import { useDisplayNames } from '../../ui/people';
+import { api, dataOf } from '../../api/client';
+import { allMembersQuery, fetchAllPages } from '../../api/queries';
 import type { ProjectFamily } from '../../shell/project-family';
-import { environmentNameOf } from '../../ui/environment';
+import { FilterBar } from '../../timeline/filter-bar';
+import { ConfigFilter, ProjectFilter } from '../../timeline/filter-inputs';
+import { useDisplayNames } from '../../ui/people';
 import type { ActivitySearch } from './activity-search';
 import { readActivitySearch } from './activity-search';
-
-/** The options of the time range menu. "Last hour" is omitted because it has its own button. */
-const timeRangeOptions = [
-  { value: 'day', label: 'Last day' },
-  { value: 'week', label: 'Last week' },
-];
 
 interface ActivityFiltersProps {
   /** The base project and its environments. Undefined for the feed of all projects. */
@@ -23,76 +19,114 @@ interface ActivityFiltersProps {
   readonly entries: readonly Activity[];
 }
 
-/** The filters of the activity feed. On a phone, all of them except "Last hour" are collapsed. */
 export function ActivityFilters({ family, search, entries }: ActivityFiltersProps) {
   const navigate = useNavigate();
-  const { last, who, where } = search;
-  const [isOpen, filterPanel] = useDisclosure(who !== undefined || where !== undefined);
-  const updateFilters = (next: { readonly [Name in keyof ActivitySearch]: string | null }): void =>
-    void navigate({ to: '.', search: readActivitySearch({ ...search, ...nullsToUndefined(next) }), replace: true });
-  const baseProjectId = family?.parent?.id ?? family?.current.id;
-  const { data: members = [] } = useQuery({
-    ...allMembersQuery(baseProjectId ?? ''),
-    enabled: baseProjectId !== undefined,
-  });
-  const authors = entries.flatMap(({ actorId, actorName }): [string, string][] =>
-    actorId !== null && actorName !== null ? [[actorId, actorName]] : [],
-  );
-  const emailsByUserId = new Map([
-    ...authors,
-    ...members.map(({ userId, email }): [string, string] => [userId, email]),
-  ]);
-  const nameOf = useDisplayNames([...emailsByUserId.keys()]);
+  const { who, where, environment, production = false, key } = search;
+  const update = (changes: Partial<Record<keyof ActivitySearch, unknown>>): void =>
+    void navigate({ to: '.', search: readActivitySearch({ ...search, ...changes }), replace: true });
+  // Inside a project, `where` selects an environment.
+  const anyEnvironment = { production: null, environment: null, ...(family && { where: null }) };
+  const projectId = family ? (family.parent ?? family.current).id : where;
+  const hasEnvironments = family?.hasEnvironments ?? true;
   return (
-    <div className="feed-filters" role="search" aria-label="Filter activity">
-      <Button
-        variant={last === 'hour' ? 'filled' : 'default'}
-        aria-pressed={last === 'hour'}
-        onClick={() => updateFilters({ last: last === 'hour' ? null : 'hour' })}
-      >
-        Last hour
-      </Button>
-      <Button variant="default" hiddenFrom="sm" aria-expanded={isOpen} onClick={filterPanel.toggle}>
-        Filter
-      </Button>
-      <div className="feed-folded" data-open={isOpen || undefined}>
-        <Select
-          aria-label="Time range"
-          placeholder="Any time"
-          data={timeRangeOptions}
-          clearable
-          value={last === 'hour' ? null : (last ?? null)}
-          onChange={(next) => updateFilters({ last: next })}
+    <FilterBar
+      label="Filter activity"
+      search={search}
+      onChange={update}
+      isInitiallyOpen={Boolean(who ?? where ?? environment ?? key)}
+      pinned={
+        hasEnvironments && (
+          <div className="filter-toggles">
+            <button
+              type="button"
+              aria-pressed={production}
+              onClick={() => update({ ...anyEnvironment, production: !production })}
+            >
+              Any production
+            </button>
+          </div>
+        )
+      }
+    >
+      {hasEnvironments && (
+        <EnvironmentFilter
+          family={family}
+          value={environment ?? family?.accessible.find(({ id }) => id === where)?.environment ?? null}
+          onChange={(name) => update({ ...anyEnvironment, environment: name })}
         />
-        <Select
-          aria-label="Author"
-          comboboxProps={{ width: 'max-content', position: 'bottom-start' }}
-          placeholder="All authors"
-          data={[...emailsByUserId].map(([value, email]) => ({ value, label: nameOf(value) ?? email }))}
-          searchable
-          clearable
-          nothingFoundMessage="No matching users"
-          value={who ?? null}
-          onChange={(next) => updateFilters({ who: next })}
-        />
-        {family?.hasEnvironments && (
-          <Select
-            aria-label="Environment"
-            placeholder="All environments"
-            data={family.accessible
-              .filter(({ parentId }) => parentId !== null)
-              .map((project) => ({ value: project.id, label: environmentNameOf(project) }))}
-            clearable
-            value={where ?? null}
-            onChange={(next) => updateFilters({ where: next })}
-          />
-        )}
-      </div>
-    </div>
+      )}
+      {!family && <ProjectFilter value={where ?? null} onChange={(id) => update({ where: id })} />}
+      <ConfigFilter projectId={projectId} value={key ?? ''} onChange={(text) => update({ key: text.trim() })} />
+      <AuthorFilter
+        projectId={projectId}
+        entries={entries}
+        value={who ?? null}
+        onChange={(id) => update({ who: id })}
+      />
+    </FilterBar>
   );
 }
 
-const nullsToUndefined = (
-  search: Readonly<Record<string, string | null>>,
-): Readonly<Record<string, string | undefined>> =>
-  Object.fromEntries(Object.entries(search).map(([name, value]) => [name, value ?? undefined]));
+interface ChoiceProps {
+  readonly value: string | null;
+  readonly onChange: (value: string | null) => void;
+}
+
+function EnvironmentFilter({ family, ...props }: ChoiceProps & Pick<ActivityFiltersProps, 'family'>) {
+  const [wasOpened, setWasOpened] = useState(false);
+  const {
+    data: allProjects = [],
+    isLoading,
+    isError,
+  } = useQuery({
+    queryKey: ['projects', 'environments', 'all'],
+    enabled: wasOpened && !family,
+    queryFn: ({ signal }) =>
+      fetchAllPages((cursor) =>
+        dataOf(api.GET('/v1/projects', { params: { query: { include: 'environments', limit: 200, cursor } }, signal })),
+      ),
+  });
+  const names = new Set([props.value, ...(family?.accessible ?? allProjects).map(({ environment }) => environment)]);
+  return (
+    <Select
+      {...props}
+      aria-label="Environment"
+      placeholder="Environment"
+      data={[...names].filter((name) => name !== null).sort()}
+      searchable
+      clearable
+      clearButtonProps={{ 'aria-label': 'Show all environments' }}
+      nothingFoundMessage={
+        isLoading ? 'Loading…' : isError ? 'Could not load environments' : 'No matching environments'
+      }
+      onDropdownOpen={() => setWasOpened(true)}
+    />
+  );
+}
+
+interface AuthorFilterProps extends ChoiceProps, Pick<ActivityFiltersProps, 'entries'> {
+  readonly projectId: string | undefined;
+}
+
+function AuthorFilter({ projectId, entries, ...props }: AuthorFilterProps) {
+  const { data: members = [] } = useQuery({ ...allMembersQuery(projectId ?? ''), enabled: projectId !== undefined });
+  // The selected author may have no change that matches the other filters.
+  const labels = new Map<string, string>(props.value === null ? [] : [[props.value, 'One author']]);
+  for (const { actorId, actorName } of entries)
+    if (actorId !== null && actorName !== null) labels.set(actorId, actorName);
+  for (const { userId, email } of members) labels.set(userId, email);
+  const nameOf = useDisplayNames([...labels.keys()]);
+  return (
+    <Select
+      {...props}
+      aria-label="Author"
+      comboboxProps={{ width: 'max-content', position: 'bottom-start' }}
+      placeholder="Author"
+      data={Array.from(labels, ([value, label]) => ({ value, label: nameOf(value) ?? label }))}
+      searchable
+      clearable
+      clearButtonProps={{ 'aria-label': 'Show all authors' }}
+      nothingFoundMessage="No matching users"
+    />
+  );
+}

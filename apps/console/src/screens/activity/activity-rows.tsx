@@ -1,19 +1,21 @@
-import { Button, Group } from '@mantine/core';
+import { Button } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Activity } from '../../api/activity';
-import { ChangeList } from '../../ui/change-list';
+import { currentUserQuery } from '../../api/queries';
+import { Timeline } from '../../timeline/timeline';
 import { EnvironmentBadge } from '../../ui/environment';
-import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
-import { RelativeTime } from '../../ui/relative-time';
-import { MissingChanges } from '../../ui/removed-content';
-import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { UndoDialog } from '../drafts/undo-dialog';
-import { previewChanges } from './change-preview';
+import { ChangeSummary, OriginLink } from './change-summary';
+import { RollbackToChangeDialog } from './rollback-to-time-dialog';
 
 interface ActivityRowsProps {
   readonly entries: readonly Activity[];
+  readonly isStale: boolean;
+  /** The config that the feed is filtered by. A rollback then covers only that config. */
+  readonly configKey: string | undefined;
   /** Whether the feed is for a single project, whose name is already in the header. */
   readonly isSingleProject: boolean;
   /** Whether that project has environments. If not, rows need no environment badge. */
@@ -23,115 +25,103 @@ interface ActivityRowsProps {
 const describeActivity = ({ title, items, configs }: Activity): string =>
   title ?? (configs === 1 ? String(items[0]?.key) : `${configs} configs`);
 
-/** The table of the activity feed, with an Undo button for each change that can be undone. */
-export function ActivityRows({ entries, ...props }: ActivityRowsProps) {
+export function ActivityRows({ entries, isStale, configKey, isSingleProject, hasEnvironments }: ActivityRowsProps) {
   const [changeToUndo, setChangeToUndo] = useState<Activity>();
+  const [rollbackTarget, setRollbackTarget] = useState<Activity>();
+  const { data: user } = useQuery(currentUserQuery());
+  const canEdit = (place: Activity['places'][number]): boolean =>
+    user !== undefined &&
+    (user.isAdmin || user.roles.some(({ projectId, role }) => projectId === place.projectId && role !== 'viewer'));
+  const showsPlaces = !isSingleProject || hasEnvironments;
   return (
     <>
-      <Table variant="feed" columns={['Change', 'Author', 'When']} hasActions>
-        {entries.map((change) => (
-          <Row key={change.index} {...props} change={change} onUndo={setChangeToUndo} />
-        ))}
-      </Table>
+      <Timeline
+        entries={entries}
+        columns={[...(showsPlaces ? ['Environment'] : []), 'Change', 'Author', 'Actions']}
+        isStale={isStale}
+      >
+        {(change) => (
+          <>
+            {showsPlaces && <PlacesCell places={change.places} isSingleProject={isSingleProject} />}
+            <td className="day-main">
+              <ChangeSummary change={change} />
+            </td>
+            <PeopleCell change={change} />
+            <td className="feed-actions">
+              {(change.isUndone || change.isPartlyUndone) && (
+                <span className="tag">{change.isUndone ? 'undone' : 'partly undone'}</span>
+              )}
+              {change.undo && (
+                <Button
+                  size="compact-xs"
+                  variant="default"
+                  aria-label={`Undo ${describeActivity(change)}`}
+                  onClick={() => setChangeToUndo(change)}
+                >
+                  Undo
+                </Button>
+              )}
+              {change.places.some(canEdit) && (
+                <Button size="compact-xs" variant="subtle" color="gray" onClick={() => setRollbackTarget(change)}>
+                  Roll back to here
+                </Button>
+              )}
+            </td>
+          </>
+        )}
+      </Timeline>
       {changeToUndo && (
         <UndoDialog
           change={{ index: changeToUndo.index, title: describeActivity(changeToUndo) }}
           onClose={() => setChangeToUndo(undefined)}
         />
       )}
+      {rollbackTarget && (
+        <RollbackToChangeDialog
+          change={rollbackTarget}
+          places={rollbackTarget.places.filter(canEdit)}
+          configKey={configKey}
+          onClose={() => setRollbackTarget(undefined)}
+        />
+      )}
     </>
   );
 }
 
-interface RowProps extends Omit<ActivityRowsProps, 'entries'> {
-  readonly change: Activity;
-  readonly onUndo: (change: Activity) => void;
+function PlacesCell({ places, isSingleProject }: Pick<Activity, 'places'> & { readonly isSingleProject: boolean }) {
+  const showsProjects = !isSingleProject || new Set(places.map(({ projectName }) => projectName)).size > 1;
+  return (
+    <td className={isSingleProject ? 'day-place feed-environments' : 'day-place'}>
+      {places.map((place) => (
+        <span key={place.projectId} className="place-name">
+          {showsProjects && <UserText>{place.projectName}</UserText>}
+          {(place.environment !== null || isSingleProject) && <EnvironmentBadge project={place} />}
+        </span>
+      ))}
+    </td>
+  );
 }
 
-function Row({ change, isSingleProject, hasEnvironments, onUndo }: RowProps) {
-  // `places` lists the affected projects and environments, and `configs` is the number of changed configs.
-  const { title, note, places, items, configs, hasMore, isUndone, isPartlyUndone, actorId, actorName, at, undo } =
-    change;
-  const name = describeActivity(change);
-  const changes = previewChanges(change);
-  const removal = items.find(({ contentRemoved }) => contentRemoved)?.contentRemoved;
+function PeopleCell({ change }: { readonly change: Activity }) {
+  // A node of the previous release sends neither field.
+  const { requestedBy, approvers = [] }: Partial<Activity> = change;
+  const actor = { id: change.actorId, name: change.actorName };
   return (
-    <tr>
-      <td className="col-wide">
-        <div className="feed-head">
-          {places.map(({ projectId, projectName, environment }) => (
-            <span key={projectId} className="place-name">
-              {(environment !== null || (isSingleProject && hasEnvironments)) && (
-                <EnvironmentBadge project={{ environment }} />
-              )}
-              {!isSingleProject && projectName !== null && <UserText>{projectName}</UserText>}
-            </span>
-          ))}
-          {title !== null && (
-            <b>
-              <UserText>{title}</UserText>
-            </b>
-          )}
-          <span>
-            {items.map((item, index) => (
-              <span key={`${item.projectId} ${item.key}`}>
-                {index > 0 && ', '}
-                <ConfigLink item={item} />
-              </span>
-            ))}
-            {configs > items.length && ` and ${configs - items.length} more`}
-          </span>
+    <td className="day-people">
+      <div>
+        <Person {...(requestedBy ?? actor)} />
+      </div>
+      {approvers.map((approver) => (
+        <div key={approver.id} className="hint">
+          approved by <Person {...approver} />
         </div>
-        {changes.length > 0 && <ChangeList changes={changes} />}
-        {removal && <MissingChanges reason={removal} />}
-        {hasMore && configs === items.length && <span className="hint">and more changes</span>}
-        {note !== null && note !== title && (
-          <div className="aside">
-            <UserText>{note}</UserText>
-          </div>
-        )}
-      </td>
-      <td className="who" data-label="By">
-        <Person id={actorId} name={actorName} />
-      </td>
-      <td className="col-narrow">
-        <RelativeTime time={at} />
-      </td>
-      <td className="col-narrow">
-        <Group gap="xs" justify="flex-end">
-          {(isUndone || isPartlyUndone) && <span className="tag">{isUndone ? 'undone' : 'partly undone'}</span>}
-          {undo && (
-            <Button size="compact-sm" variant="default" aria-label={`Undo ${name}`} onClick={() => onUndo(change)}>
-              Undo
-            </Button>
-          )}
-        </Group>
-      </td>
-    </tr>
-  );
-}
-
-const operationSuffixes: Readonly<Record<string, string>> = { create: ' created', delete: ' deleted' };
-
-/** Links to the diff of this config. */
-function ConfigLink({
-  item: { projectId, key, operation, version, previousVersion, contentRemoved },
-}: {
-  item: Activity['items'][number];
-}) {
-  const isComparable =
-    !contentRemoved && operation !== 'delete' && previousVersion !== null && previousVersion !== version;
-  return (
-    <>
-      <TextLink
-        to="/projects/$projectId/configs/$key"
-        params={{ projectId, key }}
-        search={{ tab: 'history', ...(isComparable && { from: previousVersion, to: version }) }}
-        fw={600}
-      >
-        <UserText isCode>{key}</UserText>
-      </TextLink>
-      {operationSuffixes[operation]}
-    </>
+      ))}
+      {requestedBy && requestedBy.id !== actor.id && (
+        <div className="hint">
+          published by <Person {...actor} />
+        </div>
+      )}
+      <OriginLink change={change} />
+    </td>
   );
 }

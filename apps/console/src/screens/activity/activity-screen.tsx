@@ -1,14 +1,16 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
+import { useMemo } from 'react';
 import { activityQuery } from '../../api/activity';
 import { useProjectFamily } from '../../shell/project-family';
+import { toTimeBounds } from '../../timeline/time-range';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
 import { ActivityFilters } from './activity-filters';
 import { ActivityRows } from './activity-rows';
-import type { ActivitySearch } from './activity-search';
+import { readActivitySearch } from './activity-search';
 import './activity.css';
 
 /** Changes in other projects are not pushed to the page, so poll while it is visible. */
@@ -17,10 +19,14 @@ const pollIntervalMs = 15_000;
 /** The activity feed of a project and its environments, or of all projects. */
 export function ActivityScreen() {
   const { projectId } = useParams({ strict: false });
-  const search: ActivitySearch = useSearch({ strict: false });
+  const params = useSearch({ strict: false });
+  const search = readActivitySearch(params);
   const family = useProjectFamily(projectId);
   const baseProjectId = family?.parent?.id ?? projectId;
-  const filter = { projectId: search.where ?? baseProjectId, actorId: search.who, last: search.last };
+  // A preset counts back from now, which would change the query on every render.
+  const bounds = useMemo(() => toTimeBounds(readActivitySearch(params)), [params]);
+  const { where, who: actorId, production, environment, key } = search;
+  const filter = { projectId: where ?? baseProjectId, actorId, production, environment, key, ...bounds };
   const list = useInfiniteQuery({
     ...activityQuery(filter),
     // Always refetch when the user returns to the feed.
@@ -32,11 +38,11 @@ export function ActivityScreen() {
   const isFiltered = Object.keys(search).length > 0 || list.isPlaceholderData;
   return (
     <Screen
-      title={projectId === undefined ? 'All activity' : 'Activity'}
+      title="Activity"
       subtitle={
         family?.hasEnvironments
           ? 'Config changes in this project and all its environments, newest first.'
-          : 'Config changes, newest first.'
+          : `Config changes in ${projectId === undefined ? 'all your projects' : 'this project'}, newest first.`
       }
     >
       <ActivityFilters family={family} search={search} entries={list.data ?? []} />
@@ -44,11 +50,14 @@ export function ActivityScreen() {
         {(items) =>
           items.length === 0 ? (
             <Empty icon="activity" title={isFiltered ? 'No matching activity' : 'No activity yet'}>
-              {isFiltered ? 'Try changing the filters.' : 'Config changes will appear here.'}
+              {isFiltered ? 'Widen the time range, or clear a filter.' : 'Config changes will appear here.'}
+              {production && ' Production means environments with a name such as production, prod-eu or live.'}
             </Empty>
           ) : (
             <ActivityRows
               entries={items}
+              configKey={key}
+              isStale={list.isPlaceholderData}
               isSingleProject={projectId !== undefined}
               hasEnvironments={family?.hasEnvironments === true}
             />

@@ -1,24 +1,13 @@
-const timeRangeHours = { hour: 1, day: 24, week: 7 * 24 } as const;
-export type TimeRange = keyof typeof timeRangeHours;
+import { stringParams } from '../../shell/search-params';
+import { timeParams } from '../../timeline/time-search';
 
-/** The feed's filters. They are in the URL, so that they can be shared. */
-export interface ActivitySearch {
-  /** The last hour, day or week. */
-  readonly last?: TimeRange;
-  /** The user ID of the author. */
-  readonly who?: string;
-  /** The ID of an environment or of the base project. */
-  readonly where?: string;
-}
-
-const isTimeRange = (value: unknown): value is TimeRange =>
-  typeof value === 'string' && Object.hasOwn(timeRangeHours, value);
-
-export const readActivitySearch = ({ last, who, where }: Record<string, unknown>): ActivitySearch => ({
-  ...(isTimeRange(last) && { last }),
-  ...(who !== undefined && who !== '' && { who: String(who) }),
-  ...(where !== undefined && where !== '' && { where: String(where) }),
+/**
+ * Reads the feed's filters from the URL. `who` is the author's ID, `where` is the ID of a project or an environment, and
+ * `environment` is a name that several projects may use.
+ */
+export const readActivitySearch = (search: Record<string, unknown>) => ({
+  ...(String(search.production) === 'true' && { production: true }),
+  ...stringParams(search, 'who', 'where', 'environment', 'key', ...timeParams),
 });
 
-export const startOfTimeRange = (range: TimeRange, now = Date.now()): string =>
-  new Date(now - timeRangeHours[range] * 3_600_000).toISOString();
+export type ActivitySearch = ReturnType<typeof readActivitySearch>;

@@ -2,6 +2,7 @@ import { Alert, Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
+import { useMemo } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import type { AuditFilter } from '../../api/queries';
@@ -10,22 +11,20 @@ import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
-import { EmailAddress } from '../../ui/people';
+import { DeletedUser, EmailAddress } from '../../ui/people';
 import { Screen } from '../../ui/screen';
 import { ErrorAlert } from '../../ui/error-alert';
-import { ClockTime } from '../../ui/relative-time';
-import { Table } from '../../ui/table';
+import { toTimeBounds } from '../../timeline/time-range';
+import { Timeline } from '../../timeline/timeline';
 import { AuditFilters } from './audit-filters';
 import type { AuditSearch } from './audit-search';
-import { toTimeBound } from './audit-search';
 import { canShowChanges, RecordedChange } from './recorded-change';
 import { RecordProjects, RecordSummary } from './record-summary';
 
 function toAuditFilter(
   projectId: string | undefined,
-  { who, what, project, config, from, to }: AuditSearch,
+  { who, what, project, config, ...range }: AuditSearch,
 ): AuditFilter {
-  const [since, until] = [toTimeBound(from, 'from'), toTimeBound(to, 'to')];
   const scopeId = projectId ?? project;
   return {
     ...(scopeId && { projectId: scopeId, ...(config && { configKey: config }) }),
@@ -34,8 +33,7 @@ function toAuditFilter(
     ...(projectId === undefined && project && { include: 'environments' }),
     ...(who && { actorId: who }),
     ...(what && { command: what }),
-    ...(since && { since }),
-    ...(until && { until }),
+    ...toTimeBounds(range),
   };
 }
 
@@ -62,7 +60,9 @@ export function AuditScreen() {
 function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
   const search: AuditSearch = useSearch({ strict: false });
   const { data: currentUser } = useQuery(currentUserQuery());
-  const list = useInfiniteQuery(auditLogQuery(toAuditFilter(projectId, search)));
+  // A preset counts back from now, which would change the query on every render.
+  const filter = useMemo(() => toAuditFilter(projectId, search), [projectId, search]);
+  const list = useInfiniteQuery(auditLogQuery(filter));
   const verify = useMutation({ mutationFn: () => dataOf(api.GET('/v1/audit/verify')) });
   const isFiltered = Object.values(search).some(Boolean) || list.isPlaceholderData;
   return (
@@ -91,11 +91,13 @@ function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
           items.length === 0 ? (
             <Empty icon="audit" title={isFiltered ? 'No matching records' : 'No records yet'} />
           ) : (
-            <Table columns={['Event', projectId === undefined && 'Project', 'Actor', 'When']}>
-              {items.map((record) => (
-                <Row key={record.index} record={record} showsProject={projectId === undefined} />
-              ))}
-            </Table>
+            <Timeline
+              entries={items}
+              columns={[...(projectId === undefined ? ['Project'] : []), 'Event', 'Actor']}
+              isStale={list.isPlaceholderData}
+            >
+              {(record) => <RecordCells record={record} showsProject={projectId === undefined} />}
+            </Timeline>
           )
         }
       </QueryView>
@@ -104,46 +106,43 @@ function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
   );
 }
 
-interface RowProps {
+interface RecordCellsProps {
   readonly record: ApiSchemas['AuditDto'];
   /** Whether the list covers all projects, so that each row shows its project. */
   readonly showsProject: boolean;
 }
 
 /** One record, expandable to show the values that it changed. */
-function Row({ record, showsProject }: RowProps) {
+function RecordCells({ record, showsProject }: RecordCellsProps) {
   const [isOpen, details] = useDisclosure();
   return (
     <>
-      <tr>
-        <td>
-          <RecordSummary record={record} />{' '}
-          {record.outcome === 'rejected' && <span className="tag">rejected: {record.code?.replaceAll('-', ' ')}</span>}
-          {canShowChanges(record) && (
-            <button type="button" className="link" aria-expanded={isOpen} onClick={details.toggle}>
-              {isOpen ? 'Hide changes' : 'Show changes'}
-            </button>
-          )}
+      {showsProject && (
+        <td className="day-place">
+          <RecordProjects subject={record.subject} />
         </td>
-        {showsProject && (
-          <td className="where" data-label="In">
-            <RecordProjects subject={record.subject} />
-          </td>
-        )}
-        <td className="who" data-label="By">
-          <Actor record={record} />
-        </td>
-        <td className="col-narrow">
-          <ClockTime time={record.at} />
-        </td>
-      </tr>
-      {isOpen && (
-        <tr className="detail">
-          <td colSpan={showsProject ? 4 : 3}>
-            <RecordedChange record={record} />
-          </td>
-        </tr>
       )}
+      <td className="day-main">
+        <RecordSummary record={record} />{' '}
+        {record.outcome === 'rejected' && (
+          <span className="tag" data-is="error">
+            rejected: {record.code?.replaceAll('-', ' ')}
+          </span>
+        )}
+        {canShowChanges(record) && (
+          <button type="button" className="link" aria-expanded={isOpen} onClick={details.toggle}>
+            {isOpen ? 'Hide changes' : 'Show changes'}
+          </button>
+        )}
+        {isOpen && (
+          <div>
+            <RecordedChange record={record} />
+          </div>
+        )}
+      </td>
+      <td className="day-people">
+        <Actor record={record} />
+      </td>
     </>
   );
 }
@@ -153,7 +152,14 @@ function Row({ record, showsProject }: RowProps) {
  * subject.
  */
 function Actor({ record: { actorId, actorEmail, command, subject } }: { record: ApiSchemas['AuditDto'] }) {
-  const name = actorEmail ?? (command.startsWith('session.begin') ? subject.name : null);
+  const [id, name] =
+    command.startsWith('session.begin') && subject.type === 'user' ? [subject.id, subject.name] : [actorId, actorEmail];
   if (name !== null) return <EmailAddress text={name} />;
-  return actorId === null ? 'system' : 'a deleted user';
+  if (id === null) return 'system';
+  // The actor filter finds a deleted user only by ID.
+  return (
+    <TextLink to="." search={{ who: id }}>
+      <DeletedUser id={id} />
+    </TextLink>
+  );
 }

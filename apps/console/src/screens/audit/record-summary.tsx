@@ -3,6 +3,7 @@ import type { ApiSchemas } from '../../api/client';
 import { ClampedText } from '../../ui/clamped-text';
 import { EnvironmentBadge } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
+import { DeletedUser } from '../../ui/people';
 import { UserText } from '../../ui/user-text';
 
 type Subject = ApiSchemas['AuditDto']['subject'];
@@ -19,7 +20,17 @@ export function RecordSummary({ record }: { record: ApiSchemas['AuditDto'] }) {
   const after = sentence.afterName;
   const { name } = subject;
   // The user who signed in is already shown as the actor.
-  if (!name || command.startsWith('session.begin')) return <Summary title={before}>{before}</Summary>;
+  const isSignIn = command.startsWith('session.begin');
+  if (!name && !isSignIn && subject.type === 'user' && record.outcome === 'applied') {
+    const [start, end] = before.split(subject.id);
+    return (
+      <Summary title={before}>
+        {start} <DeletedUser id={subject.id} />
+        {end}
+      </Summary>
+    );
+  }
+  if (!name || isSignIn) return <Summary title={before}>{before}</Summary>;
   return (
     <Summary title={before + name + after}>
       {before}
@@ -84,9 +95,8 @@ const maxProjects = 3;
 /** The projects and environments that a record affects, which the API calls `places`. */
 export const RecordProjects = ({ subject: { places } }: { subject: Subject }) => (
   <>
-    {places.slice(0, maxProjects).map(({ projectId, projectName, environment }, index) => (
+    {places.slice(0, maxProjects).map(({ projectId, projectName, environment }) => (
       <span key={projectId}>
-        {index > 0 && ', '}
         {projectName === null ? (
           'a deleted project'
         ) : (

@@ -102,7 +102,13 @@ function SchemaChanges({ schemaId, before, after }: Versions & { readonly schema
 
 const pageSize = 20;
 
-function ChangesetChanges({ changesetId }: { changesetId: string }) {
+interface ChangesetChangesProps {
+  readonly changesetId: string;
+  /** Labels by project ID, which tell apart configs with the same key. */
+  readonly placeLabels?: ReadonlyMap<string, string>;
+}
+
+export function ChangesetChanges({ changesetId, placeLabels }: ChangesetChangesProps) {
   const [visibleCount, setVisibleCount] = useState(pageSize);
   return (
     <QueryView query={useQuery(changesetQuery(changesetId))} height={40}>
@@ -119,7 +125,10 @@ function ChangesetChanges({ changesetId }: { changesetId: string }) {
                   underline="always"
                 >
                   <UserText isCode>{key}</UserText>
-                </TextLink>
+                </TextLink>{' '}
+                <span className="hint">
+                  <UserText>{placeLabels?.get(projectId)}</UserText>
+                </span>
                 <ChangeList changes={toChanges(changes)} schemas={[previousSchema, schema]} />
                 {contentRemoved && <MissingChanges reason={contentRemoved} />}
               </div>

@@ -19,7 +19,7 @@ import { PromoteDialog } from '../promotion/promote-dialog';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { ComparedConfig } from './compared-config';
 import { differsOnlyInSecrets, isPromotable } from './compared-values';
-import { RollbackToTimeDialog } from './rollback-to-time-dialog';
+import { RollbackToTimeDialog } from '../activity/rollback-to-time-dialog';
 
 interface DifferencesProps {
   readonly family: ProjectFamily;

@@ -73,10 +73,19 @@ export class PointInTimeResolver {
   }
 
   /** Returns the point just after a change to the project, or undefined if it has no change with this log index. */
-  async findByIndex(projectId: string, index: number, { deadline }: Pick<RequestContext, 'deadline'>): Promise<PointInTime | undefined> {
+  async findByIndex(
+    projectId: string,
+    index: number,
+    { deadline }: Pick<RequestContext, 'deadline'>,
+  ): Promise<PointInTime | undefined> {
     const { appliedIndex } = this.consensus;
     const [row] = await this.history.at(appliedIndex, deadline, (transaction) =>
-      transaction.query<{ at: Date | string; deleted: string[] }[]>(pointAtIndexSql, [index, projectId, '', maxDeletedKeys]),
+      transaction.query<{ at: Date | string; deleted: string[] }[]>(pointAtIndexSql, [
+        index,
+        projectId,
+        '',
+        maxDeletedKeys,
+      ]),
     );
     if (!row) return undefined;
     const coverage = { index: appliedIndex, isComplete: row.deleted.length < maxDeletedKeys };

@@ -1,0 +1,125 @@
+import { useDisclosure } from '@mantine/hooks';
+import type { Activity } from '../../api/activity';
+import { ChangeList, toPreviewChanges } from '../../ui/change-list';
+import { environmentNameOf } from '../../ui/environment';
+import { Icon } from '../../ui/icons';
+import { TextLink } from '../../ui/links';
+import { MissingChanges } from '../../ui/removed-content';
+import { UserText } from '../../ui/user-text';
+import { ChangesetChanges } from '../audit/recorded-change';
+
+export const placeNameOf = (place: Activity['places'][number]): string =>
+  `${place.projectName}/${environmentNameOf(place)}`;
+
+/** Shows the values that a change wrote, and the reason for it. */
+export function ChangeSummary({ change }: { readonly change: Activity }) {
+  const { title, note, places, items, configs, hasMore, changesetId, emergency } = change;
+  const [isExpanded, expansion] = useDisclosure();
+  const placeLabels = new Map(places.length > 1 ? places.map((place) => [place.projectId, placeNameOf(place)]) : []);
+  return (
+    <>
+      {title !== null && (
+        <div className="feed-title">
+          <UserText>{title}</UserText>
+        </div>
+      )}
+      {isExpanded && changesetId !== null ? (
+        <ChangesetChanges changesetId={changesetId} placeLabels={placeLabels} />
+      ) : (
+        items.map((item) => (
+          <div key={`${item.projectId} ${item.key}`} className="feed-item">
+            <span>
+              <ConfigLink item={item} />{' '}
+              <span className="hint">
+                <UserText>{placeLabels.get(item.projectId)}</UserText>
+              </span>
+            </span>
+            <ChangeList changes={toPreviewChanges(item.changes)} />
+            {item.contentRemoved && <MissingChanges reason={item.contentRemoved} />}
+          </div>
+        ))
+      )}
+      {hasMore && (
+        <div className="hint">
+          {changesetId === null ? (
+            configs > items.length ? (
+              `and ${configs - items.length} more`
+            ) : (
+              'and more changes'
+            )
+          ) : (
+            <button type="button" className="link" aria-expanded={isExpanded} onClick={expansion.toggle}>
+              {isExpanded ? 'Show less' : `Show all ${configs > items.length ? `${configs} configs` : 'changes'}`}
+            </button>
+          )}
+        </div>
+      )}
+      {note !== null && note !== title && note !== emergency?.reason && (
+        <div className="aside">
+          <UserText>{note}</UserText>
+        </div>
+      )}
+      {emergency && (
+        <div>
+          <span className="tag" data-is="error">
+            Emergency
+          </span>{' '}
+          <UserText>{emergency.reason}</UserText>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Links to the change request or rollout behind a change. */
+export function OriginLink({
+  change: {
+    changeRequestId: requestId,
+    isRollout,
+    places: [place],
+  },
+}: {
+  readonly change: Activity;
+}) {
+  if (!requestId || !place) return null;
+  return isRollout ? (
+    <TextLink
+      className="feed-origin"
+      to="/projects/$projectId/requests/$requestId/rollout"
+      params={{ projectId: place.projectId, requestId }}
+    >
+      <Icon name="rollouts" size={14} />
+      Rollout
+    </TextLink>
+  ) : (
+    <TextLink className="feed-origin" to="/requests/$requestId" params={{ requestId }}>
+      <Icon name="requests" size={14} />
+      Change request
+    </TextLink>
+  );
+}
+
+const operationSuffixes: Readonly<Record<string, string>> = { create: ' created', delete: ' deleted' };
+
+/** Links to the diff of this config. */
+function ConfigLink({
+  item: { projectId, key, operation, version, previousVersion, contentRemoved },
+}: {
+  item: Activity['items'][number];
+}) {
+  const isComparable =
+    !contentRemoved && operation !== 'delete' && previousVersion !== null && previousVersion !== version;
+  return (
+    <>
+      <TextLink
+        to="/projects/$projectId/configs/$key"
+        params={{ projectId, key }}
+        search={{ tab: 'history', ...(isComparable && { from: previousVersion, to: version }) }}
+        fw={600}
+      >
+        <UserText isCode>{key}</UserText>
+      </TextLink>
+      {operationSuffixes[operation]}
+    </>
+  );
+}

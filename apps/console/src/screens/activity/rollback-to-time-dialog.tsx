@@ -1,0 +1,134 @@
+import { Modal, Select } from '@mantine/core';
+import { useState } from 'react';
+import type { Activity } from '../../api/activity';
+import { api, dataOf } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
+import { UserText } from '../../ui/user-text';
+import type { Proposal } from '../drafts/publish-items';
+import { PublishItems } from '../drafts/publish-items';
+import { placeNameOf } from './change-summary';
+
+interface RollbackProps {
+  readonly projectId: string;
+  readonly at: string;
+  /** Selects one of the changes at that time. */
+  readonly index?: number;
+  /** Undefined for all configs. */
+  readonly keys: readonly string[] | undefined;
+  readonly onClose: () => void;
+}
+
+/** The time becomes part of the changeset's title, which users in other time zones read. */
+const timeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'long', hourCycle: 'h23' });
+const maxKeysPerRequest = 1_000;
+
+/** Each response holds one changeset, in the order of the keys, so the next one continues after its last item. */
+async function fetchParts({ projectId, at, index, keys }: RollbackProps): Promise<readonly Proposal[]> {
+  const parts: Proposal[] = [];
+  const fetchPart = async (range: Pick<ApiSchemas['RestoreDto'], 'keys' | 'after'>): Promise<string | undefined> => {
+    const body = { ...(index === undefined ? { at } : { index }), ...range };
+    const part = await dataOf(
+      api.POST('/v1/projects/{projectId}/restorations', { params: { path: { projectId } }, body }),
+    );
+    parts.push(part);
+    return part.hasMore ? part.items.at(-1)?.key : undefined;
+  };
+  if (!keys) for (let after = await fetchPart({}); after !== undefined;) after = await fetchPart({ after });
+  else
+    for (let start = 0; start < keys.length;) {
+      const lastKey = await fetchPart({ keys: keys.slice(start, start + maxKeysPerRequest) });
+      start = lastKey === undefined ? start + maxKeysPerRequest : keys.indexOf(lastKey) + 1;
+    }
+  return parts;
+}
+
+async function proposeRollback(props: RollbackProps): Promise<Proposal> {
+  const parts = await fetchParts(props);
+  const batches = parts.map(({ items }) => items);
+  const changedSecrets = [...new Set(parts.flatMap((part) => part.changedSecrets ?? []))];
+  return {
+    items: batches.flat(),
+    preview: parts.flatMap(({ preview }) => preview),
+    hasMore: false,
+    batches,
+    changedSecrets,
+  };
+}
+
+function Rollback(props: RollbackProps) {
+  const { projectId, at, index, keys, onClose } = props;
+  const time = timeFormat.format(new Date(at));
+  return (
+    <PublishItems
+      queryKey={['restoration', projectId, index ?? at, keys]}
+      fetchProposal={() => proposeRollback(props)}
+      title={`Roll back to ${time}`}
+      submitLabel="Roll back"
+      undoLabel="rollback"
+      successMessage={(subject) => `Rolled back ${subject} to ${time}.`}
+      emptyMessage="There is nothing to roll back."
+      intro={<p>Rolling back to {time}:</p>}
+      isInitiallySelected
+      onClose={onClose}
+    />
+  );
+}
+
+/** Rolls configs back to a point in time. */
+export const RollbackToTimeDialog = (props: RollbackProps & { readonly keys: readonly string[] }) => (
+  <Modal
+    opened
+    onClose={props.onClose}
+    size="xl"
+    title={`Roll back ${props.keys.length === 1 ? props.keys[0] : `${props.keys.length} configs`}`}
+  >
+    <Rollback {...props} />
+  </Modal>
+);
+
+interface RollbackToChangeDialogProps {
+  readonly change: Activity;
+  /** The change's projects and environments that the user can edit. */
+  readonly places: Activity['places'];
+  readonly configKey: string | undefined;
+  readonly onClose: () => void;
+}
+
+/** Rolls one environment back to its state just after a change. */
+export function RollbackToChangeDialog({
+  change: { index, at, items },
+  places,
+  configKey,
+  onClose,
+}: RollbackToChangeDialogProps) {
+  // The first item matches the feed's filters.
+  const [chosenId, setChosenId] = useState(items[0]?.projectId ?? null);
+  const projectId = (places.find((place) => place.projectId === chosenId) ?? places[0])?.projectId ?? '';
+  return (
+    <Modal opened onClose={onClose} size="xl" title="Roll back to here">
+      <p className="hint">
+        This change stays. Later changes to {configKey ? <UserText isCode>{configKey}</UserText> : 'all configs'} in its
+        environment are reversed.
+      </p>
+      {places.length > 1 && (
+        <Select
+          label="Environment to roll back"
+          description="This change affected several environments. The others stay as they are."
+          mb="md"
+          allowDeselect={false}
+          data={places.map((place) => ({ value: place.projectId, label: placeNameOf(place) }))}
+          value={projectId}
+          onChange={setChosenId}
+        />
+      )}
+      <Rollback
+        key={projectId}
+        projectId={projectId}
+        at={at}
+        index={index}
+        keys={configKey ? [configKey] : undefined}
+        onClose={onClose}
+      />
+    </Modal>
+  );
+}

@@ -1,0 +1,45 @@
+import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import type { ReactNode } from 'react';
+import { TimeFilter } from './time-filter';
+import { timeParams } from './time-search';
+import type { TimeSearch } from './time-search';
+import './filter-bar.css';
+
+interface FilterBarProps {
+  readonly label: string;
+  /** All filters in the URL. */
+  readonly search: TimeSearch;
+  /** Receives the parameters that change. Undefined removes one. */
+  readonly onChange: (changes: TimeSearch) => void;
+  /** A filter that stays visible on a phone, where the others are collapsed. */
+  readonly pinned?: ReactNode;
+  readonly isInitiallyOpen: boolean;
+  readonly children: ReactNode;
+}
+
+const unset = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, undefined]));
+
+/** The time range and the other filters above a timeline. */
+export function FilterBar({ label, search, onChange, pinned, isInitiallyOpen, children }: FilterBarProps) {
+  const [isOpen, panel] = useDisclosure(isInitiallyOpen);
+  return (
+    <div className="filter-bar" role="search" aria-label={label}>
+      <TimeFilter search={search} onChange={(range) => onChange({ ...unset(timeParams), ...range })} />
+      <div className="filter-row">
+        {pinned}
+        <Button variant="default" hiddenFrom="sm" aria-expanded={isOpen} onClick={panel.toggle}>
+          More filters
+        </Button>
+        <div className="filter-fields" data-open={isOpen || undefined}>
+          {children}
+        </div>
+        {Object.values(search).some(Boolean) && (
+          <Button variant="subtle" color="gray" onClick={() => onChange(unset(Object.keys(search)))}>
+            Clear
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
