@@ -25331,7 +25331,7 @@ paths:
       tags:
         - Users
     delete:
-      description: Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The last system administrator cannot be deleted.
+      description: Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The last system administrator cannot be deleted. History names the user until `DELETE /v1/deleted-users/{userId}`.
       operationId: deleteUser
       parameters:
         - name: userId
@@ -25810,6 +25810,357 @@ paths:
       security:
         - bearer: []
       summary: Restore a deleted user
+      tags:
+        - Users
+  /v1/deleted-users:
+    get:
+      description: Fields such as `actorName` and `createdByName` are null for a deleted user. Look up the name by the ID next to them.
+      operationId: getDeletedUsers
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: ids
+          required: false
+          in: query
+          description: A comma-separated list of up to 100 user IDs. Required without `email`.
+          schema:
+            example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+            type: string
+        - name: email
+          required: false
+          in: query
+          description: Also return the deleted users who had this address. System administrators only, without an API token.
+          schema:
+            example: ada@example.com
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeletedUserNamesDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Get the names of deleted users
+      tags:
+        - Users
+  /v1/deleted-users/{userId}:
+    delete:
+      description: Permanently removes the email address and any other remaining data of a deleted user, who can then no longer be restored. History keeps the user ID. System administrators only.
+      operationId: eraseUser
+      parameters:
+        - name: userId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The user ID.
+          example: 45bd13d1-fafc-4307-a6e7-b8841f0b57fd
+        - name: Idempotency-Key
+          in: header
+          description: A unique key that makes the request safe to retry. A retry with the same key returns the original result.
+          required: false
+          schema:
+            type: string
+            maxLength: 255
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+        "400":
+          description: "`validation-failed`: Validation failed. `malformed-json`: Malformed JSON."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`user-not-found`: User not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/user-not-found
+                title: User not found
+                status: 404
+                detail: No user has this ID, or you are not allowed to see the user.
+                instance: /v1/...
+                code: user-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "408":
+          description: "`request-timeout`: Request timeout."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/request-timeout
+                title: Request timeout
+                status: 408
+                detail: The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.
+                instance: /v1/...
+                code: request-timeout
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "413":
+          description: "`payload-too-large`: Request body too large."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/payload-too-large
+                title: Request body too large
+                status: 413
+                detail: The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.
+                instance: /v1/...
+                code: payload-too-large
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "415":
+          description: "`unsupported-media-type`: Unsupported media type."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unsupported-media-type
+                title: Unsupported media type
+                status: 415
+                detail: "Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported Content-Encoding."
+                instance: /v1/...
+                code: unsupported-media-type
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "422":
+          description: "`value-not-representable`: Value not representable. `idempotency-mismatch`: Idempotency-Key reused."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/value-not-representable
+                title: Value not representable
+                status: 422
+                detail: 'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.'
+                instance: /v1/...
+                code: value-not-representable
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "504":
+          description: "`outcome-unknown`: Outcome unknown."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/outcome-unknown
+                title: Outcome unknown
+                status: 504
+                detail: The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the same Idempotency-Key to get the outcome.
+                instance: /v1/...
+                code: outcome-unknown
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Erase a deleted user
       tags:
         - Users
   /v1/projects/{projectId}/export:
@@ -26695,7 +27046,7 @@ paths:
         - Changesets
   /v1/activity:
     get:
-      description: Returns config changes and changesets, newest first, from the projects and environments where you have a role. Each entry includes the author, time, note, and the old and new values.
+      description: Returns config changes and changesets, newest first, from the projects and environments where you have a role. Each entry includes the author, approvers, time, note, and the old and new values.
       operationId: listActivity
       parameters:
         - name: consistency
@@ -26752,6 +27103,35 @@ paths:
           schema:
             format: date-time
             example: 2026-01-31T12:00:00Z
+            type: string
+        - name: until
+          required: false
+          in: query
+          description: Only return changes made at or before this time (RFC 3339).
+          schema:
+            format: date-time
+            example: 2026-01-31T13:00:00Z
+            type: string
+        - name: environment
+          required: false
+          in: query
+          description: Only return changes in environments with this name.
+          schema:
+            example: staging
+            type: string
+        - name: production
+          required: false
+          in: query
+          description: Only return changes in production environments. Their names contain `prod`, `prd` or `live`, other than in words such as `preprod`, `non-prod`, `product` and `delivery`.
+          schema:
+            default: false
+            type: boolean
+        - name: key
+          required: false
+          in: query
+          description: Only return changes to configs with this key.
+          schema:
+            example: checkout
             type: string
         - name: actorId
           required: false
@@ -35509,6 +35889,29 @@ components:
           maxLength: 254
           example: ada@example.com
           description: A new email address, in case another user has taken the previous one.
+    DeletedUserNameDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        name:
+          type: string
+          example: ada
+          description: The email address for system administrators. Other users and API tokens get the part before the `@`.
+      required:
+        - id
+        - name
+    DeletedUserNamesDto:
+      type: object
+      properties:
+        items:
+          description: The requested users who are deleted and not erased.
+          type: array
+          items:
+            $ref: "#/components/schemas/DeletedUserNameDto"
+      required:
+        - items
     ImportDto:
       type: object
       properties:
@@ -35767,6 +36170,14 @@ components:
         - hasMore
         - partialMatches
         - nextCursor
+    ActivityEmergencyDto:
+      type: object
+      properties:
+        reason:
+          type: string
+          example: Checkout is down.
+      required:
+        - reason
     AuditPlaceDto:
       type: object
       properties:
@@ -35886,6 +36297,32 @@ components:
           nullable: true
           example: Switch to the new payment provider.
           description: The reason for the change.
+        changeRequestId:
+          type: string
+          nullable: true
+          example: null
+          description: The change request that this change published, that records it as an emergency, or whose temporary values it ended.
+        isRollout:
+          type: boolean
+          example: false
+          description: Whether a rollout published the change. Its ID is `changeRequestId`.
+        requestedBy:
+          nullable: true
+          description: The user who opened the published change request. `actorId` may be another user, who published it.
+          type: object
+          allOf:
+            - $ref: "#/components/schemas/PersonDto"
+        approvers:
+          description: The users who approved the change.
+          type: array
+          items:
+            $ref: "#/components/schemas/PersonDto"
+        emergency:
+          nullable: true
+          description: Set if the change bypassed the approvals or stages that one of your projects requires.
+          type: object
+          allOf:
+            - $ref: "#/components/schemas/ActivityEmergencyDto"
         places:
           description: The affected projects and environments where you have a role.
           type: array
@@ -35898,7 +36335,7 @@ components:
           description: The number of configs changed in `places`.
         items:
           maxItems: 5
-          description: The first few changed configs, with at most five changed values in total.
+          description: The first few changed configs, with at most five changed values in total. Configs that match the filters come first.
           type: array
           items:
             $ref: "#/components/schemas/ActivityItemDto"
@@ -35933,6 +36370,11 @@ components:
         - changesetId
         - title
         - note
+        - changeRequestId
+        - isRollout
+        - requestedBy
+        - approvers
+        - emergency
         - places
         - configs
         - items
@@ -36065,7 +36507,12 @@ components:
           type: string
           format: date-time
           example: 2026-01-31T12:00:00Z
-          description: The point in time to restore to.
+          description: The point in time to restore to. Required unless you send `index`.
+        index:
+          type: integer
+          minimum: 1
+          description: "Instead of `at`: the `index` of a change to this project, from `GET /v1/activity`. Restores the state just after that change, even if later changes have the same timestamp."
+          format: int64
         keys:
           minItems: 1
           maxItems: 1000
@@ -36079,8 +36526,6 @@ components:
           type: string
           example: database.primary
           description: "Continues a result with `hasMore` without applying it first: send the key of its last item. Ignored with `keys`."
-      required:
-        - at
     RestorationDto:
       type: object
       properties:

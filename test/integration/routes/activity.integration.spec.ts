@@ -175,7 +175,7 @@ describe('the origin of a change', () => {
   it.each([
     ['change request', {}],
     ['temporary change', { until: new Date(Date.now() + 86_400_000).toISOString() }],
-    ['rollout', { stages: [{ percent: 50, seconds: 60 }] }],
+    ['rollout', { stages: [{ percent: 100, seconds: 60 }] }],
   ])('names the requester and the approver of a %s', async (kind, options) => {
     const [ada, bob] = [await world.aMember(project, 'editor'), await world.aMember(project, 'editor')];
     const body = { title: 'Two', items: [change(project)], publishOnApproval: kind !== 'rollout', ...options };

@@ -126,6 +126,7 @@ describeConsole('activity', () => {
     await user.signIn(bob, '/activity');
     await rollBackTo('Leaked');
     await dialog().getByText('version 2 of checkout was erased').waitFor();
+    expect(user.browserErrors.splice(0)).toEqual([expect.stringContaining('410')]);
     await user.page.keyboard.press('Escape');
     await rollBackTo('Known good');
     await dialog().getByRole('button', { name: 'Roll back 202' }).click();

@@ -5,6 +5,7 @@ import { quoteForShell } from '../command-line/shell-quoting';
 import { abortCommand } from '../command-line/command-error';
 import type { Project } from '../projects/find-project';
 import { qualifiedName } from '../projects/find-project';
+import { loadUserNames } from '../users/user-names';
 
 /** A config as returned in lists. Older servers do not send `updatedByName`. */
 export type ConfigItem = WithOptional<ApiSchemas['ConfigItemDto'], 'updatedByName'>;
@@ -42,10 +43,11 @@ export async function describeDeletion(api: Api, project: Project, key: string):
       `${configUrlPath(project, key)}/revisions`,
       query,
     );
+    const authorOf = await loadUserNames(api, items, (item) => [item.createdBy, item.createdByName]);
     const projectLabel = quoteForShell(await qualifiedName(api, project));
     return (
       items[0] &&
-      `It was deleted by ${items[0].createdByName ?? 'an unknown user'}. To restore it, run: cg restore ${key} -p ${projectLabel}`
+      `It was deleted by ${authorOf(items[0]) ?? 'an unknown user'}. To restore it, run: cg restore ${key} -p ${projectLabel}`
     );
   } catch (error) {
     if (error instanceof ApiError && error.code === 'config-not-found') return undefined;

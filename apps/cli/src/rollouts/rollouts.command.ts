@@ -116,7 +116,8 @@ const statusCommand = (): Command =>
         const rollout = await api.get<Rollout>(`/v1/rollouts/${request.id}`).catch(rethrowIfUnsupported);
         if (follow) return followRollout(context, rollout);
         const projectLabel = await qualifiedName(api, await api.get<Project>(`/v1/projects/${rollout.projectId}`));
-        out.object(rollout, describeRollout(rollout, projectLabel, targetFlags));
+        const starterOf = await loadUserNames(api, [rollout], (item) => [item.startedBy, item.startedByName]);
+        out.object(rollout, describeRollout({ ...rollout, startedByName: starterOf(rollout) }, projectLabel, targetFlags));
       }),
     );
 
