@@ -29,6 +29,7 @@ export { maxQuotedLength, shorten, sliceWellFormed } from './text/shorten';
 export { describeOuterWhitespace } from './text/outer-whitespace';
 export { isProductionName } from './text/production-name';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
+export { chatEventTypes } from './text/chat-events';
 export { webhookLabel } from './text/webhook-label';
 export {
   dayMs,

@@ -259,6 +259,26 @@ it('webhook delivers the selected events, signed with the latest secret', async 
   }
 });
 
+it('webhook create --chat includes environments, change requests and rollouts, unlike --format slack', async () => {
+  const { id, name } = await world.aProject();
+  await world.asAdmin('post', `/v1/projects/${id}/environments`).send({ name: 'live' }).expect(201);
+  const create = async (...flags: string[]) =>
+    JSON.parse(await cg('webhook', 'create', `${world.url}/chat`, '-o', 'json', ...flags));
+  expect(await create('--chat', '-p', name)).toMatchObject({
+    format: 'slack',
+    includeEnvironments: true,
+    events: expect.arrayContaining(['request.opened', 'request.failed', 'config.emergency', 'rollout.halted']),
+  });
+  expect(await create('--chat', '-p', `${name}/live`, '--events', 'rollout.halted')).toMatchObject({
+    includeEnvironments: false,
+    events: ['rollout.halted'],
+  });
+  expect(await create('--format', 'slack', '-p', name)).toMatchObject({
+    includeEnvironments: false,
+    events: ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'],
+  });
+});
+
 it('webhook masks a chat URL except in JSON, and still finds the webhook by its URL', async () => {
   const flags = ['-p', (await world.aProject()).name];
   const url = `${world.url}/services/T000/B000/credential-of-the-chat`;

@@ -1,4 +1,4 @@
-import { webhookLabel } from '@config-guardian/values';
+import { chatEventTypes, webhookLabel } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
@@ -49,6 +49,7 @@ const listCommand = (): Command =>
     );
 
 interface CreateOptions {
+  readonly chat?: true;
   readonly events?: readonly string[];
   readonly format?: 'standard' | 'slack';
   readonly environments?: true;
@@ -59,12 +60,18 @@ interface CreateOptions {
 const createCommand = (): Command =>
   defineCommand('create', 'Create a webhook and print its signing secret, which is shown only once', [
     'cg webhook create https://ci.example.com/hooks/configs',
-    '# Post changes in all environments to a chat channel',
-    'cg webhook create "$SLACK_WEBHOOK_URL" --format slack --all-environments',
+    '# Post changes, change requests and rollouts of all environments to a chat channel',
+    'cg webhook create "$SLACK_WEBHOOK_URL" --chat',
     '# Get notified when a rollout is halted',
     'cg webhook create https://oncall.example.com/hooks --events rollout.halted',
   ])
     .argument('<url>', 'URL of the receiver')
+    .addOption(
+      new Option(
+        '--chat',
+        'Send chat messages about changes, change requests, emergencies and rollouts, in all environments',
+      ).implies({ format: 'slack', events: chatEventTypes }),
+    )
     .option('--events <names...>', 'Send only these events')
     .addOption(
       new Option('--format <format>', 'Payload format. Use slack for chat messages').choices(['standard', 'slack']),
@@ -77,10 +84,10 @@ const createCommand = (): Command =>
         async (
           { api, out, currentProject, targetFlags },
           url: string,
-          { events, format, environments, allEnvironments, description }: CreateOptions,
+          { chat, events, format, environments, allEnvironments, description }: CreateOptions,
         ) => {
           const project = await currentProject();
-          const includeEnvironments = allEnvironments ?? environments;
+          const includeEnvironments = allEnvironments ?? environments ?? (project.parentId === null ? chat : undefined);
           const names = (await environmentsBelow({ api }, project, { allEnvironments }))
             .map(({ name }) => name)
             .join(', ');

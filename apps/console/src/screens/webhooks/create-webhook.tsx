@@ -29,7 +29,12 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
           body: { ...input, ...(description && { description }) },
         }),
       ),
-    { invalidates: [['project', projectId, 'webhooks']], showsErrorsInline: true },
+    {
+      invalidates: [['project', projectId, 'webhooks']],
+      showsErrorsInline: true,
+      // Chat services do not verify signatures, so there is no secret to copy.
+      onDone: ({ format }) => void (format === 'slack' && onClose()),
+    },
   );
   return (
     <Modal
@@ -45,13 +50,6 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
       ) : (
         <WebhookForm
           projectId={projectId}
-          initial={{
-            url: '',
-            description: '',
-            events: ['config.changed'],
-            format: 'standard',
-            includeEnvironments: false,
-          }}
           label="Add webhook"
           onSubmit={(input) => create.mutate(input)}
           isPending={create.isPending}

@@ -1,3 +1,4 @@
+import { chatEventTypes } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 
 export type EventType = ApiSchemas['WebhookEventType'];
@@ -37,4 +38,6 @@ const orList = new Intl.ListFormat('en', { type: 'disjunction' });
 export const describeTriggers = (types: readonly string[]): string =>
   types.length === Object.keys(eventLabels).length
     ? 'on every event'
-    : `when ${orList.format(types.map((type) => eventName(type).replace(/^[APT]/, (letter) => letter.toLowerCase())))}`;
+    : types.length === chatEventTypes.length && chatEventTypes.every((type) => types.includes(type))
+      ? 'on changes, emergencies, change requests and rollouts'
+      : `when ${orList.format(types.map((type) => eventName(type).replace(/^[APT]/, (letter) => letter.toLowerCase())))}`;

@@ -43,6 +43,21 @@ describe('WebhookForm', () => {
     expect(onSubmit).toHaveBeenCalledWith({ ...initialInput, events, format: 'slack', includeEnvironments: true });
   });
 
+  it.each([
+    ['shop', true],
+    ['live', false],
+  ])('preselects the events of a new chat webhook in %s', async (projectId, includeEnvironments) => {
+    const onSubmit = jest.fn();
+    const { user } = renderPage(
+      <WebhookForm projectId={projectId} label="Add" onSubmit={onSubmit} isPending={false} error={null} />,
+    );
+    await user.type(screen.getByLabelText('Payload URL'), initialInput.url);
+    await user.click(screen.getByLabelText(/Slack/));
+    await user.click(screen.getByRole('button', { name: 'Add' }));
+    const events = expect.arrayContaining(['request.opened', 'request.failed', 'config.emergency', 'rollout.halted']);
+    expect(onSubmit).toHaveBeenCalledWith({ ...initialInput, events, format: 'slack', includeEnvironments });
+  });
+
   it('names the environments whose changes are not sent, until they are included', async () => {
     mockApi({
       'GET /v1/projects/shop': { id: 'shop', name: 'shop', parentId: null },

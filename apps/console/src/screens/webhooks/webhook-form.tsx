@@ -1,3 +1,4 @@
+import { chatEventTypes } from '@config-guardian/values';
 import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -21,8 +22,8 @@ export interface WebhookInput {
 
 interface WebhookFormProps {
   readonly projectId: string;
-  /** The initial values of the fields. */
-  readonly initial: WebhookInput;
+  /** The webhook to edit. In a new one, the fields that the user has not touched follow the URL and the format. */
+  readonly initial?: WebhookInput;
   /** Set if the current URL is hidden. The field may then stay empty. */
   readonly maskedUrl?: string | undefined;
   /** The submit button's label. */
@@ -34,12 +35,15 @@ interface WebhookFormProps {
 
 /** The form for a webhook's URL, description, payload format and events. */
 export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, isPending, error }: WebhookFormProps) {
-  const [url, setUrl] = useState(initial.url);
-  const [description, setDescription] = useState(initial.description);
-  const [events, setEvents] = useState<string[]>(initial.events);
-  const [format, setFormat] = useState<string>(initial.format);
-  const [includeEnvironments, setIncludeEnvironments] = useState(initial.includeEnvironments);
+  const [url, setUrl] = useState(initial?.url ?? '');
+  const [description, setDescription] = useState(initial?.description ?? '');
+  const [chosenEvents, setEvents] = useState<string[] | undefined>(initial?.events);
+  const [chosenFormat, setFormat] = useState<string | undefined>(initial?.format);
+  const [chosenInclusion, setIncludeEnvironments] = useState(initial?.includeEnvironments);
   const { data: currentProject } = useQuery(projectQuery(projectId));
+  const format = chosenFormat ?? (url.startsWith('https://hooks.slack.com/services/') ? 'slack' : 'standard');
+  const events = chosenEvents ?? (format === 'slack' ? [...chatEventTypes] : ['config.changed']);
+  const includeEnvironments = chosenInclusion ?? (format === 'slack' && currentProject?.parentId === null);
   const environmentNames = useEnvironments(projectId)
     .map(({ name }) => name)
     .join(', ');
