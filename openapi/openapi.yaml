@@ -10349,11 +10349,12 @@ paths:
         - name: only
           required: false
           in: query
-          description: Only return running and paused rollouts.
+          description: "`active` returns only running and paused rollouts. `unfinished` adds the halted ones whose change request has not been edited, published or withdrawn since."
           schema:
             type: string
             enum:
               - active
+              - unfinished
       responses:
         "200":
           description: OK
@@ -20679,6 +20680,12 @@ paths:
             type: string
             enum:
               - name
+        - name: ids
+          required: false
+          in: query
+          description: "Return only the items with these IDs: a comma-separated list of up to 200."
+          schema:
+            type: string
         - name: include
           required: false
           in: query
@@ -27260,6 +27267,177 @@ paths:
       summary: List recent changes
       tags:
         - Changesets
+  /v1/overview:
+    get:
+      description: Returns the projects and environments that you can read, with their protection and the services that are connected to any node. An environment is a separate item only if you cannot read its base project.
+      operationId: getOverview
+      parameters:
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: limit
+          required: false
+          in: query
+          description: The maximum number of items to return.
+          schema:
+            minimum: 1
+            maximum: 200
+            default: 50
+            type: integer
+        - name: cursor
+          required: false
+          in: query
+          description: The `nextCursor` of the previous page.
+          schema:
+            type: string
+        - name: q
+          required: false
+          in: query
+          description: Return only items that contain this text (case-insensitive).
+          schema:
+            type: string
+        - name: sort
+          required: false
+          in: query
+          description: "Sort by name (users by email address), case-insensitively and in natural order: `team-9` comes before `team-10`. The default is by ID."
+          schema:
+            type: string
+            enum:
+              - name
+        - name: ids
+          required: false
+          in: query
+          description: "Return only the items with these IDs: a comma-separated list of up to 200."
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OverviewDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: List projects with their environments and connected services
+      tags:
+        - Projects
   /v1/activity/{index}/undo:
     post:
       description: Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a changeset or a change request. Values that were modified later stay as they are, and are listed in `leftAlone`. Requires a role in an affected project.
@@ -36397,6 +36575,112 @@ components:
       required:
         - items
         - nextCursor
+    ConnectionsDto:
+      type: object
+      properties:
+        instanceCount:
+          type: integer
+          example: 3
+          description: The instances that identify themselves and receive updates.
+        appCount:
+          type: integer
+          example: 1
+          description: The number of services that these instances belong to.
+        apps:
+          example:
+            - checkout
+          description: The first ten of these services, by name. Untrusted text.
+          type: array
+          items:
+            type: string
+        apiKeyUsedAt:
+          type: string
+          format: date-time
+          nullable: true
+          example: 2026-01-31T12:00:00.000Z
+          description: When a node last accepted the project's API key, also from a client that does not identify itself, such as Spring. A node forgets this when it restarts, so null does not prove that the key is unused.
+      required:
+        - instanceCount
+        - appCount
+        - apps
+        - apiKeyUsedAt
+    ProjectStatusDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        environment:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, its name.
+        isProtected:
+          type: boolean
+          example: true
+          description: Whether changes require approval.
+        requiresRollouts:
+          type: boolean
+          example: false
+          description: Whether updates must be rolled out in stages.
+        connections:
+          $ref: "#/components/schemas/ConnectionsDto"
+      required:
+        - id
+        - environment
+        - isProtected
+        - requiresRollouts
+        - connections
+    ProjectOverviewDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        name:
+          type: string
+          example: checkout
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Settings of the checkout service
+        parentName:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, the name of its base project. Present only in lists.
+        environments:
+          description: The project itself, followed by its environments that you can read.
+          type: array
+          items:
+            $ref: "#/components/schemas/ProjectStatusDto"
+      required:
+        - id
+        - name
+        - description
+        - environments
+    OverviewDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProjectOverviewDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+        unreachableNodes:
+          example: []
+          description: Nodes that did not respond. Their connections are missing.
+          type: array
+          items:
+            type: string
+      required:
+        - items
+        - nextCursor
+        - unreachableNodes
     ProposeUndoDto:
       type: object
       properties:

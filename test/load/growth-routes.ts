@@ -74,6 +74,7 @@ export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCas
     schema: routeAt('/v1/schemas/schema-7'),
     project: routeAt(`/v1/projects/${project}`),
     'roles of groups': routeAt(`/v1/projects/${project}/group-roles`),
+    overview: routeAt('/v1/overview'),
     instances: routeAt(`/v1/projects/${project}/instances`),
     'permissions in a project': routeAt(`/v1/projects/${project}/permissions`),
     user: routeAt(`/v1/users/${user}`),

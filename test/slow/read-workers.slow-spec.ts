@@ -35,6 +35,16 @@ describe('a read served by a worker', () => {
     servedNoMore: (from) => fixture.servedNoMore(from),
   });
 
+  it('counts as a use of the API key', async () => {
+    const before = await eventually('a worker has served a read', async () => {
+      const [from, startedAt] = [await fixture.servedCount(), Date.now()];
+      await send(fixture.url);
+      return (await fixture.servedOneMore(from)) && startedAt;
+    });
+    const { body } = await fixture.world().asAdmin('get', `/v1/overview?ids=${fixture.project().id}`).expect(200);
+    expect(Date.parse(body.items[0].environments[0].connections.apiKeyUsedAt)).toBeGreaterThanOrEqual(before);
+  });
+
   it('always reflects the preceding update, whichever worker has the connection', async () => {
     const from = await fixture.servedCount();
     for (let n = 0; n < 200; n++) {

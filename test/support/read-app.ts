@@ -14,6 +14,7 @@ import { ApiKeyAuthentication, ApiKeyStrategy } from '../../apps/server/src/proj
 import { ApiKeys } from '../../apps/server/src/projects/api-keys';
 import { ResponseCache } from '../../apps/server/src/read/response-cache';
 import { ProjectRevisions } from '../../apps/server/src/read/project-revisions';
+import { ApiKeyUsage } from '../../apps/server/src/read/api-key-usage';
 import { ReadAdmission } from '../../apps/server/src/read/read-admission';
 import { ReadLimit } from '../../apps/server/src/read/read-limit';
 import { ReadEndpoint } from '../../apps/server/src/read/read-endpoint';
@@ -47,6 +48,7 @@ export async function aReadApp(machine: MachineWithLog): Promise<ReadApp> {
       { provide: Readiness, useValue: { reason: null } },
       { provide: PinoLogger, useValue: { error: () => undefined } },
       { provide: SecretValues, useValue: secretsOf(consensus, events).values },
+      ApiKeyUsage,
       ReadAdmission,
       ReadLimit,
       ReadEndpoint,

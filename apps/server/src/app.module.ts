@@ -30,6 +30,7 @@ import { DeletionsModule } from './deletions/deletions.module';
 import { InstancesModule } from './instances/instances.module';
 import { LimitsModule } from './limits/limits.module';
 import { MirrorModule } from './mirror/mirror.module';
+import { OverviewModule } from './overview/overview.module';
 import { ReadModule } from './read/read.module';
 import { tracesTarget } from './common/settings/otlp-target';
 import { RedisModule } from './redis/redis.module';
@@ -51,6 +52,7 @@ const remainingModules = [
   TransferModule,
   ComparisonModule,
   ActivityModule,
+  OverviewModule,
   UndoModule,
   InstancesModule,
   DeletionsModule,

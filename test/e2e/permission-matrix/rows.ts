@@ -75,6 +75,7 @@ const users: Readonly<Record<string, Row>> = {
 };
 
 const projects: Readonly<Record<string, Row>> = {
+  getOverview: row(may.anyUser),
   listProjects: row(may.anyUser),
   // An authorized caller gets a validation error, because a successful stream would never end.
   watchProject: row(may.members, () => ({ query: '?keys=,' }), 400),
@@ -305,7 +306,15 @@ const apiTokenRows: Readonly<Record<string, Row>> = {
   ...activityRows,
   ...changeRequestRowsForApiTokens,
   ...rolloutRowsForApiTokens,
-  ...pick(projects, 'listProjects', 'getProject', 'getProjectPermissions', 'listInstances', 'watchProject'),
+  ...pick(
+    projects,
+    'getOverview',
+    'listProjects',
+    'getProject',
+    'getProjectPermissions',
+    'listInstances',
+    'watchProject',
+  ),
   ...pick(users, 'getMe'),
 };
 

@@ -155,7 +155,7 @@ export const contentFreeOperations: readonly string[] = `
   getRetention setRetention eraseVersions
   pauseRollout resumeRollout haltRollout finishRollout reportHealth
   listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances
-  listProjects createProject getProject updateProject restoreProject getProjectPermissions
+  getOverview listProjects createProject getProject updateProject restoreProject getProjectPermissions
   listGroupRoles grantGroupRole changeGroupRole revokeGroupRole listRolesOfUser listRoles grantRole changeRole revokeRole
   login refreshTokens logout registerUser listSessions endSessions grantLogin takeLogin getMe getPeople
   getDeletedUsers eraseUser

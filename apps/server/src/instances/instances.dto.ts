@@ -123,3 +123,33 @@ export class InstancesDto {
   })
   readonly startingNodes: string[];
 }
+
+export class ConnectionsDto {
+  @ApiProperty({
+    type: 'integer',
+    example: 3,
+    description: 'The instances that identify themselves and receive updates.',
+  })
+  readonly instanceCount: number;
+
+  @ApiProperty({ type: 'integer', example: 1, description: 'The number of services that these instances belong to.' })
+  readonly appCount: number;
+
+  @ApiProperty({
+    type: [String],
+    example: ['checkout'],
+    description: 'The first ten of these services, by name. Untrusted text.',
+  })
+  readonly apps: readonly string[];
+
+  @ApiProperty({
+    type: String,
+    format: 'date-time',
+    nullable: true,
+    example: '2026-01-31T12:00:00.000Z',
+    description:
+      "When a node last accepted the project's API key, also from a client that does not identify itself, such as " +
+      'Spring. A node forgets this when it restarts, so null does not prove that the key is unused.',
+  })
+  readonly apiKeyUsedAt: string | null;
+}

@@ -6,12 +6,15 @@ import { Readiness } from '../common/readiness';
 import { ConsensusService } from '../consensus/consensus.service';
 import { PeerNetwork } from '../consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../projects/api-key-authentication';
+import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
+import { mergeConnections, toNodeConnections } from './connections.rules';
+import type { NodeConnections } from './connections.rules';
 import { identityOf, sdkOf } from './instance';
 import type { InstanceIdentity, SeenInstance } from './instance';
 import { InstanceRegistry } from './instance-registry';
 import type { InstanceStream } from './instance-registry';
-import type { InstancesDto } from './instances.dto';
+import type { ConnectionsDto, InstancesDto } from './instances.dto';
 import { mergeInstances } from './merge-instances.rules';
 import type { InstanceAtNode } from './merge-instances.rules';
 
@@ -36,10 +39,17 @@ interface ListRequest {
   readonly key?: string | undefined;
 }
 
+interface SummaryRequest {
+  readonly projectIds: readonly string[];
+}
+
+type ConnectionsByProject = Readonly<Record<string, NodeConnections>>;
+
 type LeaveListener = (projectId: string, identity: InstanceIdentity) => void;
 
 // Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
 const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/report', 'instances/refusal'];
+const summaryMethod = 'instances/summary';
 const peerTimeoutMs = 2_000;
 
 /** Tracks a project's instances across all nodes. */
@@ -54,6 +64,7 @@ export class InstancesService implements OnModuleInit {
     private readonly streams: WatchStreams,
     private readonly readiness: Readiness,
     private readonly authentication: ApiKeyAuthentication,
+    private readonly usage: ApiKeyUsage,
   ) {}
 
   onModuleInit(): void {
@@ -70,6 +81,7 @@ export class InstancesService implements OnModuleInit {
     });
     this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.recordInvalidKey(body as InstanceIdentity) }));
     this.network.on(listMethod, (body) => this.#listLocal(body as ListRequest));
+    this.network.on(summaryMethod, (body) => this.#summarizeLocal(body as SummaryRequest));
     this.network.on(reportMethod, (body) => ({ isKnown: this.#record(body as AppliedReport) }));
   }
 
@@ -116,6 +128,23 @@ export class InstancesService implements OnModuleInit {
         ...(problem !== undefined && { problem }),
       }));
     return { items, index: this.consensus.appliedIndex, unreachableNodes: unreachable, startingNodes };
+  }
+
+  /** Counts the clients of many projects, with one request to each node. */
+  async summarize(projectIds: readonly string[]) {
+    const { responses, unreachable } = await this.requestFromPeers<ConnectionsByProject>(summaryMethod, { projectIds });
+    const views = [this.#summarizeLocal({ projectIds }), ...responses.map(([, view]) => view)];
+    return {
+      connectionsOf: (projectId: string): ConnectionsDto =>
+        mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
+      unreachableNodes: unreachable,
+    };
+  }
+
+  #summarizeLocal({ projectIds }: SummaryRequest): ConnectionsByProject {
+    return Object.fromEntries(
+      projectIds.map((id) => [id, toNodeConnections(this.#registry.list(id), this.usage.lastUsedAtMs(id))]),
+    );
   }
 
   #listLocal({ projectId, key }: ListRequest): NodeInstances {

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsIn, IsInt, IsOptional, IsString, Max, MaxLength, Min, ValidateIf } from 'class-validator';
+import { IsIn, IsInt, IsOptional, IsString, Matches, Max, MaxLength, Min, ValidateIf } from 'class-validator';
 import { RestorableDto, DeletedFlag } from '../common/http/deleted-items';
 import { DryRunQuery } from '../common/http/deletion-preview';
 import { IsName, nameSchema } from '../common/http/is-name';
@@ -62,7 +62,14 @@ export class UpdateProjectDto {
 
 const listedEnvironments = ['environments', 'environments-without-base'] as const;
 
-export class ListProjectsQuery extends SearchQuery {
+export class SearchProjectsQuery extends SearchQuery {
+  @ApiPropertyOptional({ description: 'Return only the items with these IDs: a comma-separated list of up to 200.' })
+  @IsOptional()
+  @Matches(/^[^,]{1,200}(,[^,]{1,200}){0,199}$/, { message: 'must be a comma-separated list of 1 to 200 IDs' })
+  readonly ids?: string;
+}
+
+export class ListProjectsQuery extends SearchProjectsQuery {
   @ApiPropertyOptional({
     enum: listedEnvironments,
     description:

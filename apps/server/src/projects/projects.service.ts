@@ -44,11 +44,13 @@ export class ProjectsService {
   ) {}
 
   list(query: ListProjectsQuery, context: RequestContext): Page<ProjectView> {
-    if (query.deleted) return this.#listDeleted(query, context);
+    const ids = query.ids === undefined ? undefined : new Set(query.ids.split(','));
+    if (query.deleted) return this.#listDeleted(query, ids, context);
     const { state } = this.consensus;
     const seesAll = visibleProjectIds(state, context) === null;
     const listsByBase = query.include === 'environments-without-base';
     const isListed = (project: ProjectEntity): boolean => {
+      if (ids?.has(project.id) === false) return false;
       const { parentId } = parseProjectName(project);
       if (parentId === null || query.include === 'environments') return true;
       return listsByBase && !seesAll && roleOf(state, context, parentId) === null;
@@ -67,11 +69,16 @@ export class ProjectsService {
     });
   }
 
-  #listDeleted(query: ListProjectsQuery, context: RequestContext): Page<ProjectView> {
+  #listDeleted(
+    query: ListProjectsQuery,
+    ids: ReadonlySet<string> | undefined,
+    context: RequestContext,
+  ): Page<ProjectView> {
     const { state } = this.consensus;
     const restorableProjects = function* (after?: string) {
       for (const deleted of deletedProjects(state, after))
-        if (mayRestore(state, context, deleted)) yield { ...deleted, id: deleted.project.id };
+        if (ids?.has(deleted.project.id) !== false && mayRestore(state, context, deleted))
+          yield { ...deleted, id: deleted.project.id };
     };
     return namedPage(query, this.settings.maxResponseBytes, {
       rowsAfter: restorableProjects,

@@ -6,6 +6,7 @@ import { linearizable } from '../common/http/request-context';
 import { ConsensusService } from '../consensus/consensus.service';
 import { ApiKeyAuthentication } from '../projects/api-key-authentication';
 import { ApiKeys } from '../projects/api-keys';
+import { ApiKeyUsage } from './api-key-usage';
 import { ReadLimit } from './read-limit';
 
 /** Admits requests to the read API: waits for the read barrier, checks the API key and applies the rate limit. */
@@ -16,6 +17,7 @@ export class ReadAdmission {
     private readonly authentication: ApiKeyAuthentication,
     private readonly apiKeys: ApiKeys,
     private readonly limit: ReadLimit,
+    private readonly usage: ApiKeyUsage,
   ) {}
 
   /**
@@ -29,6 +31,7 @@ export class ReadAdmission {
     request.params['apiKey'] = apiKey;
     context.apiKeyProjectId = await this.authentication.authenticate(request);
     await this.limit.count(apiKey, request.res);
+    this.usage.record(context.apiKeyProjectId);
   }
 
   /**

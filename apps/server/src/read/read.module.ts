@@ -5,6 +5,7 @@ import { SecretsCoreModule } from '../secrets/core/secrets-core.module';
 import { DomainEvents } from '../consensus/domain-events';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
+import { ApiKeyUsage } from './api-key-usage';
 import { FastReads } from './fast/fast-reads';
 import { FastWatches } from './fast/fast-watches';
 import { NodeReadSource } from './fast/node-read-source';
@@ -34,6 +35,7 @@ import { Watchers } from './watch/watchers';
   imports: [AuthModule, ProjectsModule, SecretsCoreModule],
   controllers: [ReadController, SpringController, WatchController, MemberWatchController],
   providers: [
+    ApiKeyUsage,
     ReadAdmission,
     ReadLimit,
     ReadEndpoint,
@@ -69,6 +71,6 @@ import { Watchers } from './watch/watchers';
       inject: [DomainEvents, ServedConfigs],
     },
   ],
-  exports: [ReadAdmission, ReadWorkers, Watchers, WatchStreams],
+  exports: [ApiKeyUsage, ReadAdmission, ReadWorkers, Watchers, WatchStreams],
 })
 export class ReadModule {}

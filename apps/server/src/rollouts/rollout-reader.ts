@@ -72,7 +72,10 @@ export class RolloutReader {
     if (!Number.isSafeInteger(below)) rejectCursor();
     const rows: readonly Rollout[] = only
       ? [...state.of(rollouts).all()].filter(
-          (row) => isActive(row) && projectIds.has(row.projectId) && row.attempt < below,
+          (row) =>
+            (isActive(row) || (only === 'unfinished' && row.state === 'halted')) &&
+            projectIds.has(row.projectId) &&
+            row.attempt < below,
         )
       : await this.history.at(appliedIndex, context.deadline, async (transaction) => {
           const keys = await transaction.query<

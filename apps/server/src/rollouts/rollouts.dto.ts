@@ -39,10 +39,15 @@ export class ListRolloutsQuery extends PageQuery {
   @MaxLength(200)
   readonly projectId?: string;
 
-  @ApiPropertyOptional({ enum: ['active'], description: 'Only return running and paused rollouts.' })
+  @ApiPropertyOptional({
+    enum: ['active', 'unfinished'],
+    description:
+      '`active` returns only running and paused rollouts. `unfinished` adds the halted ones whose change request ' +
+      'has not been edited, published or withdrawn since.',
+  })
   @IsOptional()
-  @IsIn(['active'])
-  readonly only?: 'active';
+  @IsIn(['active', 'unfinished'])
+  readonly only?: 'active' | 'unfinished';
 }
 
 export class RolloutSummaryDto {

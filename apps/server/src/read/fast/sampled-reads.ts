@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PinoLogger } from 'nestjs-pino';
 import { accessLine } from '../../common/http/middleware/access-log.middleware';
 import { tracing } from '../../common/tracing';
+import { ApiKeyUsage } from '../api-key-usage';
 import type { ServedRead, ReadRecorder } from './fast-reads';
 
 /**
@@ -11,14 +12,18 @@ import type { ServedRead, ReadRecorder } from './fast-reads';
  */
 export const sampledOneOf = 1000;
 
-/** The sampled access log for successful reads. */
+/** Records the use of API keys by successful reads, and logs a sample of these reads. */
 @Injectable()
 export class SampledReads implements ReadRecorder {
   #count = 0;
 
-  constructor(private readonly logger: PinoLogger) {}
+  constructor(
+    private readonly logger: PinoLogger,
+    private readonly usage: ApiKeyUsage,
+  ) {}
 
   onResponse({ method, url, headers }: IncomingMessage, response: ServerResponse, read: ServedRead): void {
+    this.usage.record(read.projectId);
     if (this.#count++ % sampledOneOf !== 0) return;
     const { statusCode } = response;
     const trace = tracing()?.of(response);

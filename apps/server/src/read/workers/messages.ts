@@ -72,7 +72,8 @@ export type NodeMessage =
 export type WorkerMessage =
   /** Requests a read barrier. `question` is a request ID, which the node returns in its reply. */
   | { readonly type: 'confirm'; readonly question: number; readonly level: ReadLevel }
-  | { readonly type: 'counts'; readonly counts: ReadCounts }
+  /** The reads since the last report, and the projects that were read. */
+  | { readonly type: 'counts'; readonly counts: ReadCounts; readonly projectIds: readonly string[] }
   | { readonly type: 'log'; readonly line: object; readonly message: string }
   /** The worker rejected input that is not a valid request. */
   | { readonly type: 'problem'; readonly code: string }

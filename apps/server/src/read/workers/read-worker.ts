@@ -39,6 +39,7 @@ const log = { info: (line: object, message: string) => void sendToNode({ type: '
 const noLimit: ReadLimiter = { tryCount: () => [] };
 const replica = new Replica((requestId, level) => void sendToNode({ type: 'confirm', question: requestId, level }));
 const counts = new WorkerCounts();
+const readProjectIds = new Set<string>();
 let connections = 0;
 let server: Server | undefined;
 let requests: OpenRequests | undefined;
@@ -51,10 +52,16 @@ class WorkerReadRecorder implements ReadRecorder {
     const { method = '', url, route } = request as IncomingMessage & { readonly route?: { readonly path: string } };
     const seconds = (performance.now() - read.startedAt) / 1000;
     counts.add({ method, route: route?.path ?? 'none', status: String(statusCode) }, seconds);
+    readProjectIds.add(read.projectId);
     if (this.#count++ % sampledOneOf !== 0) return;
     const line = { ...accessLine({ ...read, method, url, statusCode, headers: request.headers }), sampledOneOf };
     log.info(line, 'request completed');
   }
+}
+
+function reportReads(): void {
+  sendToNode({ type: 'counts', counts: counts.drain(), projectIds: [...readProjectIds] });
+  readProjectIds.clear();
 }
 
 /** Sampled requests go to the node, because only the node creates spans. */
@@ -124,7 +131,7 @@ function forwardToNode(
  */
 async function stop(): Promise<void> {
   if (server && requests) await close(server, requests);
-  sendToNode({ type: 'counts', counts: counts.drain() });
+  reportReads();
   channel.end(() => process.exit(0));
 }
 
@@ -147,4 +154,4 @@ const reader = new FrameReader((received) => {
 channel.on('data', (chunk: Buffer) => reader.push(chunk));
 // The node has exited, or has dropped this worker.
 for (const event of ['end', 'error', 'close'] as const) channel.on(event, () => process.exit(0));
-setInterval(() => sendToNode({ type: 'counts', counts: counts.drain() }), countsIntervalMs);
+setInterval(reportReads, countsIntervalMs);

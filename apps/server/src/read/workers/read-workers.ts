@@ -17,6 +17,7 @@ import { readForwardedAddresses } from './caller-address';
 import { ConnectionBalancer } from './connection-balancer';
 import type { NodeMessage, WorkerMessage } from './messages';
 import { tracesTarget } from '../../common/settings/otlp-target';
+import { ApiKeyUsage } from '../api-key-usage';
 import type { ReadCounts } from './read-counts';
 import { ReadFeed } from './read-feed';
 import { adoptConnection } from './returned-connection';
@@ -44,6 +45,7 @@ export class ReadWorkers implements OnModuleDestroy {
 
   constructor(
     private readonly feed: ReadFeed,
+    private readonly usage: ApiKeyUsage,
     private readonly logger: PinoLogger,
     private readonly certificates: Certificates,
     @Inject(SETTINGS) private readonly settings: Settings,
@@ -163,6 +165,7 @@ export class ReadWorkers implements OnModuleDestroy {
       case 'confirm':
         return this.feed.confirm(channel, message.question, message.level);
       case 'counts':
+        for (const projectId of message.projectIds) this.usage.record(projectId);
         return this.#count(message.counts);
       case 'log':
         return this.logger.logger.info(message.line, message.message);

@@ -1,0 +1,38 @@
+import { mergeConnections, toNodeConnections } from './connections.rules';
+import type { SeenInstance } from './instance';
+
+const seen = (app: string, presence: SeenInstance['presence'] = 'streaming'): SeenInstance => ({
+  app,
+  instance: 'pod',
+  client: '',
+  sdk: '',
+  connectedSince: '',
+  appliedIndex: 0,
+  presence,
+  silentMs: 0,
+});
+
+describe('the connections of a project', () => {
+  it('count an instance once across nodes, and leave out those that receive no updates', () => {
+    const views = [
+      toNodeConnections([seen('web', 'polling'), seen('cart', 'lost'), seen('old', 'refused')], 2_000),
+      toNodeConnections([seen('web', 'polling'), seen('cart'), seen('gone', 'lost')], 1_000),
+    ];
+    expect(mergeConnections(views)).toEqual({
+      instanceCount: 2,
+      appCount: 2,
+      apps: ['cart', 'web'],
+      apiKeyUsedAt: '1970-01-01T00:00:02.000Z',
+    });
+  });
+
+  it('name ten services and count all', () => {
+    const { apps, appCount } = mergeConnections([
+      toNodeConnections(
+        Array.from({ length: 12 }, (_, n) => seen(`app-${n}`)),
+        0,
+      ),
+    ]);
+    expect([apps.length, appCount]).toEqual([10, 12]);
+  });
+});

@@ -1,0 +1,31 @@
+import type { SeenInstance } from './instance';
+
+/** One node's view of a project's clients. Sent between nodes. */
+export interface NodeConnections {
+  readonly instances: readonly (readonly [app: string, instance: string, client: string])[];
+  /** 0 if the node has not seen the API key. */
+  readonly apiKeyUsedAtMs: number;
+}
+
+const maxListedApps = 10;
+
+/** Lost instances and those with a rotated key receive no updates, so they do not count as connected. */
+export const toNodeConnections = (seen: readonly SeenInstance[], apiKeyUsedAtMs: number): NodeConnections => ({
+  instances: seen
+    .filter(({ presence }) => presence === 'streaming' || presence === 'polling')
+    .map(({ app, instance, client }) => [app, instance, client]),
+  apiKeyUsedAtMs,
+});
+
+/** Combines the views of all nodes. Behind a load balancer, several nodes may know the same instance. */
+export function mergeConnections(views: readonly NodeConnections[]) {
+  const instances = views.flatMap((view) => view.instances);
+  const apps = [...new Set(instances.map(([app]) => app))].sort();
+  const usedAtMs = Math.max(0, ...views.map((view) => view.apiKeyUsedAtMs));
+  return {
+    instanceCount: new Set(instances.map((identity) => JSON.stringify(identity))).size,
+    appCount: apps.length,
+    apps: apps.slice(0, maxListedApps),
+    apiKeyUsedAt: usedAtMs === 0 ? null : new Date(usedAtMs).toISOString(),
+  };
+}
