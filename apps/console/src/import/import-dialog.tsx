@@ -1,35 +1,12 @@
-import { formatOfFileName, hasTemplateConstructs } from '@config-guardian/values';
-import { Alert, Checkbox, Input, NativeSelect, Text } from '@mantine/core';
+import { hasTemplateConstructs } from '@config-guardian/values';
+import { Checkbox, Input, NativeSelect, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { ErrorAlert } from '../ui/error-alert';
 import { FormDialog } from '../ui/form-dialog';
+import { formatOptions, impliedFormat, readChosenFile } from './file-formats';
+import { FileWarnings } from './file-warnings';
 import type { ImportedFile, ImportFormat } from './read-file';
-
-const formatLabels: Readonly<Record<ImportFormat, string>> = {
-  text: 'Text, byte for byte',
-  json: 'JSON',
-  yaml: 'YAML',
-  toml: 'TOML',
-  env: '.env',
-  properties: 'Java properties',
-};
-
-/** Far above the size of a config. It only keeps a wrongly chosen file from freezing the page. */
-const maxFileMiB = 16;
-const maxListedWarnings = 5;
-
-function impliedFormat(fileName: string): ImportFormat | undefined {
-  const format = formatOfFileName(fileName);
-  return format === 'yml' ? 'yaml' : format === 'jsonc' ? 'json' : format;
-}
-
-async function read({ file, format }: { file: File; format: ImportFormat }): Promise<ImportedFile> {
-  if (file.size > maxFileMiB * 1024 ** 2) throw new Error(`${file.name} is larger than ${maxFileMiB} MiB.`);
-  // Loaded lazily, because the parsers are large.
-  const { readFile } = await import('./read-file');
-  return readFile(file.name, new Uint8Array(await file.arrayBuffer()), format);
-}
 
 interface ImportDialogProps {
   /** Whether the content that the file replaces is a template. */
@@ -43,7 +20,7 @@ export function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportD
   const [file, setFile] = useState<File>();
   const [format, setFormat] = useState<ImportFormat>();
   const [isTemplate, setIsTemplate] = useState(wasTemplate);
-  const { mutate: startReading, reset, data: imported, error } = useMutation({ mutationFn: read });
+  const { mutate: startReading, reset, data: imported, error } = useMutation({ mutationFn: readChosenFile });
   useEffect(() => (file && format ? startReading({ file, format }) : reset()), [file, format, startReading, reset]);
   const submit = useMutation({
     mutationFn: async (content: ImportedFile) => {
@@ -54,7 +31,6 @@ export function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportD
     },
     onSuccess: onClose,
   });
-  const warnings = imported?.warnings ?? [];
   return (
     <FormDialog
       title="Import file"
@@ -81,10 +57,7 @@ export function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportD
         <NativeSelect
           label="Format"
           description={format === undefined && 'The name of this file does not imply a format.'}
-          data={[
-            { value: '', label: 'Select a format', disabled: true },
-            ...Object.entries(formatLabels).map(([value, label]) => ({ value, label })),
-          ]}
+          data={formatOptions}
           value={format ?? ''}
           onChange={({ currentTarget }) => setFormat(currentTarget.value as ImportFormat)}
         />
@@ -98,14 +71,7 @@ export function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportD
         />
       )}
       {error && <ErrorAlert error={error} />}
-      {warnings.length > 0 && (
-        <Alert color="orange" role="status">
-          {warnings.slice(0, maxListedWarnings).map((warning) => (
-            <div key={warning}>{warning}</div>
-          ))}
-          {warnings.length > maxListedWarnings && `and ${warnings.length - maxListedWarnings} more`}
-        </Alert>
-      )}
+      <FileWarnings warnings={imported?.warnings ?? []} />
     </FormDialog>
   );
 }

@@ -55,8 +55,11 @@ export function readFile(name: string, bytes: Uint8Array, format: ImportFormat):
  * Infers the schema of a file's content, as JSON. It is in this module because a second dynamic import of the readers
  * makes the bundler split the first screen into many more chunks.
  */
-export const inferSchemaOf = ({ json, isUntyped }: ImportedFile): string =>
-  jsonText(inferSchema(isUntyped ? guessTypes(parseStored(json)) : parseStored(json)));
+export const inferSchemaOf = (file: ImportedFile): string => jsonText(inferSchema(parseStored(inferValuesOf(file))));
+
+/** Returns the file's content with the types of its inferred schema, as JSON. */
+export const inferValuesOf = ({ json, isUntyped }: ImportedFile): string =>
+  isUntyped ? jsonText(guessTypes(parseStored(json))) : json;
 
 /** Types the strings of a .env or .properties file by the current content and the schema. All values are JSON. */
 export async function typeValues(json: string, check: ContentCheck, currentJson = '{}'): Promise<string> {

@@ -1,0 +1,57 @@
+import { Group, Radio, Text, TextInput } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
+import { useState } from 'react';
+import { api, dataOf, openStream } from '../api/client';
+import { useProjectFamily } from '../shell/project-family';
+import { download } from '../ui/download';
+import { FormDialog } from '../ui/form-dialog';
+import { EnvironmentSelect } from './environment-select';
+
+export function ExportConfigsDialog({ projectId, onClose }: { projectId: string; onClose: () => void }) {
+  const [sourceId, setSourceId] = useState(projectId);
+  const [format, setFormat] = useState('yaml');
+  const [prefix, setPrefix] = useState('');
+  const family = useProjectFamily(sourceId);
+  const save = useMutation({
+    mutationFn: async () => {
+      const filter = prefix === '' ? undefined : { prefix };
+      const params = { path: { projectId: sourceId }, query: { limit: 1, ...filter } };
+      const { items } = await dataOf(api.GET('/v1/projects/{projectId}/configs', { params }));
+      if (items.length === 0)
+        throw new Error(filter ? `No key starts with “${prefix}”.` : 'There are no configs to export.');
+      const query = new URLSearchParams({ format, ...filter }).toString();
+      const response = await openStream(`/v1/projects/${sourceId}/export?${query}`, new AbortController().signal);
+      const name = [family?.parent?.name, family?.current.environment].filter(Boolean).join('-');
+      download(`${name}.${format}`, await response.blob());
+    },
+    onSuccess: onClose,
+  });
+  return (
+    <FormDialog
+      title="Export configs"
+      submitLabel="Download"
+      canSubmit={family !== undefined}
+      mutation={save}
+      onSubmit={() => save.mutate()}
+      onClose={onClose}
+    >
+      <Text size="sm">
+        The file contains the published configs and their schemas, and can be imported into any project. It names
+        secrets, but never contains their values.
+      </Text>
+      <EnvironmentSelect projectId={projectId} value={sourceId} onChange={setSourceId} />
+      <TextInput
+        label="Key prefix"
+        description="Optional. Exports only the keys that start with it."
+        value={prefix}
+        onChange={({ currentTarget }) => setPrefix(currentTarget.value.trim())}
+      />
+      <Radio.Group label="Format" value={format} onChange={setFormat}>
+        <Group mt="xs">
+          <Radio value="yaml" label="YAML" />
+          <Radio value="json" label="JSON" />
+        </Group>
+      </Radio.Group>
+    </FormDialog>
+  );
+}
