@@ -60,7 +60,14 @@ it.each(['/v1/read', '/v1/read/web', '/spring/web/default'])(
   'reports %s as a use of the API key, without an instance',
   async (path) => {
     expect(await connections()).toMatchObject({ apiKeyUsedAt: null });
-    await world.http('get', path).set('X-API-Key', project.apiKey).expect(200);
+    await world
+      .http('get', path)
+      .set(
+        path.startsWith('/spring')
+          ? { Authorization: `Basic ${btoa(`web:${project.apiKey}`)}` }
+          : { 'X-API-Key': project.apiKey },
+      )
+      .expect(200);
     expect(await connections()).toMatchObject({ instanceCount: 0, apiKeyUsedAt: expect.any(String) });
   },
 );
