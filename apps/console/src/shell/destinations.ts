@@ -5,7 +5,7 @@ import type { IconName } from '../ui/icons';
 
 interface Options {
   /** Marks a section of Settings, and says what it applies to. */
-  readonly scope?: 'project' | 'environment' | 'system' | 'account';
+  readonly scope?: 'project' | 'environment' | 'deletion' | 'system' | 'account';
   /** The permission without which the screen is not offered. */
   readonly requires?: 'system-admin' | 'project.update' | 'audit.read';
   /** Other words that find the screen in the command palette. */
@@ -50,7 +50,7 @@ const projectScreens = [
   }),
   destination('audit', 'Audit log', '/projects/$projectId/audit', { scope: 'environment', requires: 'audit.read' }),
   destination('trash', 'Delete project', '/projects/$projectId/settings/delete', {
-    scope: 'project',
+    scope: 'deletion',
     requires: 'system-admin',
   }),
 ];

@@ -71,7 +71,7 @@ function EnvironmentSwitcher({ family: { current, accessible } }: { family: Proj
   const { key } = useParams({ strict: false });
   const screen = useCurrentDestination();
   // These settings cover all environments.
-  if (screen?.scope === 'project') return null;
+  if (screen?.scope && screen.scope !== 'environment') return null;
   const menu = (
     <>
       <p>{key === undefined ? 'Go to' : 'Go to this config in'}</p>

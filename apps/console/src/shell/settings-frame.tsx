@@ -1,4 +1,4 @@
-import { useParams } from '@tanstack/react-router';
+import { useParams, useRouterState } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { NavigationLink } from '../ui/links';
@@ -7,7 +7,13 @@ import type { Destination } from './destinations';
 import { useCurrentDestination, useDestinations } from './destinations';
 import { EnvironmentTabs } from './environment-tabs';
 
-const scopeLabels = { project: 'Whole project', environment: 'Per environment', system: 'System', account: 'Personal' };
+const scopeLabels = {
+  project: 'Whole project',
+  environment: 'Per environment',
+  deletion: 'Danger zone',
+  system: 'System',
+  account: 'Personal',
+};
 
 /** Lays out the sections of Settings as one page, in which each section has a URL. Other screens pass through. */
 export function SettingsFrame({ children }: { children: ReactNode }) {
@@ -38,11 +44,14 @@ function SectionList({ projectId, section }: SectionProps) {
   const { projectScreens, globalScreens } = useDestinations(projectId);
   const screens: readonly Destination[] = projectId === undefined ? globalScreens : projectScreens;
   const listRef = useRef<HTMLElement>(null);
-  // On a narrow screen, the list is a row that scrolls.
+  const renderedUrl = useRouterState({ select: ({ resolvedLocation }) => resolvedLocation?.href });
+  // On a narrow screen, the list is a row that scrolls. Wait for the router to restore its previous position first.
   useEffect(() => {
-    const link = listRef.current?.querySelector<HTMLElement>('[aria-current]');
-    if (link) listRef.current?.scrollTo({ left: link.offsetLeft - link.offsetWidth });
-  }, [section, screens.length]);
+    requestAnimationFrame(() => {
+      const link = listRef.current?.querySelector<HTMLElement>('[aria-current]');
+      if (link) listRef.current?.scrollTo({ left: link.offsetLeft - link.offsetWidth });
+    });
+  }, [renderedUrl, screens.length]);
   return (
     <nav aria-label="Settings" ref={listRef}>
       {Object.entries(scopeLabels).map(([scope, scopeLabel]) => {

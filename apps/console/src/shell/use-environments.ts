@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { environmentsQuery, projectPermissionsQuery, projectQuery } from '../api/queries';
+import { environmentsQuery, projectPermissionsQuery, projectQuery, queryClient } from '../api/queries';
 import type { Project } from './project-family';
 
 /** Lists the environments that a project admin's change leaves untouched. Empty for other users and in environments. */
@@ -10,15 +10,24 @@ export function useEnvironments(projectId: string): readonly Project[] {
   return useQuery({ ...environmentsQuery(projectId), enabled }).data ?? [];
 }
 
-/** Changes as many of the environments as possible, then throws if any was rejected. */
+/** Repeats a saved change of the base project in as many environments as possible, then throws if any rejected it. */
 export async function changeEach(
   environments: readonly Project[],
   change: (environment: Project) => Promise<unknown>,
 ): Promise<void> {
+  const saved = ['base'];
   const failures: string[] = [];
   for (const environment of environments)
-    await change(environment).catch((error: unknown) => {
-      failures.push(`Could not change ${environment.name}: ${error instanceof Error ? error.message : String(error)}`);
-    });
-  if (failures.length > 0) throw new Error(failures.join(' '));
+    await change(environment).then(
+      () => saved.push(environment.name),
+      (error: unknown) => {
+        failures.push(
+          `Could not change ${environment.name}: ${error instanceof Error ? error.message : String(error)}`,
+        );
+      },
+    );
+  if (failures.length === 0) return;
+  for (const { id } of environments) void queryClient.invalidateQueries({ queryKey: ['project', id] });
+  void queryClient.invalidateQueries({ queryKey: ['project', environments[0]?.parentId, 'environments'] });
+  throw new Error(`Saved only in ${saved.join(', ')}. ${failures.join(' ')}`);
 }

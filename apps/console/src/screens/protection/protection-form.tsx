@@ -1,4 +1,4 @@
-import { Checkbox, Group, Radio, Select, Stack, Text, TextInput } from '@mantine/core';
+import { Checkbox, Group, Radio, Select, Stack, TextInput } from '@mantine/core';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -130,9 +130,6 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
             onChange={({ currentTarget }) => setIncludesEnvironments(currentTarget.checked)}
           />
         )}
-        <Text size="sm" c="dimmed">
-          Project admins can turn on protection. Only system administrators can weaken or remove it.
-        </Text>
         {save.error && <ErrorAlert error={save.error} />}
         <Group>
           <ChangeButton type="submit" loading={save.isPending} disabledReason={disabledReason}>

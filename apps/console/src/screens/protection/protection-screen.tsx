@@ -5,6 +5,7 @@ import { projectProtectionQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useEnvironments } from '../../shell/use-environments';
+import { FormSection } from '../../ui/form-section';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { ProtectionForm, emergencyOptions, approvalOptions } from './protection-form';
@@ -47,25 +48,30 @@ export function ProtectionScreen() {
   const environments = useEnvironments(projectId);
   return (
     <Screen title="Protection" subtitle="Require approvals for config changes, and limit the damage of a bad one.">
-      <QueryView query={protectionQuery}>
-        {(current) => (
-          <QueryView query={permissionsQuery}>
-            {({ role, isAdmin }) =>
-              isAdmin || role === 'admin' ? (
-                <ProtectionForm
-                  key={`${projectId} ${JSON.stringify(current)}`}
-                  projectId={projectId}
-                  current={current}
-                  environments={environments}
-                  access={isAdmin ? 'weaken' : 'strengthen'}
-                />
-              ) : (
-                <ProtectionSummary current={current} />
-              )
-            }
-          </QueryView>
-        )}
-      </QueryView>
+      <FormSection
+        title="Approvals"
+        description="Project admins can turn on protection. Only system administrators can weaken or remove it."
+      >
+        <QueryView query={protectionQuery}>
+          {(current) => (
+            <QueryView query={permissionsQuery}>
+              {({ role, isAdmin }) =>
+                isAdmin || role === 'admin' ? (
+                  <ProtectionForm
+                    key={`${projectId} ${JSON.stringify(current)}`}
+                    projectId={projectId}
+                    current={current}
+                    environments={environments}
+                    access={isAdmin ? 'weaken' : 'strengthen'}
+                  />
+                ) : (
+                  <ProtectionSummary current={current} />
+                )
+              }
+            </QueryView>
+          )}
+        </QueryView>
+      </FormSection>
       <SafeguardsSection projectId={projectId} environments={environments} />
     </Screen>
   );

@@ -1,4 +1,4 @@
-import { Alert, Checkbox, Group, Stack, Text, Title } from '@mantine/core';
+import { Alert, Checkbox, Group, Stack } from '@mantine/core';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
@@ -15,6 +15,7 @@ import type { Project } from '../../shell/project-family';
 import { changeEach } from '../../shell/use-environments';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
+import { FormSection } from '../../ui/form-section';
 import { TextLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
@@ -39,14 +40,10 @@ export function SafeguardsSection({ projectId, environments }: SafeguardsProps) 
   // Saving replaces the form, so its result is kept here.
   const [blocked, setBlocked] = useState<readonly BlockedSchedule[]>([]);
   return (
-    <Stack component="section" aria-label="Safeguards" maw="36rem" mt="lg">
-      <div>
-        <Title order={2}>Safeguards</Title>
-        <Text size="sm" c="dimmed">
-          Safeguards limit the damage of a bad change, with or without approvals. Project admins can add them. Only
-          system administrators can weaken or remove them.
-        </Text>
-      </div>
+    <FormSection
+      title="Safeguards"
+      description="They apply with or without approvals. Project admins can add them. Only system administrators can weaken or remove them."
+    >
       <QueryView query={query}>
         {(current) =>
           access?.isAdmin || access?.role === 'admin' ? (
@@ -61,7 +58,7 @@ export function SafeguardsSection({ projectId, environments }: SafeguardsProps) 
         }
       </QueryView>
       {blocked.length > 0 && <BlockedSchedules requests={blocked} />}
-    </Stack>
+    </FormSection>
   );
 }
 
