@@ -34,8 +34,7 @@ describeConsole('the date and time fields', () => {
     await user.navigate(`/projects/${project.id}/configs/app`);
     await field(page, 'port').fill('2');
     await button('Review').click();
-    await button('Scheduling options').click();
-    await page.getByRole('menuitem', { name: 'Publish later…' }).click();
+    await button('Schedule…').click();
   };
 
   it('block scheduling while the publish time lacks AM or PM', async () => {
@@ -77,6 +76,28 @@ describeConsole('the date and time fields', () => {
       '02:30 occurs twice on that day. The first is used (UTC+02:00)',
     );
     expect(await button('Schedule').isEnabled()).toBe(true);
+  });
+
+  it('keep a preset duration when the start moves into the repeated hour, and extend from the expiry', async () => {
+    await schedule();
+    await button('Tomorrow 9:00').click();
+    await button('1 hour').click();
+    await page.getByLabel('Publish at', { exact: true }).fill('2090-10-29T02:30');
+    expect((await page.getByRole('group', { name: 'Schedule' }).innerText()).replaceAll(/\s/g, ' ')).toMatch(
+      /Europe\/Berlin.*Starts on Sun, Oct 29, 2090, 2:30 AM \(UTC\+02:00\), and ends 1 hour later, on .* 2:30 AM \(UTC\+01:00\)/,
+    );
+    await button('Schedule').click();
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    expect(await listChangeRequests()).toMatchObject([
+      { publishAt: '2090-10-29T00:30:00.000Z', until: '2090-10-29T01:30:00.000Z' },
+    ]);
+
+    await schedule();
+    await page.getByLabel('Expires at', { exact: true }).fill('2090-03-25T09:00');
+    await button('Schedule').click();
+    await button('Extend').click();
+    await button('1 day').click();
+    expect(await page.getByLabel('Expires at', { exact: true }).inputValue()).toBe('2090-03-26T09:00');
   });
 
   it('block saving a change request while half-filled, and keep an untouched time exactly', async () => {

@@ -69,8 +69,7 @@ describe('PublishActions', () => {
     const { user, onPublish, onRequested } = renderActions(0);
     await user.click(await findButton('Publish'));
     expect(onPublish).toHaveBeenCalledWith({});
-    await user.click(await findButton('Scheduling options'));
-    await user.click(await screen.findByRole('menuitem', { name: /^Set an expiry/ }));
+    await user.click(await findButton('Schedule…'));
     const schedule = await findButton('Schedule');
     expect(schedule).toHaveProperty('disabled', true);
     await user.type(screen.getByLabelText('Expires at'), '2999-01-31T09:00');
@@ -123,9 +122,8 @@ describe('PublishActions', () => {
     const { user, onRequested } = renderActions(0);
     await user.click(await findButton('Roll out in stages'));
     await user.click(await findButton('Add stage'));
-    await user.click(await findButton('Scheduling options'));
-    expect((await screen.findAllByRole('menuitem')).map((item) => item.textContent)).toEqual(['Start later…']);
-    await user.click(screen.getByRole('menuitem'));
+    await user.click(await findButton('Schedule…'));
+    expect(screen.queryByLabelText('Expires at')).toBeNull();
     await user.type(screen.getByLabelText('Start at'), '2999-01-31T09:00');
     await user.click(await findButton('Schedule'));
     await waitFor(() => expect(onRequested).toHaveBeenCalledTimes(1));

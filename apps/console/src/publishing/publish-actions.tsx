@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Group, Menu, TextInput } from '@mantine/core';
+import { Button, Group, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import type { ReactNode, Ref } from 'react';
 import { useEffect, useRef, useState } from 'react';
@@ -16,25 +16,17 @@ import { useStartRollout } from '../rollouts/start-rollout';
 import { PublishTarget } from '../shell/connected-instances';
 import { PublishButton } from '../shell/publish-button';
 import { ChangeButton } from '../ui/change-button';
-import { DateTimeInput } from '../ui/date-time-input';
 import { ErrorAlert } from '../ui/error-alert';
 import { Icon } from '../ui/icons';
 import { useDeferredAction } from '../ui/use-deferred-action';
 import { formatApprovals, openRequests } from './request-notices';
 import type { RequestInputs } from './request-notices';
-import {
-  PublishOnApproval,
-  ScheduleFields,
-  validateTimes,
-  emptyTimes,
-  timeLabels,
-  toScheduleFields,
-} from './schedule-fields';
-import type { ScheduleTimes } from './schedule-fields';
+import { PublishOnApproval, ScheduleFields, validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
+import type { ScheduleTimes, TimeName } from './schedule-fields';
 import { useProtection } from './use-protection';
 
 /** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */
-type PublishMode = 'normal' | keyof ScheduleTimes | 'emergency';
+type PublishMode = 'normal' | 'scheduled' | 'emergency';
 
 /** The fields that every write sends along with the change. */
 export interface WriteIntent {
@@ -58,7 +50,9 @@ interface PublishActionsProps {
   /** Called after a change request is opened. */
   readonly onRequested: (request: ChangeRequestDetail) => void;
   /** `none` offers no times, and the name of a time requires that one. By default, the user can choose both. */
-  readonly scheduling?: 'none' | keyof ScheduleTimes;
+  readonly scheduling?: 'none' | TimeName;
+  /** The expiry that this change extends. */
+  readonly currentExpiry?: string | null;
   /** Undefined if there is no previous step. */
   readonly onBack?: (() => void) | undefined;
   readonly backLabel?: string;
@@ -103,7 +97,7 @@ export function PublishActions({
   } = props;
   const { isLoaded, approvals, safeguards, canMakeEmergency } = useProtection(projectId);
   const requiredTime = props.scheduling === 'none' ? undefined : props.scheduling;
-  const initialMode = requiredTime ?? 'normal';
+  const initialMode = requiredTime ? 'scheduled' : 'normal';
   const [mode, setMode] = useState<PublishMode>(initialMode);
   const [publishOnApproval, setPublishOnApproval] = useState(true);
   /** Whether the user has just returned from another mode, so that the focus can be restored. */
@@ -146,7 +140,7 @@ export function PublishActions({
         ?.scrollIntoView({ block: 'center' });
   }, [failure]);
   const isEmergency = mode === 'emergency';
-  const isScheduled = mode === 'publishAt' || mode === 'until';
+  const isScheduled = mode === 'scheduled';
   const needsStages =
     safeguardErrors.areStagesRequired || Boolean(props.canRollOut && !props.previewErrors && safeguards?.stages);
   const isStaged = !isEmergency && (needsStages || wantsStages);
@@ -193,7 +187,7 @@ export function PublishActions({
   };
   const goBack =
     mode !== initialMode ? () => switchMode('normal') : wantsStages ? () => chooseStages(false) : undefined;
-  const onlyTime = requiredTime ?? (isStaged && mode === 'publishAt' && times.until === '' ? mode : undefined);
+  const onlyTime = requiredTime ?? (isStaged && times.until === '' ? 'publishAt' : undefined);
   const buttonProps = {
     // A submit button, so that Enter in a form field triggers it.
     type: 'submit' as const,
@@ -214,15 +208,14 @@ export function PublishActions({
           <CheckFields plan={plan} onChange={setEditedPlan} error={failure} required={safeguards?.checks} />
         </>
       )}
-      {onlyTime ? (
-        <DateTimeInput
-          label={isStaged ? 'Start at' : timeLabels[onlyTime]}
+      {isScheduled && (
+        <ScheduleFields
+          {...{ times, needsApproval, isStaged }}
+          only={onlyTime}
+          currentExpiry={props.currentExpiry}
           autoFocus={!requiredTime}
-          value={times[onlyTime]}
-          onChange={(time) => setTimes({ ...times, [onlyTime]: time })}
+          onChange={setTimes}
         />
-      ) : (
-        isScheduled && <ScheduleFields {...{ times, needsApproval }} focus={mode} onChange={setTimes} />
       )}
       {waitsOnlyForApproval && (
         <PublishOnApproval isStaged={isStaged} isChecked={publishOnApproval} onChange={setPublishOnApproval} />
@@ -279,6 +272,18 @@ export function PublishActions({
             Roll out in stages
           </Button>
         )}
+        {mode === 'normal' && props.scheduling === undefined && (
+          <Button
+            className="alternative"
+            variant="default"
+            leftSection={<Icon name="clock" size={15} />}
+            autoFocus={hasReturned}
+            disabled={disabled || disabledReason !== undefined}
+            onClick={() => switchMode('scheduled')}
+          >
+            Schedule…
+          </Button>
+        )}
         <Group gap="xs" wrap="nowrap">
           {isImmediate ? (
             <PublishButton {...buttonProps} projectId={projectId} color={isEmergency ? 'red' : props.color}>
@@ -289,14 +294,6 @@ export function PublishActions({
               {needsApproval ? 'Request approval' : startsRollout ? 'Start rollout' : requiredTime ? label : 'Schedule'}
             </ChangeButton>
           )}
-          {mode === 'normal' && props.scheduling === undefined && (
-            <ScheduleMenu
-              onChoose={switchMode}
-              isStaged={isStaged}
-              isFocused={hasReturned}
-              isDisabled={disabled || disabledReason !== undefined}
-            />
-          )}
         </Group>
       </Group>
     </>
@@ -305,31 +302,3 @@ export function PublishActions({
 
 const validateSchedule = (times: ScheduleTimes): string | undefined =>
   times.publishAt === '' && times.until === '' ? 'Choose a time' : validateTimes(times);
-
-interface ScheduleMenuProps {
-  readonly onChoose: (mode: PublishMode) => void;
-  readonly isStaged: boolean;
-  readonly isFocused: boolean;
-  readonly isDisabled: boolean;
-}
-
-const ScheduleMenu = ({ onChoose, isStaged, isFocused, isDisabled }: ScheduleMenuProps) => (
-  <Menu position="top-end" returnFocus={false}>
-    <Menu.Target>
-      <ActionIcon
-        variant="default"
-        size={36}
-        aria-label="Scheduling options"
-        title={isStaged ? 'Schedule this rollout' : 'Schedule this change or set an expiry'}
-        autoFocus={isFocused}
-        disabled={isDisabled}
-      >
-        <Icon name="clock" />
-      </ActionIcon>
-    </Menu.Target>
-    <Menu.Dropdown>
-      <Menu.Item onClick={() => onChoose('publishAt')}>{isStaged ? 'Start later…' : 'Publish later…'}</Menu.Item>
-      {!isStaged && <Menu.Item onClick={() => onChoose('until')}>Set an expiry…</Menu.Item>}
-    </Menu.Dropdown>
-  </Menu>
-);

@@ -132,7 +132,13 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         onChange={(event) => setTitle(event.currentTarget.value)}
       />
       <NoteInput value={note} onChange={setNote} />
-      <ScheduleFields times={times} saved={request} onChange={setTimes} needsApproval={approvalsNeeded > 0} />
+      <ScheduleFields
+        isStaged={plan !== undefined}
+        times={times}
+        saved={request}
+        onChange={setTimes}
+        needsApproval={approvalsNeeded > 0}
+      />
       {waitsOnlyForApproval && (
         <PublishOnApproval
           isStaged={plan !== undefined}

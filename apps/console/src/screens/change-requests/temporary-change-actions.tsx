@@ -161,6 +161,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
         projectId={items[0]?.projectId ?? request.projectIds[0] ?? ''}
         label={labels[isExtension ? 'extend' : 'keep']}
         scheduling={isExtension ? 'until' : 'none'}
+        currentExpiry={request.until}
         onPublish={keep.mutate}
         isPublishing={keep.isPending}
         error={keep.error}
