@@ -23,12 +23,12 @@ export const checkConfig =
  * strings, and errors at those paths are ignored.
  */
 export const checkAgainstSchema =
-  (schemaId: string): ContentCheck =>
+  (schemaId: string, isPlainData = false): ContentCheck =>
   async (text, signal) => {
-    const secretPointers = findSecretPointers(text);
+    const secretPointers = findSecretPointers(text, isPlainData);
     const options = {
       params: { path: { schemaId } },
-      body: { content: new JsonText(withSecretPlaceholders(text)) },
+      body: { content: new JsonText(withSecretPlaceholders(text, isPlainData)) },
       signal,
     };
     const errors = toContentErrors(await dataOf(api.POST('/v1/schemas/{schemaId}/validate', options)));

@@ -54,7 +54,7 @@ export function CodeField({ value, takesFocus, ...props }: CodeFieldProps) {
     viewRef.current?.focus();
   };
   return (
-    <FieldFrame {...props} isErrorShown={problems.length > 0}>
+    <FieldFrame {...props} isTextConfig={isWholeConfig} isErrorShown={problems.length > 0}>
       {({ id, 'aria-describedby': describedBy, 'aria-invalid': isInvalid }) => (
         <div className={isWholeConfig ? 'code-field whole-config' : 'code-field'}>
           <TextEditor

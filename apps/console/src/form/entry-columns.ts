@@ -7,7 +7,7 @@ const maxSummarizedChildren = 6;
 const maxLength = 120;
 
 /** Summarizes a value on one line, for a table cell. */
-export function summarize(json: JsonNode): string {
+export function summarize(json: JsonNode, isPlainData: boolean): string {
   const kind = kindOf(json);
   switch (kind) {
     case 'string':
@@ -19,14 +19,20 @@ export function summarize(json: JsonNode): string {
     case 'null':
       return 'not set';
     case 'array':
-      return shorten(itemsOf(json).slice(0, maxSummarizedChildren).map(summarize).join(', '), maxLength);
+      return shorten(
+        itemsOf(json)
+          .slice(0, maxSummarizedChildren)
+          .map((item) => summarize(item, isPlainData))
+          .join(', '),
+        maxLength,
+      );
     case 'object': {
       const secret = referencedSecret(json);
       if (secret !== undefined) return shorten(`secret ${secret}`, maxLength);
-      const template = templateIn(json);
+      const template = isPlainData ? undefined : templateIn(json);
       if (template !== undefined) return shorten(template, maxLength);
       const fields = fieldsOf(json).slice(0, maxSummarizedChildren);
-      return shorten(fields.map((field) => `${field.name}: ${summarize(field)}`).join(', '), maxLength);
+      return shorten(fields.map((field) => `${field.name}: ${summarize(field, isPlainData)}`).join(', '), maxLength);
     }
     default:
       return kind satisfies never;

@@ -1,6 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import type { Path, JsonNode } from '../json/json-tree';
 import { fieldOf } from '../json/json-tree';
+import { useIsPlainData } from '../secrets/plain-data-context';
 import { UserText } from '../ui/user-text';
 import { useErrorsIn } from './form-context';
 import { summarize } from './entry-columns';
@@ -21,12 +22,13 @@ interface EntryRowProps {
 /** The table row for one list entry. */
 export function EntryRow({ id, path, name, item, columns, isOpen, onOpen, onKeyDown }: EntryRowProps) {
   const error = useErrorsIn(path);
+  const isPlainData = useIsPlainData();
   const position = Number(path.at(-1)) + 1;
   const cells = columns.map((column) => {
     const value = fieldOf(item, column);
-    return value ? summarize(value) : '';
+    return value ? summarize(value, isPlainData) : '';
   });
-  const [first, ...others] = columns.length > 0 ? cells : [summarize(item)];
+  const [first, ...others] = columns.length > 0 ? cells : [summarize(item, isPlainData)];
   return (
     <tr data-open={isOpen || undefined} onClick={onOpen}>
       <td>{position}</td>

@@ -1,18 +1,24 @@
+import { pointerOf } from '@config-guardian/values';
 import type { ReactNode } from 'react';
 import { useId } from 'react';
 import { removeValue } from '../json/json-edits';
-import type { Path } from '../json/json-tree';
+import type { JsonNode, Path } from '../json/json-tree';
 import { UserText } from '../ui/user-text';
 import type { Subschema } from './subschema';
 import { keywordsOf } from './subschema';
 import { useErrorsIn, useForm } from './form-context';
 import { hintOf } from './describe-constraints';
+import { FieldMarks } from './field-marks';
+import { OtherValues } from './other-values';
 import { RemoveButton } from './remove-button';
 
 interface FieldFrameProps {
   readonly path: Path;
   readonly label: string;
+  readonly json: JsonNode;
   readonly subschema: Subschema;
+  /** A text config uses the width of the page. */
+  readonly isTextConfig?: boolean;
   readonly isRemovable?: boolean | undefined;
   /** The hint for a value that is not in the text yet. */
   readonly missingHint?: string | undefined;
@@ -54,12 +60,18 @@ export function FieldFrame(props: FieldFrameProps) {
   const { description } = keywordsOf(subschema);
   const hint = [hintOf(subschema), missingHint].filter(Boolean).join(' · ');
   const describedBy = [description && `${id}-about`, hint && `${id}-hint`, error && `${id}-error`].filter(Boolean);
+  const field = { path, label: title ?? label, json: missingHint ? undefined : props.json };
   return (
-    <div className="field" onFocus={() => onFocusChange?.(true)} onBlur={() => onFocusChange?.(false)}>
-      <div>
+    <div
+      className={props.isTextConfig ? 'field text-config' : 'field'}
+      data-pointer={pointerOf(path)}
+      onFocus={() => onFocusChange?.(true)}
+      onBlur={() => onFocusChange?.(false)}
+    >
+      <div className="field-name">
         <div className="field-head">
           <label htmlFor={id}>
-            <UserText>{title ?? label}</UserText>
+            <UserText isCode={!title && path.length > 0}>{title ?? label}</UserText>
           </label>
           {title && title !== label && <UserText isCode>{label}</UserText>}
         </div>
@@ -69,7 +81,7 @@ export function FieldFrame(props: FieldFrameProps) {
           </p>
         )}
       </div>
-      <div>
+      <div className="field-value">
         <div className="control">
           {children({
             id,
@@ -77,14 +89,15 @@ export function FieldFrame(props: FieldFrameProps) {
             'aria-invalid': error !== undefined,
             'aria-required': missingHint === requiredHint || undefined,
           })}
-          {isRemovable && (
-            <RemoveButton label={title ?? label} onRemove={() => edit((text) => removeValue(text, path))} />
-          )}
         </div>
         {hint && (
           <p id={`${id}-hint`}>
             <UserText>{hint}</UserText>
           </p>
+        )}
+        <FieldMarks {...field} />
+        {isRemovable && (
+          <RemoveButton label={title ?? label} onRemove={() => edit((text) => removeValue(text, path))} />
         )}
         {error && (
           <p id={`${id}-error`} className="error">
@@ -92,6 +105,24 @@ export function FieldFrame(props: FieldFrameProps) {
           </p>
         )}
       </div>
+      <OtherValues {...field} />
+    </div>
+  );
+}
+
+/** The row of a field that the draft lacks, but that is published, requested, or set in another environment. */
+export function AbsentField({ path, label }: Pick<FieldFrameProps, 'path' | 'label'>) {
+  const field = { path, label, json: undefined };
+  return (
+    <div className="field" data-pointer={pointerOf(path)}>
+      <div className="field-name hint">
+        <UserText isCode>{label}</UserText>
+      </div>
+      <div className="field-value">
+        <i className="hint">not set</i>
+        <FieldMarks {...field} />
+      </div>
+      <OtherValues {...field} />
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
 import { EntryTable } from './entry-table';
 import { titleOf } from './field-frame';
+import { FieldGroup } from './field-group';
 import type { TypedFieldProps } from './field-props';
 import type { Subschema } from './subschema';
 import { childSubschema, declaredKinds, keywordsOf, subschemaForValue } from './subschema';
@@ -60,19 +61,23 @@ export function ListFields({ path, label, json, subschema, isRemovable, kinds }:
   };
   const Items = containsObjects(json) ? EntryTable : ItemFields;
   return (
-    <fieldset className="list">
-      <legend>
-        <UserText>{name}</UserText>
-        {name !== label && typeof path.at(-1) === 'string' && <UserText isCode>{label}</UserText>}
-        <span className="count">{items.length}</span>
-        {kinds.includes('null') && <ClearButton path={path} label={name} />}
-        {isRemovable && <RemoveButton label={name} onRemove={() => edit((text) => removeValue(text, path))} />}
-      </legend>
-      {typeof description === 'string' && (
-        <p>
-          <UserText>{description}</UserText>
-        </p>
-      )}
+    <FieldGroup
+      {...{ path, json, description }}
+      label={name}
+      legend={
+        <>
+          <UserText isCode={!titleOf(subschema)}>{name}</UserText>
+          {name !== label && typeof path.at(-1) === 'string' && <UserText isCode>{label}</UserText>}
+          <span className="count">{items.length}</span>
+        </>
+      }
+      actions={
+        <>
+          {kinds.includes('null') && <ClearButton path={path} label={name} />}
+          {isRemovable && <RemoveButton label={name} onRemove={() => edit((text) => removeValue(text, path))} />}
+        </>
+      }
+    >
       <Items
         path={path}
         name={name}
@@ -81,24 +86,26 @@ export function ListFields({ path, label, json, subschema, isRemovable, kinds }:
         value={valueOf(json)}
         visibleCount={visibleCount}
       />
-      {items.length > visibleCount && (
-        <button type="button" onClick={() => setVisibleCount(visibleCount + pageSize)}>
-          Show {Math.min(pageSize, items.length - visibleCount)} more
-        </button>
-      )}
-      {error && (
-        <p className="error">
-          <UserText>{error}</UserText>
-        </p>
-      )}
-      {!isReadOnly && (
-        <KindChoice kinds={() => newItemKinds(subschema, items)} onChoose={add}>
-          <Icon name="add" size={15} />
-          <span>
-            Add to <UserText>{name}</UserText>
-          </span>
-        </KindChoice>
-      )}
-    </fieldset>
+      <div className="group-foot">
+        {items.length > visibleCount && (
+          <button type="button" onClick={() => setVisibleCount(visibleCount + pageSize)}>
+            Show {Math.min(pageSize, items.length - visibleCount)} more
+          </button>
+        )}
+        {error && (
+          <p className="error">
+            <UserText>{error}</UserText>
+          </p>
+        )}
+        {!isReadOnly && (
+          <KindChoice kinds={() => newItemKinds(subschema, items)} onChoose={add}>
+            <Icon name="add" size={15} />
+            <span>
+              Add to <UserText>{name}</UserText>
+            </span>
+          </KindChoice>
+        )}
+      </div>
+    </FieldGroup>
   );
 }

@@ -6,7 +6,10 @@ import { fieldOf, fieldsOf, valueOf } from '../json/json-tree';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
 import type { TypedFieldProps } from './field-props';
-import { requiredHint, titleOf } from './field-frame';
+import { annotatedNames, useAnnotations } from './annotations';
+import { FieldGroup } from './field-group';
+import { FieldMarks } from './field-marks';
+import { AbsentField, requiredHint, titleOf } from './field-frame';
 import { childSubschema, keywordsOf } from './subschema';
 import { isBlankNumber } from './initial-value';
 import { useErrorAt, useForm } from './form-context';
@@ -45,11 +48,16 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
       .map(({ name }) => name)
       .filter((name) => !schemaFields.includes(name)),
   ];
+  const rendered = new Set(renderedNames);
+  const annotations = useAnnotations(path);
+  const absentNames = annotations ? annotatedNames(annotations, path).filter((name) => !rendered.has(name)) : [];
+  const rowNames = [...renderedNames, ...absentNames];
   const error = useErrorAt(
     path,
     renderedNames.filter((name) => !fieldOf(json, name)),
   );
-  const fields = renderedNames.slice(0, visibleCount).map((name) => {
+  const fields = rowNames.slice(0, visibleCount).map((name) => {
+    if (!rendered.has(name)) return <AbsentField key={name} path={[...path, name]} label={name} />;
     const field = fieldOf(json, name);
     return (
       <Field
@@ -64,10 +72,10 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
     );
   });
   const footer = (
-    <>
-      {renderedNames.length > visibleCount && (
+    <div className="group-foot">
+      {rowNames.length > visibleCount && (
         <button type="button" onClick={() => setVisibleCount(visibleCount + pageSize)}>
-          Show {Math.min(pageSize, renderedNames.length - visibleCount)} more
+          Show {Math.min(pageSize, rowNames.length - visibleCount)} more
         </button>
       )}
       {error && (
@@ -78,39 +86,45 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
       <UnsetFields
         path={path}
         subschema={subschema}
-        names={schemaFields.filter((name) => !renderedNames.includes(name))}
+        names={schemaFields.filter((name) => !rendered.has(name))}
         onAddNumber={(name) => setPendingNumbers(new Set([...pendingNumbers, name]))}
       />
       <NewField path={path} subschema={subschema} existingNames={renderedNames} />
-    </>
+    </div>
   );
   if (path.length === 0)
     return (
       <>
+        <FieldMarks {...{ path, json }} label="the whole config" isGroup />
         {fields}
         {footer}
       </>
     );
   return (
-    <fieldset>
-      <legend>
-        <UserText>{title ?? label}</UserText>
-        {/* Objects may share a title, so also show the field name or list position. */}
-        {title && typeof lastStep === 'number' && <span className="count">{lastStep + 1}</span>}
-        {title && title !== label && typeof lastStep === 'string' && <UserText isCode>{label}</UserText>}
-        {kinds.includes('null') && <ClearButton path={path} label={title ?? label} />}
-        {isRemovable && (
-          <RemoveButton label={title ?? label} onRemove={() => edit((text) => removeValue(text, path))} />
-        )}
-      </legend>
-      {typeof description === 'string' && (
-        <p>
-          <UserText>{description}</UserText>
-        </p>
-      )}
+    <FieldGroup
+      {...{ path, json, description }}
+      label={title ?? label}
+      isGroup
+      legend={
+        <>
+          <UserText isCode={!title}>{title ?? label}</UserText>
+          {/* Objects may share a title, so also show the field name or list position. */}
+          {title && typeof lastStep === 'number' && <span className="count">{lastStep + 1}</span>}
+          {title && title !== label && typeof lastStep === 'string' && <UserText isCode>{label}</UserText>}
+        </>
+      }
+      actions={
+        <>
+          {kinds.includes('null') && <ClearButton path={path} label={title ?? label} />}
+          {isRemovable && (
+            <RemoveButton label={title ?? label} onRemove={() => edit((text) => removeValue(text, path))} />
+          )}
+        </>
+      }
+    >
       {fields}
       {footer}
-    </fieldset>
+    </FieldGroup>
   );
 }
 

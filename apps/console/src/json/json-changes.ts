@@ -1,7 +1,7 @@
 import { diffJson, jsonText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { JsonNode } from './json-tree';
-import { textOf } from './json-tree';
+import { kindOf, textOf } from './json-tree';
 
 /** A difference at one path. `before` is absent for an added value, and `after` for a removed one. */
 export interface Change {
@@ -15,6 +15,11 @@ export interface Change {
 
 /** Lists all differences between two values, using the same diff as the node. */
 export function changesBetween(before: JsonNode, after: JsonNode): readonly Change[] {
+  // A text config can be a megabyte long, and is compared on every keystroke.
+  if (kindOf(before) === 'string' && kindOf(after) === 'string')
+    return before.node.value === after.node.value
+      ? []
+      : [{ pointer: '', before: textOf(before), after: textOf(after) }];
   const { changes } = diffJson(exactValueOf(before), exactValueOf(after), { maxBytes: Infinity });
   return changes.map(({ pointer, positions, kind, before: oldValue = null, after: newValue = null }) => ({
     pointer,
@@ -25,4 +30,5 @@ export function changesBetween(before: JsonNode, after: JsonNode): readonly Chan
 }
 
 /** Parses the value without losing digits. */
-export const exactValueOf = (json: JsonNode): JsonValue => parseStored(textOf(json));
+export const exactValueOf = (json: JsonNode): JsonValue =>
+  kindOf(json) === 'string' ? String(json.node.value) : parseStored(textOf(json));

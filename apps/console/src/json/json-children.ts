@@ -30,7 +30,10 @@ export const indexOfChild = (children: readonly ChildText[], step: string | numb
 
 /** Whether `after` equals `before` with exactly this change applied at the end of the path. */
 export function matchesChange(before: JsonNode, after: JsonNode, path: Path, change: ChildrenChange): boolean {
-  if (path.length === 0) return change([{ text: '' }]).every(({ text }) => compact(text) === compact(textOf(after)));
+  if (path.length === 0)
+    return change([{ text: '' }]).every(
+      ({ text }) => text === textOf(after) || compact(text) === compact(textOf(after)),
+    );
   const [children, actual] = [childrenOf(before), childrenOf(after)];
   const [step, ...inner] = path;
   const changedIndex = indexOfChild(children, step);

@@ -36,6 +36,7 @@ it('formats a changed reference, and finds the plaintext values that remain in t
 it('treats a template as a string', () => {
   const json = '{"url": {"$template": "a\\"{{secret b}}"}, "empty": {"$template": ""}, "data": {"$secret": ""}}';
   expect([...findSecretPointers(json)]).toEqual(['/url', '/empty']);
+  expect([withSecretPlaceholders(json, true), findSecretPointers(json, true).size]).toEqual([json, 0]);
   expect(withSecretPlaceholders(json)).toBe('{"url": "a\\"{{secret b}}", "empty": "", "data": {"$secret": ""}}');
   expect(formatSecretChange({ pointer: '/url/$template', before: '"a"', after: '"b"' })).toEqual({
     pointer: '/url',

@@ -35,22 +35,25 @@ export const containsTemplate = (text: string): boolean =>
 /** Whether a JSON text may contain a secret reference or a template. */
 export const mayUseSecrets = (text: string): boolean => /"\$(?:secret|template)"/.test(text);
 
-function* referencePointers(json: JsonNode, path: Path): Generator<string> {
-  if (resolvesToString(json)) yield pointerOf(path);
+function* referencePointers(json: JsonNode, path: Path, isPlainData: boolean): Generator<string> {
+  if (isPlainData ? referencedSecret(json) !== undefined : resolvesToString(json)) yield pointerOf(path);
   else {
-    for (const [index, item] of itemsOf(json).entries()) yield* referencePointers(item, [...path, index]);
-    for (const field of fieldsOf(json)) yield* referencePointers(field, [...path, field.name]);
+    for (const [index, item] of itemsOf(json).entries()) yield* referencePointers(item, [...path, index], isPlainData);
+    for (const field of fieldsOf(json)) yield* referencePointers(field, [...path, field.name], isPlainData);
   }
 }
 
 /** The pointers of the references and templates in a JSON text. */
-export function findSecretPointers(text: string): ReadonlySet<string> {
+export function findSecretPointers(text: string, isPlainData = false): ReadonlySet<string> {
   const { root } = mayUseSecrets(text) ? parseJson(text) : {};
-  return new Set(root && referencePointers(root, []));
+  return new Set(root && referencePointers(root, [], isPlainData));
 }
 
 /** Replaces each reference and template with a placeholder string, since services receive a string there. */
-export const withSecretPlaceholders = (text: string): string => text.replaceAll(referencePattern, '$2');
+export const withSecretPlaceholders = (text: string, isPlainData = false): string =>
+  text.replaceAll(referencePattern, (source, kind: string, value: string) =>
+    isPlainData && kind === 'template' ? source : value,
+  );
 
 /** Shows references as `secret "db"` and templates as `template "text"`. The result is not valid JSON. */
 export const formatSecretReferences = (text: string, isPlainData = false): string =>

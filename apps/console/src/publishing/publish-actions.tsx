@@ -274,8 +274,8 @@ export function PublishActions({
         )}
         {mode === 'normal' && props.scheduling === undefined && (
           <Button
-            className="alternative"
             variant="default"
+            px="xs"
             leftSection={<Icon name="clock" size={15} />}
             autoFocus={hasReturned}
             disabled={disabled || disabledReason !== undefined}

@@ -1,6 +1,6 @@
 import { offsetText } from '@config-guardian/values';
 import { Button, Checkbox, Group } from '@mantine/core';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { DateTimeInput } from '../ui/date-time-input';
 import { validateDateTimeField, fromDateTimeField, localOffsetAt, toDateTimeField } from '../ui/local-time';
 import { localTimeZone } from '../ui/scheduled-time';
@@ -96,6 +96,11 @@ export function ScheduleFields(props: ScheduleFieldsProps) {
   const { times, saved, onChange, needsApproval, isStaged, only, currentExpiry, autoFocus } = props;
   /** While a duration is selected, the end follows the start. */
   const [duration, setDuration] = useState<Duration>();
+  const container = useRef<HTMLDivElement>(null);
+  // Focusing the first input would leave the presets and the summary behind the footer of a long dialog.
+  useEffect(() => {
+    if (autoFocus) container.current?.scrollIntoView({ block: 'center' });
+  }, [autoFocus]);
   const change = (next: ScheduleTimes, nextDuration?: Duration): void => {
     const start = toScheduleFields(next, saved).publishAt ?? currentExpiry;
     const from = start ? Date.parse(start) : Date.now();
@@ -104,7 +109,7 @@ export function ScheduleFields(props: ScheduleFieldsProps) {
   };
   const { publishAt, until } = toScheduleFields(times, saved);
   return (
-    <div className="schedule" role="group" aria-label="Schedule">
+    <div ref={container} className="schedule" role="group" aria-label="Schedule">
       <Group justify="space-between" gap="xs">
         <b>Schedule</b>
         <span className="hint">Time zone: {localTimeZone().replaceAll('_', ' ')}</span>
@@ -115,7 +120,9 @@ export function ScheduleFields(props: ScheduleFieldsProps) {
             <DateTimeInput
               label={isStaged ? 'Start at' : timeLabels.publishAt}
               instant={publishAt}
-              description={!only && `Leave empty to publish ${needsApproval ? 'after approval' : 'now'}`}
+              description={
+                !only && `Leave empty to ${isStaged ? 'start' : 'publish'} ${needsApproval ? 'after approval' : 'now'}`
+              }
               autoFocus={autoFocus}
               value={times.publishAt}
               onChange={(value) => change(withInput(times, 'publishAt', value), duration)}

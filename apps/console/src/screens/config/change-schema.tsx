@@ -10,6 +10,7 @@ import { toBaseVersion } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
+import { useIsPlainData } from '../../secrets/plain-data-context';
 import { QueryView } from '../../ui/query-view';
 import { formatPointer } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
@@ -43,10 +44,11 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
   const base = useSubject(editSession.base);
   const [schemaId, setSchemaId] = useState<string | null>(null);
   const [note, setNote] = useState('');
+  const isPlainData = useIsPlainData();
   const validation = useQuery({
-    queryKey: ['schema', schemaId, 'verdict', text],
+    queryKey: ['schema', schemaId, 'verdict', text, isPlainData],
     enabled: schemaId !== null && parsed.root !== undefined,
-    queryFn: ({ signal }) => checkAgainstSchema(schemaId ?? '')(text, signal),
+    queryFn: ({ signal }) => checkAgainstSchema(schemaId ?? '', isPlainData)(text, signal),
   });
   const publication = { text, note, ...(schemaId !== null && { schemaId }) };
   const publish = useMutation({

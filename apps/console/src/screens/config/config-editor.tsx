@@ -15,9 +15,11 @@ import { goToFirstError } from '../../form/first-error';
 import '../../form/form.css';
 import { ImportButton, importInto } from '../../import/import-button';
 import { templateIn } from '../../json/secret-references';
+import { formatApprovals } from '../../publishing/request-notices';
 import { useProtection } from '../../publishing/use-protection';
 import { SecretsProvider } from '../../secrets/secrets-provider';
 import { useAreInstancesLoaded } from '../../shell/connected-instances';
+import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
@@ -25,6 +27,7 @@ import { Screen } from '../../ui/screen';
 import { useDeferredAction } from '../../ui/use-deferred-action';
 import { UserText } from '../../ui/user-text';
 import { useBaseProjectId, useSchemaPermissions } from '../schemas/owners';
+import { AnnotatedForm } from './annotated-form';
 import { ChangeSchema } from './change-schema';
 import { ConfigRequests } from './config-requests';
 import type { ConfigTab } from './config-search';
@@ -48,13 +51,13 @@ interface NoSchemaNoticeProps {
 function NoSchemaNotice({ editSession, onGenerateSchema }: NoSchemaNoticeProps) {
   const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
   return (
-    <Group gap="sm" mb="md">
+    <Group gap="sm" mb="xs">
       <Text size="sm" c="dimmed" component="span">
         This config has no schema yet, so any value is accepted.
         {!onGenerateSchema && ' An administrator can generate one from these values.'}
       </Text>
       {onGenerateSchema && (
-        <Button variant="light" onClick={onGenerateSchema} disabled={!isInputComplete}>
+        <Button variant="light" size="compact-sm" onClick={onGenerateSchema} disabled={!isInputComplete}>
           Generate schema from values
         </Button>
       )}
@@ -79,9 +82,8 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const canCreateSchema = useSchemaPermissions().canEdit(useBaseProjectId(projectId));
   const state = useDraftState(current, editSession);
-  // Prefetch these, so that the publish dialog does not have to wait for them.
+  // Prefetch the instances, so that the publish dialog does not have to wait for them.
   useAreInstancesLoaded(projectId);
-  useProtection(projectId);
   const [isReviewing, reviewDialog] = useDisclosure();
   const isReadOnly = access !== undefined && !access.permissions.includes('config.update');
   const canGenerateSchema = canCreateSchema && access?.permissions.includes('config.change-schema') === true;
@@ -138,7 +140,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
         </NewerVersion>
       )}
       <Tabs value={tab} onChange={selectTab} keepMounted={false}>
-        <Tabs.List mb="md">
+        <Tabs.List mb="xs">
           <Tabs.Tab value="form">Form</Tabs.Tab>
           <Tabs.Tab value="json">JSON</Tabs.Tab>
           <Tabs.Tab value="history">History</Tabs.Tab>
@@ -161,14 +163,16 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
                     onGenerateSchema={canGenerateSchema ? onGenerateSchema : undefined}
                   />
                 )}
-                <ConfigForm
-                  configKey={key}
-                  document={editSession.document}
-                  root={state.root}
-                  schema={bundle}
-                  errors={state.fieldErrors}
-                  isReadOnly={isReadOnly}
-                />
+                <AnnotatedForm current={current} publishedText={state.base.text}>
+                  <ConfigForm
+                    configKey={key}
+                    document={editSession.document}
+                    root={state.root}
+                    schema={bundle}
+                    errors={state.fieldErrors}
+                    isReadOnly={isReadOnly}
+                  />
+                </AnnotatedForm>
               </SecretsProvider>
             )
           )}
@@ -208,13 +212,21 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
 
 function ConfigSummary({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { schemaId, schemaName, version, updatedAt, updatedBy, updatedByName } = current;
+  const { approvals, safeguards } = useProtection(current.projectId);
+  const requirements = [approvals > 0 && formatApprovals(approvals), safeguards?.stages && 'a rollout'].filter(Boolean);
   return (
     <>
       Version {version} by <Person id={updatedBy} name={updatedByName} />, <RelativeTime time={updatedAt} />
       {' · '}schema{' '}
       <TextLink to="/schemas/$schemaId" params={{ schemaId }} underline="always" inherit>
         <UserText>{schemaName}</UserText>
-      </TextLink>
+      </TextLink>{' '}
+      {requirements.length > 0 && (
+        <span className="config-protection">
+          <Icon name="protection" size={14} />
+          Changes need {requirements.join(' and ')}
+        </span>
+      )}
     </>
   );
 }

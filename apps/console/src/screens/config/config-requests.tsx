@@ -1,4 +1,3 @@
-import { Alert, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { activeChangeRequestsQuery, changeRequestQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
@@ -7,9 +6,9 @@ import { RolloutLink } from '../../rollouts/rollout-link';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
+import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { blockingReasonOf } from '../change-requests/request-problem';
-import { RequestState } from '../change-requests/request-rows';
 import { TemporaryChangeActions } from '../change-requests/temporary-change-actions';
 
 const maxPending = 5;
@@ -21,42 +20,42 @@ export function ConfigRequests({ current: { projectId, key, until, untilBy } }: 
   const rollingOut = requests.find(({ rollout }) => rollout && isActive(rollout));
   const pending = requests.filter(({ id, isLive, state }) => !isLive && state !== 'published' && id !== rollingOut?.id);
   return (
-    <>
+    <div className="config-requests" role="status">
       {rollingOut && (
-        <Alert icon={<Icon name="rollouts" />} role="status" title="This config is in a rollout">
-          Some instances use the values of{' '}
-          <RolloutLink rollout={{ projectId, requestId: rollingOut.id }}>
-            <UserText>{rollingOut.title}</UserText>
-          </RolloutLink>{' '}
-          instead of those below. Other changes have to wait until it finishes or is halted.
-        </Alert>
+        <div>
+          <Icon name="rollouts" size={15} color="var(--mantine-color-orange-7)" />
+          <span className="grow">
+            <b>This config is in a rollout</b>. Some instances use the values of{' '}
+            <RolloutLink rollout={{ projectId, requestId: rollingOut.id }}>
+              <UserText>{rollingOut.title}</UserText>
+            </RolloutLink>{' '}
+            instead of those below. Other changes have to wait until it finishes or is halted.
+          </span>
+        </div>
       )}
       {until !== undefined &&
         untilBy !== undefined &&
         [...new Set([untilBy, ...runningIds])].map((id) => (
           <TemporaryChangeNotice key={id} projectId={projectId} requestId={id} nextExpiry={until} />
         ))}
-      {pending.length > 0 && (
-        <Alert icon={<Icon name="requests" />} role="status" title="Pending change requests for this config">
-          <ul className="changes">
-            {pending.slice(0, maxPending).map((request) => (
-              <li key={request.id}>
-                <RequestLink projectId={projectId} requestId={request.id} title={request.title} />{' '}
-                <RequestState request={request} />{' '}
-                {request.publishAt !== null && <ScheduledTime time={request.publishAt} timeZone={request.timeZone} />}
-              </li>
-            ))}
-            {pending.length > maxPending && (
-              <li>
-                <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
-                  and {pending.length - maxPending} more
-                </TextLink>
-              </li>
-            )}
-          </ul>
-        </Alert>
+      {pending.slice(0, maxPending).map((request) => (
+        <div key={request.id}>
+          <Icon name="requests" size={15} color="var(--mantine-color-blue-6)" />
+          <span className="grow">
+            Change request <RequestLink projectId={projectId} requestId={request.id} title={request.title} />
+          </span>
+          {request.publishAt !== null && <ScheduledTime time={request.publishAt} timeZone={request.timeZone} />}
+          <RequestStatus request={request} />
+        </div>
+      ))}
+      {pending.length > maxPending && (
+        <div>
+          <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
+            and {pending.length - maxPending} more
+          </TextLink>
+        </div>
       )}
-    </>
+    </div>
   );
 }
 
@@ -75,16 +74,19 @@ function TemporaryChangeNotice({ nextExpiry, ...params }: RequestRef & { readonl
   const { data: request } = useQuery(changeRequestQuery(params.requestId));
   const hasFailed = request?.state === 'failed';
   return (
-    <Alert color={hasFailed ? 'orange' : undefined} icon={<Icon name={hasFailed ? 'alert' : 'clock'} />} role="status">
-      A temporary change from <RequestLink {...params} title={request?.title} />{' '}
-      {hasFailed ? 'failed to expire' : 'expires'} at{' '}
-      <ScheduledTime time={request?.until ?? nextExpiry} timeZone={request?.timeZone ?? null} />.{' '}
-      {hasFailed && <UserText>{blockingReasonOf(request) ?? ''}</UserText>}
-      {request && (
-        <Group gap="xs" mt={request.actions.includes('expire') ? 'xs' : 0}>
-          <TemporaryChangeActions request={request} size="compact-sm" />
-        </Group>
-      )}
-    </Alert>
+    <div>
+      <Icon
+        name={hasFailed ? 'alert' : 'clock'}
+        size={15}
+        color={`var(--mantine-color-${hasFailed ? 'error' : 'violet-5'})`}
+      />
+      <span className="grow">
+        A temporary change from <RequestLink {...params} title={request?.title} />{' '}
+        {hasFailed ? 'failed to expire' : 'expires'} at{' '}
+        <ScheduledTime time={request?.until ?? nextExpiry} timeZone={request?.timeZone ?? null} />.{' '}
+        {hasFailed && <UserText>{blockingReasonOf(request) ?? ''}</UserText>}
+      </span>
+      {request && <TemporaryChangeActions request={request} size="compact-sm" />}
+    </div>
   );
 }

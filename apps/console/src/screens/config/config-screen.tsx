@@ -42,13 +42,11 @@ function ConfigLoader({ draftKey }: { draftKey: DraftKey }) {
         <LazyGenerateSchema current={data} editSession={editSession} onClose={() => setIsGeneratingSchema(false)} />
       </Suspense>
     ) : (
-      <PlainDataContext value={holdsPlainData(data)}>
-        <ConfigEditor current={data} editSession={editSession} onGenerateSchema={() => setIsGeneratingSchema(true)} />
-      </PlainDataContext>
+      <ConfigEditor current={data} editSession={editSession} onGenerateSchema={() => setIsGeneratingSchema(true)} />
     );
     return (
       <DeletedGuard draftKey={draftKey} editSession={editSession} isDeleted={isDeleted}>
-        {editor}
+        <PlainDataContext value={holdsPlainData(data)}>{editor}</PlainDataContext>
       </DeletedGuard>
     );
   }

@@ -8,6 +8,7 @@ import type { DraftKey } from '../../document/drafts';
 import type { EditSession } from '../../document/edit-session';
 import { DiffView } from '../../document/diff-view';
 import { pretty } from '../../json/json-tree';
+import { holdsPlainData, PlainDataContext } from '../../secrets/plain-data-context';
 import { QueryView } from '../../ui/query-view';
 import { ChangeList, isSchemaChanged, SchemaChange, schemaOf, toPreviewChanges } from '../../ui/change-list';
 import { TextLink } from '../../ui/links';
@@ -63,11 +64,11 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
         : [...selectedVersions, version].slice(-2),
     );
   return (
-    <Stack>
+    <Stack gap="xs">
       {from !== undefined && to !== undefined ? (
         <VersionDiff projectId={projectId} configKey={key} versions={[from, to]} />
       ) : (
-        <p>
+        <p className="hint" style={{ margin: 0 }}>
           Select two versions to compare them.{' '}
           {access?.permissions.includes('audit.read') && (
             <TextLink
@@ -108,12 +109,13 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
                   <ClockTime time={entry.createdAt} />
                 </td>
                 <td className="col-narrow">
+                  {entry.version === editor?.current.version && <span className="tag">current</span>}
                   {entry.version !== editor?.current.version && entry.operation !== 'delete' && (
                     <Group gap="xs" justify="flex-end" className="version-actions">
                       {editor && !entry.contentRemoved && access?.permissions.includes('config.update') && (
                         <Button
                           size="compact-sm"
-                          variant="default"
+                          variant="subtle"
                           onClick={() => setRollbackTarget(entry.version)}
                           aria-label={`Roll back to version ${entry.version}`}
                         >
@@ -123,7 +125,8 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
                       {access?.isAdmin && entry.contentRemoved !== 'erased' && (
                         <Button
                           size="compact-sm"
-                          variant="default"
+                          variant="subtle"
+                          color="gray"
                           onClick={() => setVersionToErase(entry.version)}
                           aria-label={`Erase version ${entry.version}`}
                         >
@@ -157,15 +160,20 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
 function RevisionSummary({ revision: entry, before }: { revision: Revision; before: Revision | undefined }) {
   const changes = toPreviewChanges(entry.changes ?? []);
   const schemas = [before ? schemaOf(before) : null, schemaOf(entry)] as const;
+  const showsPlainData = (revision: Revision | undefined, side: 'before' | 'after'): boolean =>
+    revision !== undefined &&
+    !revision.hasTemplates &&
+    changes.some((change) => change[side] !== undefined && `${change.pointer}${change[side]}`.includes('$template'));
   return (
-    <>
+    <PlainDataContext value={showsPlainData(entry, 'after') || showsPlainData(before, 'before')}>
       {entry.targetVersion === null
         ? operationLabels[entry.operation]
         : `rolled back to version ${entry.targetVersion}`}
       {entry.note && (
-        <div className="aside">
+        <span className="hint">
+          {' · '}
           <UserText>{entry.note}</UserText>
-        </div>
+        </span>
       )}
       {(changes.length > 0 || isSchemaChanged(...schemas)) && <ChangeList changes={changes} schemas={schemas} />}
       {entry.contentRemoved && (
@@ -177,7 +185,7 @@ function RevisionSummary({ revision: entry, before }: { revision: Revision; befo
         </div>
       )}
       {entry.hasMoreChanges && <span className="hint">and more changes</span>}
-    </>
+    </PlainDataContext>
   );
 }
 
@@ -195,7 +203,7 @@ function VersionDiff({ projectId, configKey, versions: [older, newer] }: Version
       {(oldRevision) => (
         <QueryView query={after}>
           {(newRevision) => (
-            <>
+            <PlainDataContext value={[oldRevision, newRevision].some(holdsPlainData)}>
               {isSchemaChanged(schemaOf(oldRevision), schemaOf(newRevision)) && (
                 <div className="changes">
                   <SchemaChange before={schemaOf(oldRevision)} after={schemaOf(newRevision)} />
@@ -206,7 +214,7 @@ function VersionDiff({ projectId, configKey, versions: [older, newer] }: Version
                 after={pretty(newRevision.content.text)}
                 labels={[`Version ${older}`, `Version ${newer}`]}
               />
-            </>
+            </PlainDataContext>
           )}
         </QueryView>
       )}

@@ -8,6 +8,7 @@ import { parseJson } from '../../json/json-tree';
 import { referenceSuffix } from '../../json/pointer-labels';
 import { formatSecretReferences } from '../../json/secret-references';
 import { textChangeOf } from '../../json/text-values';
+import { useIsPlainData } from '../../secrets/plain-data-context';
 import { ChangeList, formatChangePath, shortenSides } from '../../ui/change-list';
 import { LineDiff, TextDiff } from '../../ui/line-diff';
 import { UserText } from '../../ui/user-text';
@@ -32,15 +33,20 @@ interface ConflictValueProps extends Pick<Conflict, 'base'> {
 
 /** Shows a short value in full, or the changes within a long one. */
 function ConflictValue({ base, value, other }: ConflictValueProps) {
+  const isPlainData = useIsPlainData();
   if (value === undefined) return 'removed';
-  const texts = textChangeOf(base, value);
+  const texts = textChangeOf(base, value, isPlainData);
   if (texts) return <TextDiff {...texts} />;
-  const text = formatSecretReferences(value);
+  const text = formatSecretReferences(value, isPlainData);
   const [before, after] = [base, value].map((json) => (json === undefined ? undefined : parseJson(json).root));
   const isObjectOrArray = /^[[{]/.test(value);
   if (text.length > maxValueLength && isObjectOrArray && before && after)
     return <ChangeList changes={changesBetween(before, after)} />;
-  return <UserText isCode>{shortenSides(text, other && formatSecretReferences(other), maxValueLength)[0]}</UserText>;
+  return (
+    <UserText isCode>
+      {shortenSides(text, other && formatSecretReferences(other, isPlainData), maxValueLength)[0]}
+    </UserText>
+  );
 }
 
 const isShort = (json: string): boolean =>
@@ -62,9 +68,9 @@ function ConflictingLines({ lines: { line, ours, theirs }, version }: { lines: L
   );
 }
 
-function labelOf({ pointer, positions, lines }: Conflict): string {
+function labelOf({ pointer, positions, lines }: Conflict, isPlainData: boolean): string {
   if (!lines) return formatChangePath({ pointer, positions });
-  const textPointer = pointer.replace(referenceSuffix, '');
+  const textPointer = isPlainData ? pointer : pointer.replace(referenceSuffix, '');
   return `${textPointer === '' ? 'Line' : `${formatChangePath({ pointer: textPointer, positions })}, line`} ${lines.line}`;
 }
 
@@ -76,6 +82,7 @@ export function MergeDialog({
   onResolved,
 }: MergeDialogProps) {
   const [resolutions, setResolutions] = useState<Resolutions>(new Map());
+  const isPlainData = useIsPlainData();
   const resolve = (): void => {
     onResolved(resolutions);
     onClose();
@@ -92,7 +99,7 @@ export function MergeDialog({
           <Radio.Group
             // oxlint-disable-next-line react/no-array-index-key -- A text can have several conflicts, which are never reordered.
             key={position}
-            label={<UserText>{labelOf(conflict)}</UserText>}
+            label={<UserText>{labelOf(conflict, isPlainData)}</UserText>}
             description={
               conflict.base === undefined
                 ? !conflict.lines && 'Was not set'

@@ -12,6 +12,7 @@ import { JsonText } from '../../json/json-text';
 import { DryRunWarnings } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
+import { holdsPlainData, PlainDataContext } from '../../secrets/plain-data-context';
 import { ChangeList, isSchemaChanged, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
 import { QueryView } from '../../ui/query-view';
@@ -72,7 +73,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
       {isIdentical ? (
         <Text>This version has the same content as the current one.</Text>
       ) : (
-        <>
+        <PlainDataContext value={[current, targetRevision].some(holdsPlainData)}>
           <ChangeList changes={changes} schemas={includesSchema ? [currentSchema, pastSchema] : undefined} />
           <DiffView
             areChangesListed
@@ -80,7 +81,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
             after={after.text}
             labels={[`Version ${before.version}`, `Version ${after.version}`]}
           />
-        </>
+        </PlainDataContext>
       )}
       {!includesSchema && currentSchema.id !== pastSchema.id && (
         <Text>

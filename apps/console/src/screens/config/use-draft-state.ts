@@ -10,6 +10,7 @@ import { useValidation } from '../../document/use-validation';
 import type { ErrorsByPointer } from '../../form/form-context';
 import type { LocatedErrors } from '../../form/locate-errors';
 import { locateErrors } from '../../form/locate-errors';
+import { useIsPlainData } from '../../secrets/plain-data-context';
 
 /** The state of the draft: its changes, its errors, and whether a newer version has been published. */
 export function useDraftState(
@@ -29,10 +30,11 @@ export function useDraftState(
   // Revalidate when the set of secrets changes, e.g. when a missing one is created.
   const { data: projectSecrets = [] } = useQuery(secretsQuery(projectId));
   const secretNames = projectSecrets.map(({ name }) => name).join();
+  const isPlainData = useIsPlainData();
   const check = useMemo(
-    () => (schemaId === undefined ? checkConfig(projectId, key) : checkAgainstSchema(schemaId)),
+    () => (schemaId === undefined ? checkConfig(projectId, key) : checkAgainstSchema(schemaId, isPlainData)),
     // oxlint-disable-next-line react/exhaustive-deps -- `secretNames` creates a new `check`, which triggers revalidation.
-    [projectId, key, schemaId, secretNames],
+    [projectId, key, schemaId, isPlainData, secretNames],
   );
   const validation = useValidation(root && changes && changes.length > 0 ? view.text : undefined, check);
   // Keep the previous errors until the new text is validated, so that they do not flicker on every keystroke.

@@ -93,7 +93,7 @@ function ContentEditor({
   useEffect(() => onValidated({ disabledReason, isValidated }), [disabledReason, isValidated, onValidated]);
   return (
     <Tabs defaultValue="form" keepMounted={false}>
-      <Tabs.List mb="md">
+      <Tabs.List mb={4}>
         <Tabs.Tab value="form">Form</Tabs.Tab>
         <Tabs.Tab value="json">JSON</Tabs.Tab>
       </Tabs.List>

@@ -151,6 +151,7 @@ export function NewConfigScreen() {
           withAsterisk={false}
           autoFocus
           maxLength={255}
+          classNames={{ input: 'code' }}
           error={/[^\w.-]/.test(key) && 'Use only letters a to z, digits, dots, dashes and underscores'}
           value={key}
           onChange={(event) => setKey(event.currentTarget.value)}

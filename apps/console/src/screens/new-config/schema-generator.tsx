@@ -13,6 +13,7 @@ import { withSecretPlaceholders } from '../../json/secret-references';
 import { SchemaEditor } from '../../schema-table/schema-editor';
 import { schemaFromValues } from '../../schema-table/schema-from-values';
 import type { SchemaSearch } from '../../schema-table/schema-search';
+import { useIsPlainData } from '../../secrets/plain-data-context';
 import { Screen } from '../../ui/screen';
 import '../config/config.css';
 import { OwnerChoice } from '../schemas/owner-choice';
@@ -55,9 +56,10 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
   const [name, setName] = useState(suggestedName);
   const [owner, setOwner] = useNewOwner(projectId);
   const [search, setSearch] = useState<SchemaSearch>({});
+  const isPlainData = useIsPlainData();
   const [{ editSession, previewValues }] = useState(() => {
     // Services receive a string in place of each secret reference, so infer a string there.
-    const resolved = withSecretPlaceholders(textOf(values));
+    const resolved = withSecretPlaceholders(textOf(values), isPlainData);
     const inferred = JSON.stringify(schemaFromValues([parseJson(resolved).root ?? values]));
     const version = hashSchema(inferred);
     // The draft keeps the user's edits to this generated schema across a reload. A draft of a schema that was

@@ -1,0 +1,144 @@
+import { parseStored } from '@config-guardian/values';
+import { queryOptions, useQueries, useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import { activeChangeRequestsQuery } from '../../api/change-requests';
+import type { ChangeRequestDetail } from '../../api/change-requests';
+import { api, dataOf } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
+import { isActive } from '../../api/rollouts';
+import type { Annotations, FieldRequest, OtherEnvironment } from '../../form/annotations';
+import { holdsPlainData } from '../../secrets/plain-data-context';
+import type { Project, ProjectFamily } from '../../shell/project-family';
+import { environmentNameOf } from '../../ui/environment';
+
+type Config = ApiSchemas['ConfigDto'];
+
+/** Only the current environment has a change stream. */
+const pollIntervalMs = 30_000;
+const maxMarkedRequests = 20;
+
+/** The content of a config, or null if the environment does not have it. */
+const contentQuery = (projectId: string, key: string) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'config', key, 'content'],
+    staleTime: 0,
+    retry: false,
+    refetchInterval: pollIntervalMs,
+    queryFn: async ({ signal }) => {
+      // A missing config is normal here, but browsers log every 404 as an error.
+      const params = { path: { projectId }, query: { prefix: key, limit: 1 } };
+      const { items } = await dataOf(api.GET('/v1/projects/{projectId}/configs', { params, signal }));
+      if (items[0]?.key !== key) return null;
+      const config = await dataOf(
+        api.GET('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key } }, signal }),
+      );
+      return { text: config.content.text, isPlainData: holdsPlainData(config) };
+    },
+  });
+
+function useOtherEnvironments(projects: readonly Project[], key: string): readonly OtherEnvironment[] {
+  // The combined result is plain data, so it keeps its identity until a value changes.
+  const results = useQueries({
+    queries: projects.map(({ id }) => contentQuery(id, key)),
+    combine: (queries) =>
+      projects.map((project, index) => {
+        const { data, isError } = queries[index] ?? {};
+        const status: OtherEnvironment['status'] = isError
+          ? 'failed'
+          : data
+            ? 'loaded'
+            : data === null
+              ? 'missing'
+              : 'loading';
+        return { id: project.id, name: environmentNameOf(project), status, data: isError ? undefined : data };
+      }),
+  });
+  return useMemo(
+    () =>
+      results.map(({ data, ...environment }) => ({
+        ...environment,
+        content: data ? parseStored(data.text) : undefined,
+        isPlainData: data?.isPlainData ?? false,
+      })),
+    [results],
+  );
+}
+
+function toFieldRequest(request: ChangeRequestDetail, { projectId, key }: Config): FieldRequest {
+  const { id: requestId, title, isLive, rollout, state, publishAt, items } = request;
+  const { owned, patch, changes = [] } = items.find((item) => item.projectId === projectId && item.key === key) ?? {};
+  if (isLive) return { projectId, requestId, title, kind: 'temporary', pointers: owned ? (owned.paths ?? ['']) : [] };
+  const kind =
+    rollout && isActive(rollout) ? 'rollout' : state === 'approved' && publishAt !== null ? 'scheduled' : 'request';
+  // A patch can set a value to what it is now, which is not among its changes.
+  const patched = patch?.filter(({ op }) => op !== 'test').map(({ path }) => path) ?? [];
+  return { projectId, requestId, title, kind, pointers: [...patched, ...changes.map(({ pointer }) => pointer)] };
+}
+
+function useFieldRequests(config: Config) {
+  const { projectId, key, version } = config;
+  const list = useQuery(activeChangeRequestsQuery(projectId, key));
+  const active =
+    list.data?.filter(({ isLive, state }) => isLive || (state !== 'published' && state !== 'rejected')) ?? [];
+  // One temporary change can take values over from another without creating a version.
+  const liveIds = active.filter(({ isLive }) => isLive).map(({ id }) => id);
+  return useQueries({
+    queries: active.slice(0, maxMarkedRequests).map(({ id: requestId, hash, state, rollout }) =>
+      queryOptions({
+        queryKey: [
+          'project',
+          projectId,
+          'config',
+          key,
+          'request',
+          requestId,
+          { version, hash, state, rollout, liveIds },
+        ],
+        retry: false,
+        queryFn: async ({ signal }) =>
+          toFieldRequest(
+            await dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } }, signal })),
+            config,
+          ),
+      }),
+    ),
+    combine: (queries) => ({
+      requests: queries.flatMap(({ data }) => data ?? []),
+      hasFailed: list.isError || queries.some(({ isError }) => isError),
+      isTruncated: active.length > maxMarkedRequests,
+    }),
+  });
+}
+
+/** Loads the annotations of a config's form. `gaps` explains any marks that are missing. */
+export function useConfigAnnotations(config: Config, publishedText: string, family: ProjectFamily | undefined) {
+  const { projectId, key, version } = config;
+  const environments = useOtherEnvironments(family?.accessible.filter(({ id }) => id !== projectId) ?? [], key);
+  const { requests, hasFailed, isTruncated } = useFieldRequests(config);
+  const isEnvironment = Boolean(family?.current.parentId);
+  const { data: overrides, isError } = useQuery({
+    queryKey: ['project', projectId, 'overrides', key, version, config.baseVersion],
+    enabled: isEnvironment && family?.parent !== undefined,
+    retry: false,
+    queryFn: async ({ signal }) => {
+      const params = { path: { projectId, key } };
+      const items = await dataOf(api.GET('/v1/projects/{projectId}/configs/{key}/overrides', { params, signal }));
+      return items.map(({ pointer, parentValue }) => ({ pointer, baseText: parentValue?.text }));
+    },
+  });
+  const annotations = useMemo(
+    (): Annotations => ({ published: parseStored(publishedText), overrides: overrides ?? [], requests, environments }),
+    [publishedText, overrides, requests, environments],
+  );
+  const gaps = [
+    isEnvironment && !family?.parent && 'Overrides are not marked, because that requires access to the base project.',
+    isError && 'Could not load the overrides.',
+    hasFailed && 'Could not load all change requests, so some marks may be missing.',
+    isTruncated && `Only ${maxMarkedRequests} of the change requests are marked.`,
+  ].filter((gap) => gap !== false);
+  return {
+    annotations,
+    gaps,
+    canRetry: isError || hasFailed || environments.some(({ status }) => status === 'failed'),
+  };
+}
