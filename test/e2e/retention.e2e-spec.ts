@@ -84,6 +84,13 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     return environment;
   }
 
+  /** Comments on a change request for another key, and returns the path of its comments and the comment's ID. */
+  async function aComment(text: string): Promise<{ path: string; id: number }> {
+    const { body } = await requests.open(world.admin, [requests.create(menu.project, unique('other'))]).expect(201);
+    const path = `/v1/requests/${body.id}/comments`;
+    return { path, id: (await post(path, { text }).expect(200)).body.id };
+  }
+
   async function expectRefusal(version: number, keyword: string): Promise<void> {
     const response = await erase([version]);
     expectProblem(response, 409, 'version-in-use');
@@ -404,6 +411,19 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expect(await rollouts.get(id)).toMatchObject({ state: 'halted', reason: expect.stringContaining('erased') });
   });
 
+  it('finds a password in a comment, which a deletion removes from every table', async () => {
+    const leaked = unique('hunter2-comment');
+    await write({ n: 2 });
+    const { path, id } = await aComment(`Log in with\n"${leaked}".`);
+    const findCopies = async () =>
+      (await erase([1], { dryRun: true, find: `"${leaked}"` }).expect(200)).body.remainingCopies;
+    expect(await findCopies()).toMatchObject([{ projectId: menu.project.id, commentId: id }]);
+    expect(await tablesWith(leaked)).toEqual(['request_comments']);
+    await world.asAdmin('delete', `${path}/${id}`).expect(204);
+    expect([await tablesWith(leaked), await findCopies()]).toEqual([[], []]);
+    expect(await get('/v1/audit/verify')).toMatchObject({ valid: true });
+  });
+
   it('erases all versions or none', async () => {
     await write({ n: 2 });
     expectProblem(await erase([1, 2]), 409, 'version-in-use');
@@ -413,6 +433,7 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
 
   it('erases in a database that missed the erasure, when it installs a snapshot', async () => {
     const leaked = unique('hunter2-missed');
+    const comment = await aComment(leaked);
     await write({ password: leaked }, { n: 3 });
     await revisions();
     const [source, registry, directory] = [
@@ -439,7 +460,8 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     };
     const copiesInTarget = () => tablesContaining((text) => queryOnce(url, text), leaked);
     const index = await transfer(0);
-    expect(await copiesInTarget()).toEqual(['config_revisions']);
+    expect((await copiesInTarget()).toSorted()).toEqual(['config_revisions', 'request_comments']);
+    await world.asAdmin('delete', `${comment.path}/${comment.id}`).expect(204);
     await erase([2]).expect(200);
     await transfer(index);
     directory.remove();
@@ -464,7 +486,10 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     spool.remove();
   });
 
-  it('restores a backup with pruned and erased versions', async () => {
+  it('restores a backup with comments, and pruned and erased versions', async () => {
+    const { path, id } = await aComment('Deleted.');
+    await post(path, { text: 'Kept.' }).expect(200);
+    await world.asAdmin('delete', `${path}/${id}`).expect(204);
     await write({ n: 2 }, { n: 3 });
     await prune(1);
     await erase([2]).expect(200);
@@ -479,6 +504,7 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
         { contentRemoved: 'erased' },
         { contentRemoved: 'pruned' },
       ]);
+      expect((await restored.as(admin, 'get', path)).body.items).toMatchObject([{ text: null }, { text: 'Kept.' }]);
       const rollback = restored.as(admin, 'post', `${menu.path}/rollback`);
       expectProblem(await rollback.send({ targetVersion: 1, expectedVersion: 3 }), 410, 'version-gone');
       expect((await restored.as(admin, 'get', '/v1/audit/verify')).body).toMatchObject({ valid: true });

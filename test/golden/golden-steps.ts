@@ -36,6 +36,7 @@ import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
 import { secretSteps, templateSteps } from './golden-secret-steps';
+import { commentSteps } from './golden-comment-steps';
 import { retentionSteps } from './golden-retention-steps';
 import { rolloutSteps } from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
@@ -379,4 +380,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...retentionSteps,
   ...backupTokenSteps,
   ...formerUserSteps,
+  ...commentSteps,
 ];

@@ -91,6 +91,8 @@ export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCas
     requests: routeAt('/v1/requests', 'every open change request, for its creation time'),
     'requests of a project': routeAt(`/v1/requests?projectId=${project}`),
     request: routeAt(`/v1/requests/${seeded.requestId}`),
+    comments: routeAt(`/v1/requests/${seeded.requestId}/comments`),
+    approvers: routeAt(`/v1/requests/${seeded.requestId}/approvers`),
     rollouts: routeAt('/v1/rollouts', 'every rollout event, for the latest of each change request'),
     rollout: routeAt(`/v1/rollouts/${seeded.rolloutId}`),
     safeguards: routeAt(`/v1/projects/${project}/safeguards`),

@@ -1,4 +1,6 @@
 import { acknowledgeEmergency } from '../../apps/server/src/change-requests/commands/acknowledge-emergency.command';
+import { addComment } from '../../apps/server/src/change-requests/commands/add-comment.command';
+import { deleteComment } from '../../apps/server/src/change-requests/commands/delete-comment.command';
 import { approveChangeRequest } from '../../apps/server/src/change-requests/commands/approve-change-request.command';
 import {
   editChangeRequestV2,
@@ -246,6 +248,11 @@ const aNewChangeRequest = generatorFor(openChangeRequest, (context) =>
   randomChangeRequest(context, context.newId('request')),
 );
 
+const aCommentScope = (context: GeneratorContext) => ({
+  requestId: idOf(pickChangeRequest(context)),
+  projectIds: [context.projectId()],
+});
+
 /** Sends the same payloads as another version of the command. */
 const asVersion =
   (command: object, generate: ProposalGenerator): ProposalGenerator =>
@@ -275,6 +282,16 @@ export const changeRequestGenerators: readonly ProposalGenerator[] = [
     const emergencies = [...context.state.of(changeRequests).all()].filter(({ emergency }) => emergency !== null);
     return { requestId: emergencies.length > 0 ? context.pick.of(emergencies).id : 'nothing', note: null };
   }),
+  generatorFor(addComment, (context) => {
+    context.remember('comment', { index: context.index + 1 });
+    return { ...aCommentScope(context), text: text(context.pick, 'words') };
+  }),
+  generatorFor(deleteComment, (context) => ({
+    ...aCommentScope(context),
+    commentIndex: Math.min(context.index, context.recall<{ index: number }>('comment').at(-1)?.index ?? 0),
+    authorId: context.userId(),
+    erase: context.pick.chance(0.3),
+  })),
   generatorFor(removeProtection, (context) => ({ projectId: pickProtectedConfig(context).projectId })),
 ];
 

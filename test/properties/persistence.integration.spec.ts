@@ -74,6 +74,9 @@ function historyRows(node: ProposingNode): Readonly<Record<string, readonly stri
   const oldest = node.machine.position.index - windowLength;
   const isKept = (table: string, row: { readonly index: number }) => table !== 'command_outcomes' || row.index > oldest;
   const removals = historyOf<ContentRemovalEntity>(node, 'content_removals');
+  const deletedComments = new Set(
+    historyOf<{ commentIndex: number }>(node, 'comment_removals').map(({ commentIndex }) => commentIndex),
+  );
   const revisions = historyOf<Record<string, unknown>>(node, 'config_revisions');
   return Object.fromEntries(
     tables.map((table) => [
@@ -81,6 +84,7 @@ function historyRows(node: ProposingNode): Readonly<Record<string, readonly stri
       normalizeRows(
         historyOf<{ index: number }>(node, table)
           .filter((row) => isKept(table, row))
+          .map((row) => (table === 'request_comments' && deletedComments.has(row.index) ? { ...row, text: null } : row))
           .map((row) => redactedRow(table, row, removals, revisions))
           .map((row) => (tablesWithNotes.has(table) ? { note: null, ...row } : row)),
       ),

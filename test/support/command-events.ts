@@ -56,6 +56,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'request.open',
   'request.edit',
   'request.approve',
+  'comment.add',
   'request.reject',
   'request.withdraw',
   'request.stop',
@@ -130,6 +131,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'config.update': ['config.updated'],
   'config.rollback': ['config.rolled-back'],
   'config.delete': ['config.deleted'],
+  'comment.delete': ['comment.deleted'],
   'config.erase': ['config.versions-erased'],
   // The configs that reference the secret change together.
   'secret.put': (_result, { changes }) => [

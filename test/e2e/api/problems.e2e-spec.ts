@@ -70,6 +70,7 @@ describe('a problem document', () => {
         'request-closed',
         'request-not-ready',
       ],
+      'e2e/api/reviews.e2e-spec.ts': ['comment-not-found', 'too-many-comments'],
       'e2e/rollouts/stages.e2e-spec.ts': ['rollout-not-found', 'rollout-not-ready', 'no-participants'],
       'e2e/rollouts/other-writes.e2e-spec.ts': ['rollout-running', 'stages-required', 'suspicious-change'],
       'e2e/operation/change-request-access.e2e-spec.ts': ['too-many-edits', 'too-many-emergencies'],

@@ -330,3 +330,17 @@ describeUnless(withoutTools('script'), 'on a terminal', () => {
     expect(edited).toMatchObject({ code: 0, out: like(/\nOpened change request /) });
   });
 });
+
+describe('comments', () => {
+  it('are added, shown as quotations and deleted', async () => {
+    const id = await openRequest('set', 'web#/port', '2', '--request');
+    const added = await bob.cg('requests', 'comment', id, 'Why?\n~ mail', '-o', 'json');
+    const commentId = String((JSON.parse(added.out) as { id: number }).id);
+    expect((await ada.cg('requests', 'show', id)).out).toMatch(/\nComment \d+ by .*\n {2}> Why\?\n {2}> ~ mail\n$/);
+    const deletion = ['requests', 'delete-comment', id, commentId];
+    expect((await bob.cg(...deletion)).err).toContain('--yes');
+    expect((await bob.cg(...deletion, '--erase', '--yes')).err).toContain('system administrator');
+    expect(await bob.cg(...deletion, '--yes')).toMatchObject({ code: 0 });
+    expect((await ada.cg('requests', 'show', id)).out).not.toContain('Why?');
+  });
+});

@@ -92,6 +92,22 @@ async function anEmergency(fixture: MatrixFixture): Promise<Call> {
   return { parameters: { requestId: body.items[0].id } };
 }
 
+const aDiscussedRequest = once(async (fixture) => ({
+  requestId: String((await aRequest(fixture)).parameters?.['requestId']),
+}));
+const onDiscussedRequest = async (fixture: MatrixFixture): Promise<Call> => ({
+  parameters: await aDiscussedRequest(fixture),
+});
+
+async function aComment(fixture: MatrixFixture): Promise<Call> {
+  const [author, { requestId }] = [await anAuthor(fixture), await aDiscussedRequest(fixture)];
+  const { body } = await fixture.world
+    .as(author, 'post', `/v1/requests/${requestId}/comments`)
+    .send({ text: 'Why?' })
+    .expect(200);
+  return { parameters: { requestId, commentId: body.id } };
+}
+
 const inEnvironment = async (fixture: MatrixFixture, body: object = {}): Promise<Call> => ({
   parameters: { projectId: (await anEnvironment(fixture)).id },
   body,
@@ -110,6 +126,12 @@ export const changeRequestRowsForApiTokens: Readonly<Record<string, Row>> = {
   })),
   updateRequest: row(may.authorOfRequest, (fixture) => aRequest(fixture)),
   withdrawRequest: row(may.adminsOfRequest, async (fixture) => ({ ...(await aRequestToReview(fixture)), body: {} })),
+  listComments: row(may.membersOfRequest, onDiscussedRequest),
+  addComment: row(may.membersOfRequest, async (fixture) => ({
+    ...(await onDiscussedRequest(fixture)),
+    body: { text: 'Why?' },
+  })),
+  deleteComment: row(may.adminsOfRequest, aComment, 204),
   expireRequest: row(may.editorsOfRequest, aTemporaryChange),
   reopenRequest: row(may.editorsOfRequest, aRequestOfDeletedUser),
   publishRequest: row(may.adminsOfRequest, anApprovedRequest),
@@ -118,6 +140,15 @@ export const changeRequestRowsForApiTokens: Readonly<Record<string, Row>> = {
 export const changeRequestRows: Readonly<Record<string, Row>> = {
   setProtection: row(may.projectAdmins, (fixture) => inEnvironment(fixture, { approvals: 1 })),
   liftProtection: row(may.systemAdminOfProject, (fixture) => inEnvironment(fixture), 204),
+  previewApprovers: row(may.members, ({ project }) => ({
+    body: { changes: [{ projectId: project.id, operation: 'update' }] },
+  })),
+  getApprovers: row(may.membersOfRequest, onDiscussedRequest),
+  'deleteComment with erase': row(
+    may.authorOfRequest,
+    async (fixture) => ({ ...(await aComment(fixture)), query: '?erase=true' }),
+    204,
+  ),
   approveRequest: row(may.editorsOfRequest, aRequestToReview),
   rejectRequest: row(may.editorsOfRequest, aRequestToReview),
   confirmEmergency: row(may.editorsOfRequest, anEmergency),

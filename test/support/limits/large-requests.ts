@@ -152,6 +152,7 @@ export const contentFreeOperations: readonly string[] = `
   listWebhooks createWebhook getWebhook updateWebhook deleteWebhook restoreWebhook rotateWebhookSecret testWebhook
   listWebhookDeliveries getWebhookDelivery redeliverWebhook
   getProtection setProtection liftProtection getSafeguards setSafeguards
+  listComments addComment deleteComment previewApprovers getApprovers
   getRetention setRetention eraseVersions
   pauseRollout resumeRollout haltRollout finishRollout reportHealth
   listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances

@@ -6,6 +6,8 @@ import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
 import { formatStages } from '../rollouts/stages';
 import { loadUserNames } from '../users/user-names';
+import { commentCommand, commentsPath, deleteCommentCommand, describeComments } from './comment.commands';
+import type { Comment } from './comment.commands';
 import { expireCommand, updateCommand } from './decide-request.commands';
 import { findRequest, listPending } from './find-request';
 import { reopenCommand } from './reopen-request.command';
@@ -36,6 +38,8 @@ export const requestsCommand = (): Command =>
     .addCommand(withListAction(defineCommand('list', summary, examples)), { hidden: true })
     .addCommand(asSubcommand('requests', reopenCommand()))
     .addCommand(asSubcommand('requests', showCommand()))
+    .addCommand(asSubcommand('requests', commentCommand()))
+    .addCommand(asSubcommand('requests', deleteCommentCommand()))
     .addCommand(asSubcommand('requests', updateCommand()))
     .addCommand(asSubcommand('requests', expireCommand()));
 
@@ -81,14 +85,16 @@ const withListAction = (command: Command): Command =>
     );
 
 const showCommand = (): Command =>
-  defineCommand('show', 'Show a change request, its diff and anything that blocks publishing', [
+  defineCommand('show', 'Show a change request, its diff, its comments and anything that blocks publishing', [
     'cg requests show 3f2a9c1e',
   ])
     .argument('<id>', 'Change request ID or a unique prefix')
     .action(
       withContext(async ({ api, out }, id: string) => {
         const request = await findRequest(api, id);
-        out.differences(request, await describeRequest(api, request));
+        const comments = request.commentCount ? await api.list<Comment>(commentsPath(request)) : [];
+        const lines = [...(await describeRequest(api, request)), ...describeComments(comments)];
+        out.differences({ ...request, ...(comments.length > 0 && { comments }) }, lines);
       }),
     );
 

@@ -82,10 +82,10 @@ const projectLabelOf = ({ projectId, projectName, environment }: Copy): string =
   environment === null ? (projectName ?? projectId) : `${projectName}/${environment}`;
 
 function describeCopy(copy: Copy): string {
-  const { version, requestId, isCurrent, match } = copy;
+  const { version, requestId, commentId, isCurrent, match } = copy;
   const name = requestId === null ? `version ${version}` : `change request ${shortId({ id: requestId })}`;
   const kind = match === 'content' ? 'the same content' : 'one of the values';
-  return `${projectLabelOf(copy)}: ${name} has ${kind}${isCurrent ? ', and services can still read it' : ''}`;
+  return `${projectLabelOf(copy)}: ${commentId ? `comment ${commentId} on ` : ''}${name} has ${kind}${isCurrent ? ', and services can still read it' : ''}`;
 }
 
 function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: string, profileFlag: string): string[] {
@@ -96,6 +96,9 @@ function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: strin
       ? []
       : `cg erase ${key} ${versions.join(' ')} -p ${quoteForShell(label)}${profileFlag}`;
   });
+  const commentCommands = copies.flatMap(({ requestId, commentId }) =>
+    commentId ? `cg requests delete-comment ${requestId} ${commentId} --erase${profileFlag}` : [],
+  );
   const requestAdvice = dryRun
     ? 'Withdraw unpublished change requests BEFORE you erase (cg withdraw ID). The erasure skips them, and cannot search for them later.'
     : 'To clear a change request, withdraw it if it is unpublished (cg withdraw ID), then erase the version that it was based on.';
@@ -104,8 +107,9 @@ function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: strin
     ...(copies.some(({ isCurrent }) => isCurrent)
       ? ['A current version cannot be erased. First write or promote a version without the value.']
       : []),
-    ...(copies.some(({ requestId }) => requestId !== null) ? [requestAdvice] : []),
+    ...(copies.some(({ requestId, commentId }) => requestId !== null && !commentId) ? [requestAdvice] : []),
     ...(commands.length > 0 ? hangingIndent(['To erase those versions too, run:', ...commands]) : []),
+    ...(commentCommands.length > 0 ? hangingIndent(['To erase those comments, run:', ...commentCommands]) : []),
   ];
 }
 

@@ -16,6 +16,8 @@ import {
 import { ChangesetItemRequestDto, RevertsProperty } from '../changesets/changesets.dto';
 import { IsName, nameSchema } from '../common/http/is-name';
 import { NoteProperty } from '../common/http/note';
+import { BooleanStringProperty } from '../common/http/boolean-string';
+import type { BooleanString } from '../common/http/boolean-string';
 import { PageQuery } from '../common/http/page';
 import { includeProperty } from '../environments/promotions.dto';
 import { ChecksProperty, StagesProperty } from '../rollouts/core/stages.dto';
@@ -204,6 +206,9 @@ export class ListRequestsQuery extends PageQuery {
   @IsString()
   @MaxLength(200)
   readonly projectId?: string;
+
+  @BooleanStringProperty('false', "If true, `projectId` includes the project's environments that you can access.")
+  readonly environments?: BooleanString;
 
   @ApiPropertyOptional({ enum: changeRequestStates, description: 'Only return change requests in this state.' })
   @IsOptional()

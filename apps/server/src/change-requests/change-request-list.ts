@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { In } from 'typeorm';
-import { projectsVisibleTo } from '../changesets/visible-projects';
+import { projectsVisibleTo, requireVisibleFamily } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
 import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
 import type { Page } from '../common/http/page';
@@ -27,6 +27,7 @@ import type { RequestItemEntity } from './core/request-item.entity';
 import { withVisibleProblem } from './event-notes';
 import { InvalidItems } from './invalid-items';
 import { isLate, OutdatedItems } from './outdated-items';
+import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 
 /** Finds the newest closed change requests of the given projects, with one index scan per project. */
 const closedByProjectSql = `SELECT DISTINCT newest.opened_index FROM unnest($1::text[]) AS project(id), LATERAL (
@@ -89,9 +90,15 @@ export class ChangeRequestList {
     const { state, appliedIndex } = this.consensus;
     if (query.key !== undefined && projectId === undefined)
       reject('validation-failed', { errors: [{ parameter: 'key', message: 'requires projectId' }] });
-    if (projectId !== undefined) requireMember(state, context, projectId);
+    if (query.key !== undefined && query.environments === 'true')
+      reject('validation-failed', { errors: [{ parameter: 'key', message: 'cannot be combined with environments' }] });
+    const family =
+      projectId !== undefined && query.environments === 'true'
+        ? requireVisibleFamily(state, context, projectId)
+        : undefined;
+    if (projectId !== undefined && !family) requireMember(state, context, projectId);
     const visibleProjects = projectsVisibleTo(state, context);
-    const projectFilter = projectId === undefined ? visibleProjects : new Set([projectId]);
+    const projectFilter = projectId === undefined ? visibleProjects : new Set(family ?? [projectId]);
     const before = Math.min(cursor === undefined ? Infinity : parseCursorIndex(cursor), appliedIndex + 1);
     const active = (await this.#findActive(projectFilter, before, requestedState)).filter(
       ({ createdBy }) => query.createdBy === undefined || createdBy === query.createdBy,
@@ -104,12 +111,11 @@ export class ChangeRequestList {
       (requestedState === undefined || closedStates.has(requestedState));
     const matches = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
       const open = await this.#toActiveEntries(transaction, active, { query, visible: visibleProjects }, context);
-      return {
-        open,
-        closed: includesClosed
-          ? await readClosed(transaction, projectFilter, visibleProjects, { before, limit, requestedState })
-          : [],
-      };
+      const closed = includesClosed
+        ? await readClosed(transaction, projectFilter, visibleProjects, { before, limit, requestedState })
+        : [];
+      const ids = [...open.map(({ view }) => view.id), ...closed.map(([{ id }]) => id)];
+      return { open, closed, summaries: await loadReviewSummaries(transaction, ids, visibleProjects) };
     });
     const rows: ListEntry[] = matches.closed.map(([changeRequest, projectIds]) => {
       const visibleIds = projectIds.filter((id) => visibleProjects?.has(id) ?? true);
@@ -121,7 +127,7 @@ export class ChangeRequestList {
     return toPage(
       rows,
       limits,
-      ({ view }) => view,
+      ({ view }) => withReviewSummary(state, context, view, matches.summaries),
       ({ openedIndex }) => [openedIndex],
     );
   }

@@ -44,6 +44,7 @@ import { RequestEventEntity } from './core/request-event.entity';
 import { RequestItemEntity } from './core/request-item.entity';
 import { temporaryValuesOf } from './core/temporary-values.rules';
 import { rewordEventNote, filterEventNote, withVisibleProblem } from './event-notes';
+import { loadReviewSummaries, withReviewSummary } from './review-summaries';
 import { removalMarkOf } from '../configs/removed-versions.rules';
 import type { Removable } from '../configs/removed-versions.rules';
 
@@ -99,9 +100,10 @@ export class ChangeRequestReader {
     const active = this.consensus.state.of(changeRequests).get(id);
     if (active) requireChangeRequest(this.consensus.state, context, id);
     const visibleProjects = projectsVisibleTo(this.consensus.state, context);
-    const stored = await this.history.at(appliedIndex, context.deadline, async (transaction) =>
-      withVisibleNotes(transaction, await loadHistory(transaction, id, active), visibleProjects),
-    );
+    const { stored, summaries } = await this.history.at(appliedIndex, context.deadline, async (transaction) => ({
+      stored: await withVisibleNotes(transaction, await loadHistory(transaction, id, active), visibleProjects),
+      summaries: await loadReviewSummaries(transaction, [id], visibleProjects),
+    }));
     const { state } = this.consensus;
     const contentIndex = (stored.closed ?? active)?.contentIndex ?? 0;
     const isVisible = ({ projectId }: { readonly projectId: string }): boolean =>
@@ -128,7 +130,13 @@ export class ChangeRequestReader {
     // Only the dry run of the items shows this. It runs as a direct write, so it does not know an undo's exemptions.
     const isBlocked = view.reverts === null && items.some(({ errors }) => errors.some(isSafeguardError));
     const actions = view.actions.filter((action) => action !== 'publish' || !isBlocked);
-    return { ...view, actions, note, items, events: this.#toEventViews(stored.events, projectIds, context) };
+    return {
+      ...withReviewSummary(state, context, view, summaries),
+      actions,
+      note,
+      items,
+      events: this.#toEventViews(stored.events, projectIds, context),
+    };
   }
 
   async #toItemViews(

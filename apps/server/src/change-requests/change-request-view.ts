@@ -61,6 +61,9 @@ export interface ChangeRequestView {
   readonly projectIds: readonly string[];
   readonly authors: readonly Person[];
   readonly approvals: readonly Person[];
+  readonly rejectedBy?: Person;
+  readonly withdrawnBy?: Person;
+  readonly commentCount?: number;
   readonly approvalsNeeded: number;
   readonly projectApprovals: readonly ProjectApprovalsDto[];
   readonly publishAt: string | null;

@@ -101,6 +101,15 @@ export class RequestDto {
   @ApiProperty({ type: [PersonDto], description: 'The users who have approved the current version.' })
   readonly approvals: readonly PersonDto[];
 
+  @ApiPropertyOptional({ type: PersonDto, description: 'Present while the change request is rejected.' })
+  readonly rejectedBy?: PersonDto;
+
+  @ApiPropertyOptional({ type: PersonDto, description: 'Present if a user withdrew the change request.' })
+  readonly withdrawnBy?: PersonDto;
+
+  @ApiPropertyOptional({ type: 'integer', example: 2, description: 'Present if it has comments that you can read.' })
+  readonly commentCount?: number;
+
   @ApiProperty({
     type: 'integer',
     example: 1,

@@ -1,7 +1,9 @@
 import type { Feature } from '../consensus/command.registry';
 import { changeRequestItems } from './change-request-items.table';
 import { acknowledgeEmergency } from './commands/acknowledge-emergency.command';
+import { addComment } from './commands/add-comment.command';
 import { approveChangeRequest } from './commands/approve-change-request.command';
+import { deleteComment } from './commands/delete-comment.command';
 import { deleteProjectV3 } from './commands/delete-project.command';
 import { editChangeRequest, editChangeRequestV2 } from './commands/edit-change-request.command';
 import { openChangeRequest, openChangeRequestV2 } from './commands/open-change-request.command';
@@ -11,10 +13,11 @@ import { restoreProjectV2 } from './commands/restore-project.command';
 import { setProtection } from './commands/set-protection.command';
 import { stopChangeRequest } from './commands/stop-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
+import { commentRemovals, comments } from './comments/comments.table';
 import { changeRequests } from './core/change-request.table';
 
 export const changeRequestsFeature: Feature = {
-  tables: [changeRequestItems],
+  tables: [changeRequestItems, comments, commentRemovals],
   commands: [
     openChangeRequest,
     openChangeRequestV2,
@@ -25,6 +28,8 @@ export const changeRequestsFeature: Feature = {
     withdrawChangeRequest,
     stopChangeRequest,
     acknowledgeEmergency,
+    addComment,
+    deleteComment,
     setProtection,
     removeProtection,
     deleteProjectV3,

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { ChangesetsModule } from '../changesets/changesets.module';
 import { ConfigsModule } from '../configs/configs.module';
 import { EnvironmentsModule } from '../environments/environments.module';
+import { ApproversController } from './approvers.controller';
 import { ChangeRequestContents } from './change-request-contents';
 import { ChangeRequestList } from './change-request-list';
 import { ChangeRequestPublisher } from './change-request-publisher';
@@ -10,6 +11,8 @@ import { ChangeRequestRebaser } from './change-request-rebaser';
 import { ChangeRequestScheduler } from './change-request-scheduler';
 import { ChangeRequestsController } from './change-requests.controller';
 import { ChangeRequestsService } from './change-requests.service';
+import { CommentsController } from './comments/comments.controller';
+import { CommentsService } from './comments/comments.service';
 import { InvalidItems } from './invalid-items';
 import { OutdatedItems } from './outdated-items';
 import { ProtectionsController } from './protections.controller';
@@ -17,7 +20,7 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 @Module({
   imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
-  controllers: [ProtectionsController, ChangeRequestsController],
+  controllers: [ProtectionsController, ChangeRequestsController, CommentsController, ApproversController],
   providers: [
     ChangeRequestContents,
     TemporaryChangeExpiry,
@@ -27,6 +30,7 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
     ChangeRequestScheduler,
     ChangeRequestRebaser,
     ChangeRequestsService,
+    CommentsService,
     InvalidItems,
     OutdatedItems,
   ],

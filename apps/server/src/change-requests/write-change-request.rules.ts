@@ -53,19 +53,29 @@ type RequestedItem = RequestedChange['items'][number];
 function roleFor(state: StateView, item: RequestedItem): RoleName {
   const current = state.of(configs).get(item.projectId, item.key);
   const changesSchema = item.operation === 'update' && current !== undefined && current.schemaId !== item.schemaId;
-  return changesSchema || commandByOperation[item.operation].requires.argument === 'admin' ? 'admin' : 'editor';
+  return roleForOperation(item.operation, changesSchema);
+}
+
+export const roleForOperation = (operation: RequestedItem['operation'], changesSchema: boolean): RoleName =>
+  changesSchema || commandByOperation[operation].requires.argument === 'admin' ? 'admin' : 'editor';
+
+/** Keeps the highest role of each project. */
+export function highestRoles(requiredRoles: readonly RequiredRole[]): readonly RequiredRole[] {
+  const roles = new Map<string, RoleName>();
+  for (const { projectId, role } of requiredRoles) {
+    const current = roles.get(projectId);
+    roles.set(projectId, current && includesRole(current, role) ? current : role);
+  }
+  return Array.from(roles, ([projectId, role]) => ({ projectId, role }));
 }
 
 function requiredRolesFor(
   state: StateView,
   items: readonly RequestedItem[],
 ): readonly [RequiredRole, ...RequiredRole[]] {
-  const roles = new Map<string, RoleName>();
-  for (const item of items) {
-    const [current, requiredRole] = [roles.get(item.projectId), roleFor(state, item)];
-    roles.set(item.projectId, current && includesRole(current, requiredRole) ? current : requiredRole);
-  }
-  const [first, ...others] = Array.from(roles, ([projectId, role]) => ({ projectId, role }));
+  const [first, ...others] = highestRoles(
+    items.map((item) => ({ projectId: item.projectId, role: roleFor(state, item) })),
+  );
   return first ? [first, ...others] : reject('validation-failed', 'A request changes at least one config.');
 }
 

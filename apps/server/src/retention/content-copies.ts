@@ -16,6 +16,7 @@ export interface Copy {
 export interface ContentCopies {
   readonly versions: readonly (Copy & { readonly version: number })[];
   readonly items: readonly (Copy & { readonly index: number; readonly requestId: string })[];
+  readonly comments: readonly { readonly projectId: string; readonly requestId: string; readonly commentId: number }[];
   /** The values that were searched for, as they appear in JSON. */
   readonly values: readonly string[];
   readonly isComplete: boolean;
@@ -66,6 +67,13 @@ const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem} AS
     WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL ${nearest('index')}
   ) AS item`;
 
+/** A comment belongs to no key, so all comments in the projects are searched. */
+const commentsSql = `SELECT index, request_id AS "requestId",
+    (SELECT id FROM unnest(string_to_array(project_ids, ',')) AS id WHERE id = ANY ($1::text[]) LIMIT 1) AS "projectId"
+  FROM request_comments, to_json(text) AS quoted WHERE string_to_array(project_ids, ',') && $1::text[]
+    AND EXISTS (SELECT FROM unnest($2::text[]) AS value WHERE strpos(quoted::text, value) > 0)
+  ORDER BY index LIMIT ${maxRowsPerTable}`;
+
 /** Selects the items that were written against one of the versions, or that restored, produced or promoted it. */
 const derivedItemsSql = `SELECT index FROM request_items AS item
   WHERE project_id = $1 AND key = $2 AND content_removed IS NULL AND (
@@ -106,13 +114,18 @@ export async function findCopies(
   type Searched<Row> = (Row | { readonly match: null })[];
   const revisions = await transaction.query<Searched<Copy & { version: number }>>(versionsSql, parameters);
   const items = await transaction.query<Searched<Copy & { index: string; requestId: string }>>(itemsSql, parameters);
+  const comments = await transaction.query<Record<'index' | 'requestId' | 'projectId', string>[]>(commentsSql, [
+    projectIds,
+    values,
+  ]);
   return {
     versions: revisions.filter((row) => row.match !== null),
     items: items.filter((row) => row.match !== null).map((row) => ({ ...row, index: Number(row.index) })),
+    comments: comments.map(({ index, ...row }) => ({ ...row, commentId: Number(index) })),
     values,
     // Without a value to search for, the leaked one is short, is not a string, or is still in the current version.
     isComplete:
       (find !== undefined || (lines.length > 0 && lines.length <= maxValues)) &&
-      Math.max(revisions.length, items.length) < maxRowsPerTable,
+      Math.max(revisions.length, items.length, comments.length) < maxRowsPerTable,
   };
 }

@@ -1,13 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
+import { commentDeleted } from '../change-requests/comments/comment.events';
 import { versionsErased } from '../configs/config.events';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { DomainEvents } from '../consensus/domain-events';
 import { NodeDatabase } from '../database/node-database';
 
 const retryDelayMs = 5_000;
-const lastErasureSql = `SELECT max(index) AS index FROM content_removals WHERE reason = 'erased'`;
+const lastErasureSql = `SELECT greatest(
+  (SELECT max(index) FROM content_removals WHERE reason = 'erased'),
+  (SELECT max(index) FROM comment_removals WHERE reason = 'erased')) AS index`;
 
 /** Purges this node's Raft log up to the last erasure, because earlier entries hold the erased values. */
 @Injectable()
@@ -25,6 +28,9 @@ export class ErasedEntries implements OnModuleInit, OnModuleDestroy {
   onModuleInit(): void {
     if (this.node.sharesDatabase) return;
     this.events.on(versionsErased, ({ index }) => this.node.log.purge?.(index));
+    this.events.on(commentDeleted, ({ index, payload }) => {
+      if (payload.erase) this.node.log.purge?.(index);
+    });
     // A restart may have interrupted a purge, and a snapshot may contain an erasure that this node never applied.
     this.events.onReplaced(() => void this.#purgeToLastErasure());
   }

@@ -126,6 +126,13 @@ export class ErasuresService {
         isCurrent: false,
         requestId: copy.requestId,
       })),
+      ...copies.comments.map((copy) => ({
+        ...describe({ projectId: copy.projectId, match: 'value' }),
+        version: null,
+        isCurrent: false,
+        requestId: copy.requestId,
+        commentId: copy.commentId,
+      })),
     ];
   }
 }

@@ -113,6 +113,13 @@ export class RemainingCopyDto {
 
   @ApiProperty({ type: String, nullable: true, example: null, description: 'Null if the copy is a version.' })
   readonly requestId: string | null;
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 43,
+    description: 'Present if the copy is in a comment on the change request.',
+  })
+  readonly commentId?: number;
 }
 
 export class ErasureDto {
@@ -121,7 +128,8 @@ export class ErasureDto {
 
   @ApiProperty({
     type: [RemainingCopyDto],
-    description: 'The copies that were not erased, under the same key in the base project and its environments.',
+    description:
+      'The copies that were not erased, under the same key or in comments, in the base project and its environments.',
   })
   readonly remainingCopies: readonly RemainingCopyDto[];
 

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { hasRequiredRoles } from '../change-requests/core/change-request.rules';
-import { projectsVisibleTo } from '../changesets/visible-projects';
+import { projectsVisibleTo, requireVisibleFamily } from '../changesets/visible-projects';
 import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
 import type { Page } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
@@ -57,16 +57,19 @@ export class RolloutReader {
   ) {}
 
   async list(
-    { projectId, only, limit, cursor }: ListRolloutsQuery,
+    { projectId, environments, only, limit, cursor }: ListRolloutsQuery,
     context: RequestContext,
   ): Promise<Page<RolloutSummaryDto>> {
     this.consensus.requireSupported(stagedRollouts);
     const { state, appliedIndex } = this.consensus;
-    if (projectId !== undefined) this.consensus.checkPermission(projectRole('viewer'), context, { projectId });
+    const family =
+      projectId !== undefined && environments === 'true' ? requireVisibleFamily(state, context, projectId) : undefined;
+    if (projectId !== undefined && !family)
+      this.consensus.checkPermission(projectRole('viewer'), context, { projectId });
     const visible =
       projectId === undefined
         ? (projectsVisibleTo(state, context) ?? Array.from(state.of(projects).all(), ({ id }) => id))
-        : [projectId];
+        : (family ?? [projectId]);
     const projectIds = new Set([...visible].filter((id) => state.of(projects).get(id)));
     const below = cursor === undefined ? Number.MAX_SAFE_INTEGER : Number(decodeCursor(cursor, 1)[0]);
     if (!Number.isSafeInteger(below)) rejectCursor();

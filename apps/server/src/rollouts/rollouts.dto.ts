@@ -2,6 +2,8 @@ import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsBoolean, IsIn, IsOptional, IsString, Length, MaxLength } from 'class-validator';
 import { DecideRequestDto } from '../change-requests/change-request-input.dto';
 import { ChangeIntentDto } from '../change-requests/core/change-intent.dto';
+import { BooleanStringProperty } from '../common/http/boolean-string';
+import type { BooleanString } from '../common/http/boolean-string';
 import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
 import { checkOutcomes } from './check-results.rules';
@@ -38,6 +40,9 @@ export class ListRolloutsQuery extends PageQuery {
   @IsString()
   @MaxLength(200)
   readonly projectId?: string;
+
+  @BooleanStringProperty('false', "If true, `projectId` includes the project's environments that you can access.")
+  readonly environments?: BooleanString;
 
   @ApiPropertyOptional({
     enum: ['active', 'unfinished'],

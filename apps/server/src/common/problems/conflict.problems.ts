@@ -180,6 +180,12 @@ export const conflictProblems = {
     title: 'Too many edits to the change request',
     explanation: 'The change request has reached its edit limit. Withdraw it and open a new one.',
   },
+  'too-many-comments': {
+    status: 409,
+    title: 'Too many comments on the change request',
+    explanation:
+      'You have reached your comment limit for this change request. You can still add a note when you approve or reject it.',
+  },
   'too-many-emergencies': {
     status: 409,
     title: 'Too many unacknowledged emergency changes',

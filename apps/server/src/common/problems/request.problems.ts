@@ -120,6 +120,11 @@ export const requestProblems = {
     title: 'Change request not found',
     explanation: 'No change request has this ID, or you have no access to any project that it changes.',
   },
+  'comment-not-found': {
+    status: 404,
+    title: 'Comment not found',
+    explanation: 'The change request has no comment with this ID that you can read.',
+  },
   'project-not-found': {
     status: 404,
     title: 'Project not found',
