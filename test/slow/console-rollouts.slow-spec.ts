@@ -102,6 +102,7 @@ describeConsole('rollouts in the console', () => {
     await field(page, 'port').fill('8081');
     await press('Save');
     await see('Its last rollout was halted');
+    await page.getByRole('list', { name: 'Timeline' }).getByText('Halted in stage 1').waitFor();
     await see('10% for 1 second, then 100% for 1 second');
     if (width > 390) await expectAccessible();
     for (const instance of rollouts.instances) instance.status = 'healthy';
@@ -111,8 +112,9 @@ describeConsole('rollouts in the console', () => {
 
     await page.getByRole('link', { name: 'Rollouts' }).click();
     await page
-      .getByRole('row', { name: `${key}: port` })
-      .getByText('finished')
+      .getByRole('listitem')
+      .filter({ hasText: `${key}: port` })
+      .getByText('Published')
       .waitFor();
     await user.navigate(configPath());
     await see('No changes');

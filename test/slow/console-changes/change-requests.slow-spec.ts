@@ -1,4 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
+import { countClicks } from '../../support/console-clicks';
 import { ConsoleUser, field } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
 import type { TestProject, World } from '../../support/world';
@@ -62,6 +63,7 @@ describeConsole('a change request in the console', () => {
 
     await advanceToNextPoll(page);
     await page.getByText('Rejected: It is taken.').waitFor();
+    await page.getByText(/^Requested by you, rejected by user/).waitFor();
     await page.getByRole('button', { name: 'Edit' }).click();
     await field(page, 'port').fill('8082');
     await page.getByRole('button', { name: 'Save' }).click();
@@ -83,6 +85,70 @@ describeConsole('a change request in the console', () => {
     await page.getByText(`Undid “${key}: port”`).waitFor();
     expect(await currentPort()).toBe(8080);
     expect([...author.browserErrors, ...reviewer.browserErrors]).toEqual([]);
+  });
+
+  it('fits 149 equal changes and an exception on one screen, is discussed, and is approved on a phone in two clicks', async () => {
+    const [base, schema] = [await world.aProject(), await world.aSchema()];
+    const [author, reviewer] = [await world.aMember(base, 'editor'), await world.aMember(base, 'editor')];
+    const { id: projectId } = (
+      await world.asAdmin('post', `/v1/projects/${base.id}/environments`).send({ name: 'production' }).expect(201)
+    ).body;
+    const names = Array.from({ length: 150 }, (_, n) => ({ projectId, key: `part-${n}` }));
+    const creations = names.map((name) => ({
+      ...name,
+      operation: 'create',
+      schemaId: schema.id,
+      content: { port: 1 },
+    }));
+    await world.asAdmin('post', '/v1/changesets').send({ title: 'Add parts', items: creations });
+    await world.asAdmin('put', `/v1/projects/${projectId}/protection`).send({ approvals: 1 }).expect(200);
+    const items = names.map((name, n) => ({
+      ...name,
+      operation: 'update',
+      expectedVersion: 1,
+      content: { port: n === 77 ? 22 : 2 },
+    }));
+    const { id } = (
+      await world
+        .as(author, 'post', '/v1/requests')
+        .send({ title: 'Move the ports', items, publishOnApproval: true })
+        .expect(201)
+    ).body;
+
+    const user = await ConsoleUser.with(browser, world.url);
+    users.push(user);
+    const { page } = user;
+    await user.signIn(reviewer, `/requests/${id}`);
+    await page.getByText('149 configs with the same change').waitFor();
+    expect(await page.getByText(/^port 1 → /).allTextContents()).toEqual(['port 1 → 22', 'port 1 → 2']);
+    await page.getByText(/^part-77.*Differs from the rest/).waitFor();
+    await page.getByText(/^Requires 1 approval from you or/).waitFor();
+    expect((await page.getByRole('heading', { name: 'Timeline' }).boundingBox())?.y).toBeLessThan(800);
+    await field(page, 'Comment').fill('<b>Why</b> 22?');
+    await page.keyboard.press('Control+Enter');
+    const timeline = page.getByRole('list', { name: 'Timeline' });
+    await timeline.getByText('<b>Why</b> 22?').waitFor();
+    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    await user.navigate(`/projects/${base.id}/requests`);
+    const clicks = await countClicks(page, async () => {
+      await page.getByRole('link', { name: 'Move the ports' }).click();
+      await page.getByRole('button', { name: 'Approve and publish' }).click();
+      await page.getByText(`Requested by ${author.email}, approved by you`).waitFor();
+    });
+    expect(clicks).toBe(2);
+    await page.getByRole('button', { name: 'Delete comment' }).press('Enter');
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+    await timeline.getByText('Deleted comment').waitFor();
+    const entries = await timeline.getByRole('listitem').allTextContents();
+    expect(entries.map((text) => text.split(' by ')[0])).toEqual([
+      'Opened',
+      'Deleted comment',
+      'Approved',
+      'Published',
+    ]);
+    expect(user.browserErrors).toEqual([]);
   });
 
   it('sends its author to the editor when another user changed the same value', async () => {

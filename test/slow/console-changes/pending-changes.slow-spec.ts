@@ -116,7 +116,7 @@ describeConsole('pending and temporary changes in the console', () => {
     await page.getByText('User deleted.').waitFor();
     await user.navigate(`/projects/${project.id}/requests/${id}`);
     await button('Reopen as mine').waitFor();
-    await page.getByText('needs a new author', { exact: true }).waitFor();
+    await page.getByText('Needs a new author', { exact: true }).waitFor();
     expect(await button('Approve').count()).toBe(0);
     await button('Reopen as mine').click();
     await page.waitForURL(({ pathname }) => !pathname.endsWith(id));

@@ -18,7 +18,8 @@ type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
 /** There is no push notification when others open or approve a change request, so poll while the page is visible. */
 const listPollIntervalMs = 30_000;
 const detailPollIntervalMs = 15_000;
-const closedStates: readonly (ChangeRequestState | undefined)[] = ['published', 'ended', 'withdrawn'];
+const andEnvironments = { environments: 'true' } as const;
+export const closedStates: readonly (ChangeRequestState | undefined)[] = ['published', 'ended', 'withdrawn'];
 
 /** The project's protection settings, which determine whether changes need approval. */
 export const projectProtectionQuery = (projectId: string) =>
@@ -40,13 +41,24 @@ export const waitingChangeRequestsQuery = () =>
   });
 
 /** The change requests that are not over, including running temporary changes. `key` limits them to one config. */
-export const activeChangeRequestsQuery = (projectId: string | undefined, key?: string) =>
+export const activeChangeRequestsQuery = (
+  projectId: string | undefined,
+  key?: string,
+  { withEnvironments = false } = {},
+) =>
   queryOptions({
-    queryKey: ['requests', 'active', projectId, key],
+    queryKey: ['requests', 'active', projectId, key, withEnvironments],
     refetchInterval: listPollIntervalMs,
     queryFn: async ({ signal }) => {
       const query = { only: 'active' as const, limit: 200, ...(projectId && { projectId }), ...(key && { key }) };
-      return (await dataOf(api.GET('/v1/requests', { params: { query }, signal }))).items;
+      return (
+        await dataOf(
+          api.GET('/v1/requests', {
+            params: { query: { ...query, ...(withEnvironments && projectId && andEnvironments) } },
+            signal,
+          }),
+        )
+      ).items;
     },
   });
 
@@ -57,7 +69,7 @@ export interface ChangeRequestFilter {
 
 export const changeRequestsQuery = ({ projectId, state }: ChangeRequestFilter) =>
   filteredPagedQuery(['requests', 'pages', { projectId, state }], (cursor, signal) => {
-    const query = { limit: 50, cursor, ...(projectId && { projectId }), ...(state && { state }) };
+    const query = { limit: 50, cursor, ...(projectId && { projectId, ...andEnvironments }), ...(state && { state }) };
     return dataOf(api.GET('/v1/requests', { params: { query }, signal }));
   });
 

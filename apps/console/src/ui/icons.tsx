@@ -12,6 +12,7 @@ const paths = {
   check: 'm5 13 4 4L19 7',
   clock: 'M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18ZM12 7v5l3 2',
   cluster: 'M4 4h16v6H4zM4 14h16v6H4zM8 7h.01M8 17h.01',
+  comment: 'M4 5h16v11h-9l-4 4v-4H4z',
   compare: 'M4 4h6v16H4zM14 4h6v16h-6zM6 9h2m8 0h2M6 13h2m8 0h2',
   configs:
     'M4 7h10m4 0h2M4 17h2m4 0h10M16 9.500a2.5 2.5 0 1 0 0-5 2.5 2.5 0 0 0 0 5ZM8 19.500a2.5 2.5 0 1 0 0-5 2.5 2.5 0 0 0 0 5Z',

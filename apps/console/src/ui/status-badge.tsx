@@ -3,7 +3,7 @@ import type { ChangeRequest } from '../api/change-requests';
 import type { RolloutSummary } from '../api/rollouts';
 import './status-badge.css';
 
-type Tone = 'blue' | 'teal' | 'violet' | 'orange' | 'green' | 'red' | 'gray';
+export type Tone = 'blue' | 'teal' | 'violet' | 'orange' | 'green' | 'red' | 'gray';
 type Status = readonly [label: string, tone: Tone];
 
 export const StatusBadge = ({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) => (

@@ -2,25 +2,13 @@ import { Alert } from '@mantine/core';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { isActive } from '../../api/rollouts';
 import { Icon } from '../../ui/icons';
-import { ScheduledTime, localizeTimestamps } from '../../ui/scheduled-time';
-import { Person } from '../../ui/people';
-import { RelativeTime } from '../../ui/relative-time';
+import { ScheduledTime } from '../../ui/scheduled-time';
 import { UserText } from '../../ui/user-text';
+import { RequestApprovers } from './approvers';
+import { People } from './request-byline';
 import { blockingReasonOf, isAwaitingPublication } from './request-problem';
+import { RequestProjects } from './request-project';
 import { RolloutFacts } from './request-rollout';
-
-const eventLabels: Readonly<Record<ChangeRequestDetail['events'][number]['type'], string>> = {
-  opened: 'Opened',
-  edited: 'Edited',
-  approved: 'Approved',
-  rejected: 'Rejected',
-  withdrawn: 'Withdrawn',
-  published: 'Published',
-  failed: 'Failed to publish',
-  ended: 'Expired',
-  emergency: 'Published as an emergency change',
-  seen: 'Acknowledged',
-};
 
 /** Explains why the change request cannot be published right now, if there is a reason. */
 export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
@@ -37,7 +25,8 @@ export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
   const needsAction = isBehind || state === 'rejected' || state === 'failed';
   return (
     <Alert
-      color={needsAction ? 'orange' : 'indigo'}
+      py="xs"
+      color={state === 'rejected' || state === 'failed' ? 'red' : needsAction ? 'orange' : 'gray'}
       icon={<Icon name={needsAction ? 'alert' : 'clock'} />}
       role="status"
     >
@@ -46,38 +35,32 @@ export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
   );
 }
 
-/** The authors, reason, approvals and schedule of a change request. */
+/** The projects, approvals and schedule of a change request. */
 export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
-  const { note, emergency, authors, approvals, approvalsNeeded, publishAt, until, timeZone } = request;
+  const { state, emergency, isLive, projectIds, authors, approvals, approvalsNeeded, publishAt, until, timeZone } =
+    request;
+  const isInReview = !isLive && approvalsNeeded > 0 && ['open', 'approved', 'failed'].includes(state);
   return (
-    <dl className="facts">
-      {emergency !== null && (
-        <>
-          <dt>Emergency reason</dt>
-          <dd>
-            <UserText>{emergency}</UserText>
-          </dd>
-        </>
-      )}
-      {note !== null && note !== emergency && (
-        <>
-          <dt>Reason</dt>
-          <dd>
-            <UserText>{note}</UserText>
-          </dd>
-        </>
-      )}
-      <dt>Opened by</dt>
+    <dl className="request-facts">
+      <dt>Applies to</dt>
       <dd>
-        <People people={authors} />
+        <RequestProjects projectIds={projectIds} max={5} />
       </dd>
-      {(approvalsNeeded > 0 || approvals.length > 0) && (
+      {authors.length > 1 && (
+        <>
+          <dt>Authors</dt>
+          <dd>
+            <People people={authors} />
+          </dd>
+        </>
+      )}
+      {emergency === null && (isInReview || approvals.length > 0) && (
         <>
           <dt>Approvals</dt>
           <dd>
-            {approvalsNeeded > 0 && `${approvals.length} of ${approvalsNeeded}`}
-            {approvalsNeeded > 0 && approvals.length > 0 && ': '}
+            {isInReview && `${approvals.length} of ${approvalsNeeded}${approvals.length > 0 ? ': ' : ''}`}
             <People people={approvals} />
+            {isInReview && approvals.length < approvalsNeeded && <RequestApprovers request={request} />}
           </dd>
         </>
       )}
@@ -90,7 +73,7 @@ export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
           </dd>
         </>
       )}
-      {publishAt === null && request.state === 'open' && (
+      {publishAt === null && state === 'open' && (
         <>
           <dt>{request.stages ? 'Start' : 'Publish'}</dt>
           <dd>{request.publishOnApproval ? 'As soon as it is approved' : 'Manually, after approval'}</dd>
@@ -107,36 +90,3 @@ export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
     </dl>
   );
 }
-
-const People = ({ people }: { people: ChangeRequestDetail['authors'] }) =>
-  people.map(({ id, name }, index) => (
-    <span key={id}>
-      {index > 0 && ', '}
-      <Person id={id} name={name} />
-    </span>
-  ));
-
-/** The change request's timeline, oldest first. */
-export const RequestEvents = ({ request }: { request: ChangeRequestDetail }) => (
-  <ul className="changes">
-    {request.events.map(({ index, type, at, actorId, actorName, note }) => (
-      <li key={index}>
-        {type === 'failed' && request.events.some((event) => event.type === 'published' && event.index < index)
-          ? 'Failed to expire'
-          : eventLabels[type]}
-        {actorId !== null && (
-          <>
-            {' by '}
-            <Person id={actorId} name={actorName} />
-          </>
-        )}
-        , <RelativeTime time={at} />
-        {note !== null && note !== request.note && note !== request.emergency && (
-          <div className="aside">
-            <UserText>{type === 'failed' ? localizeTimestamps(note) : note}</UserText>
-          </div>
-        )}
-      </li>
-    ))}
-  </ul>
-);

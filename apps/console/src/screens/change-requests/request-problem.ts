@@ -12,3 +12,17 @@ export const blockingReasonOf = ({ state, problem }: Pick<ChangeRequest, 'state'
 /** Whether the change request has its approvals, but is neither published nor scheduled. */
 export const isAwaitingPublication = ({ state, publishAt }: Pick<ChangeRequest, 'state' | 'publishAt'>): boolean =>
   state === 'approved' && publishAt === null;
+
+/** Whether nothing is wrong: the change request waits for approvals, for its scheduled time or for its rollout. */
+export const isOnlyWaiting = ({
+  state,
+  publishAt,
+  rollout,
+  isBehind,
+  isInvalid,
+  needsAuthor,
+}: ChangeRequest): boolean =>
+  !isBehind &&
+  !isInvalid &&
+  !needsAuthor &&
+  (state === 'open' || (state === 'approved' && (publishAt !== null || rollout !== undefined)));

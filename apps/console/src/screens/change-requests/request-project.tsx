@@ -22,3 +22,21 @@ export function RequestProject({ projectId }: { projectId: string }) {
     </>
   );
 }
+
+export const RequestProjects = ({
+  projectIds,
+  max,
+}: {
+  readonly projectIds: readonly string[];
+  readonly max: number;
+}) => (
+  <span>
+    {projectIds.slice(0, max).map((id, index) => (
+      <span key={id}>
+        {index > 0 && ', '}
+        <RequestProject projectId={id} />
+      </span>
+    ))}
+    {projectIds.length > max && ` and ${projectIds.length - max} more`}
+  </span>
+);

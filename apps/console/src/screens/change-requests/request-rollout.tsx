@@ -10,14 +10,19 @@ import { StartFailure } from '../../rollouts/start-rollout';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 
+/** Loads the latest rollout, if the change request may have had one. An edit removes `rollout`, but its halt still matters. */
+export const useRolloutOf = ({ id, stages, rollout, events }: ChangeRequestDetail) =>
+  useQuery({
+    ...rolloutQuery(id),
+    enabled: Boolean(
+      stages && (rollout ?? events.some(({ type }) => ['edited', 'published', 'withdrawn'].includes(type))),
+    ),
+  });
+
 /** The state of a change request's rollout, and the safeguards that block the change request. */
 export function RequestRollout({ request }: { readonly request: ChangeRequestDetail }) {
-  const { id: requestId, projectIds, stages, state, events, items } = request;
-  // An edit removes the rollout from the change request, but the reason for its halt still matters.
-  const { data: lastAttempt } = useQuery({
-    ...rolloutQuery(requestId),
-    enabled: Boolean(stages) && !request.rollout && events.some(({ type }) => type === 'edited'),
-  });
+  const { id: requestId, projectIds, stages, state, items } = request;
+  const { data: lastAttempt } = useRolloutOf(request);
   const rollout = request.rollout ?? (lastAttempt?.state === 'halted' ? lastAttempt : undefined);
   const link = <RolloutLink rollout={{ projectId: projectIds[0] ?? '', requestId }}>View rollout</RolloutLink>;
   if (state === 'published') return stages && <p>Published by a rollout. {link}</p>;
@@ -26,12 +31,12 @@ export function RequestRollout({ request }: { readonly request: ChangeRequestDet
       <StartFailure request={request} />
       <BlockedRequest errors={items.flatMap(({ errors }) => errors)} />
       {rollout && isActive(rollout) && (
-        <Alert icon={<Icon name="rollouts" />} role="status">
+        <Alert color="orange" py="xs" icon={<Icon name="rollouts" />} role="status">
           Its rollout is {rollout.state}. Editing or withdrawing the change request halts it. {link}
         </Alert>
       )}
       {rollout?.state === 'halted' && (
-        <Alert color="orange" icon={<Icon name="alert" />} role="status" title="Its last rollout was halted">
+        <Alert color="red" icon={<Icon name="alert" />} role="status" title="Its last rollout was halted">
           <UserText>{rollout.reason}</UserText> {link}
         </Alert>
       )}

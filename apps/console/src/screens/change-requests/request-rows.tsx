@@ -1,96 +1,97 @@
 import type { ChangeRequest } from '../../api/change-requests';
+import { ClampedText } from '../../ui/clamped-text';
+import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
-import { Person } from '../../ui/people';
-import { RelativeTime } from '../../ui/relative-time';
 import { ScheduledTime } from '../../ui/scheduled-time';
-import { Table } from '../../ui/table';
+import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
-import { RequestProject } from './request-project';
-import { blockingReasonOf } from './request-problem';
-import { stateNames } from './requests-search';
+import { RequestByline } from './request-byline';
+import { blockingReasonOf, isAwaitingPublication, isOnlyWaiting } from './request-problem';
+import { RequestProjects } from './request-project';
+import './requests.css';
 
 interface RequestRowsProps {
-  /** Undefined in the list for all projects, where each row shows its project. */
-  readonly projectId: string | undefined;
+  /** The listed project and its environments. Undefined in the list for all projects. */
+  readonly familyIds: readonly string[] | undefined;
   readonly requests: readonly ChangeRequest[];
 }
 
-export const RequestRows = ({ projectId, requests }: RequestRowsProps) => (
-  <Table columns={['Title', projectId === undefined && 'Project', 'Author', 'Status', 'Opened']}>
+export const RequestRows = ({ familyIds, requests }: RequestRowsProps) => (
+  <ul className="request-list">
     {requests.map((request) => (
-      <Row key={request.id} request={request} projectId={projectId} />
+      <Row key={request.id} request={request} projectId={request.projectIds.find((id) => familyIds?.includes(id))} />
     ))}
-  </Table>
+  </ul>
 );
 
-const maxProjects = 3;
-
-interface RowProps extends Pick<RequestRowsProps, 'projectId'> {
-  readonly request: ChangeRequest;
-}
-
-function Row({ request, projectId }: RowProps) {
-  const { id: requestId, title, emergency, projectIds, createdBy, createdByName, createdAt } = request;
-  const reason = emergency ?? blockingReasonOf(request);
+function Row({ request, projectId }: { readonly request: ChangeRequest; readonly projectId: string | undefined }) {
+  const {
+    id: requestId,
+    title,
+    state,
+    emergency,
+    rollout,
+    projectIds,
+    approvals,
+    approvalsNeeded,
+    commentCount,
+  } = request;
+  const reason = emergency ?? (isOnlyWaiting(request) ? null : blockingReasonOf(request)) ?? rollout?.reason;
   return (
-    <tr>
-      <td className="col-wide row-link">
+    <li>
+      <RequestStatus request={request} />
+      <div className="request-summary">
         <TextLink
           to={projectId === undefined ? '/requests/$requestId' : '/projects/$projectId/requests/$requestId'}
           params={{ requestId, projectId: projectId ?? '' }}
-          fw={600}
         >
           <UserText>{title}</UserText>
         </TextLink>
+        <p className="hint">
+          <RequestByline request={request} />
+          <NextStep request={request} />
+        </p>
         {reason && (
-          <div className="aside">
-            <UserText>{reason}</UserText>
-          </div>
+          <p className="request-reason">
+            <ClampedText text={reason} />
+          </p>
         )}
-        {request.isLive && request.state === 'published' && request.until !== null && (
-          <div className="aside">
-            Expires at <ScheduledTime time={request.until} timeZone={request.timeZone} />
-          </div>
+      </div>
+      <div className="request-marks">
+        {commentCount !== undefined && (
+          <span>
+            <Icon name="comment" size={14} /> <span className="sr-only">Comments: </span>
+            {commentCount}
+          </span>
         )}
-      </td>
-      {projectId === undefined && (
-        <td className="where" data-label="In">
-          {projectIds.slice(0, maxProjects).map((id, index) => (
-            <span key={id}>
-              {index > 0 && ', '}
-              <RequestProject projectId={id} />
-            </span>
-          ))}
-          {projectIds.length > maxProjects && ` and ${projectIds.length - maxProjects} more`}
-        </td>
-      )}
-      <td className="who" data-label="By">
-        <Person id={createdBy} name={createdByName} />
-      </td>
-      <td className="col-narrow">
-        <RequestState request={request} />
-      </td>
-      <td className="col-narrow">
-        <RelativeTime time={createdAt} />
-      </td>
-    </tr>
+        {state === 'open' && (
+          <span>
+            <Icon name="check" size={14} /> <span className="sr-only">Approvals: </span>
+            {approvals.length} of {approvalsNeeded}
+          </span>
+        )}
+        <RequestProjects projectIds={projectIds} max={2} />
+      </div>
+    </li>
   );
 }
 
-function describeState({ state, publishAt, isLive, isInvalid, needsAuthor, rollout }: ChangeRequest): string {
-  if (isInvalid) return 'invalid';
-  if (rollout && state === 'approved') return `rollout ${rollout.state}`;
-  if (needsAuthor && (state === 'open' || state === 'approved')) return 'needs a new author';
-  if (isLive) return state === 'failed' ? 'failed to expire' : 'live, temporary';
-  if (state === 'approved') return publishAt === null ? 'approved, not live yet' : 'scheduled';
-  return stateNames[state];
-}
-
-export function RequestState({ request }: { request: ChangeRequest }) {
-  const { state, emergency } = request;
-  return (
-    <span className="tag" data-is={emergency !== null || state === 'failed' || request.isInvalid ? 'error' : undefined}>
-      {emergency === null ? describeState(request) : 'emergency change'}
-    </span>
-  );
+function NextStep({ request }: { readonly request: ChangeRequest }) {
+  const { state, isLive, publishAt, until, timeZone, rollout } = request;
+  if (rollout) return null;
+  if (isLive && state === 'published' && until !== null)
+    return (
+      <>
+        {' '}
+        · expires at <ScheduledTime time={until} timeZone={timeZone} />
+      </>
+    );
+  if ((state === 'open' || state === 'approved') && publishAt !== null)
+    return (
+      <>
+        {' '}
+        · scheduled for <ScheduledTime time={publishAt} timeZone={timeZone} />
+      </>
+    );
+  return isAwaitingPublication(request) && ' · not live yet';
 }

@@ -1,25 +1,26 @@
-import { Skeleton, Title } from '@mantine/core';
+import { Skeleton } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { hasCode } from '../../api/problem';
 import type { ChangeRequestDetail } from '../../api/change-requests';
-import { changeRequestQuery as requestQuery } from '../../api/change-requests';
+import { changeRequestQuery as requestQuery, closedStates } from '../../api/change-requests';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
-import { Person } from '../../ui/people';
 import { Screen } from '../../ui/screen';
 import { ErrorAlert } from '../../ui/error-alert';
-import { RelativeTime } from '../../ui/relative-time';
+import { RequestStatus } from '../../ui/status-badge';
+import { UserText } from '../../ui/user-text';
 import '../config/config.css';
 import { EditRequest } from './edit-request';
-import { ProjectApprovals } from './project-approvals';
 import { ReopenRequest } from './reopen-request';
 import { RequestActions } from './request-actions';
-import { RequestProblem, RequestEvents, RequestDetails } from './request-details';
+import { RequestByline } from './request-byline';
+import { RequestProblem, RequestDetails } from './request-details';
+import { RequestDiscussion } from './request-discussion';
 import { RequestRollout } from './request-rollout';
-import { RequestState } from './request-rows';
-import { RequestedItem } from './requested-item';
+import { RequestedChanges } from './requested-changes';
+import './requests.css';
 import type { RequestSearch } from './requests-search';
 
 export function RequestScreen() {
@@ -52,11 +53,8 @@ function BackLink() {
   );
 }
 
-/** With more configs than this, full diffs are shown on demand. */
-const maxOpenDiffs = 3;
-
 function RequestView({ request }: { request: ChangeRequestDetail }) {
-  const { title, items, createdBy, createdByName, createdAt } = request;
+  const { title, items, state, isLive, note, emergency } = request;
   /** Hash of the content that the user has reviewed. The server rejects a decision if the content has changed since. */
   const [reviewedHash, setReviewedHash] = useState(request.hash);
   return (
@@ -65,26 +63,32 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
       isUserText
       back={<BackLink />}
       subtitle={
-        <>
-          <RequestState request={request} /> By <Person id={createdBy} name={createdByName} />,{' '}
-          <RelativeTime time={createdAt} />
-        </>
+        <div className="request-byline">
+          <RequestStatus request={request} />
+          <RequestByline request={request} />
+        </div>
       }
     >
       <RequestRollout request={request} />
       <RequestProblem request={request} />
       {request.actions.includes('reopen') && <ReopenRequest request={request} />}
-      <RequestDetails request={request} />
-      <ProjectApprovals request={request} />
-      {items.map((item) => (
-        <RequestedItem
-          key={`${item.projectId} ${item.key}`}
-          item={item}
-          isDiffInitiallyOpen={items.length <= maxOpenDiffs}
-        />
-      ))}
-      <Title order={2}>Timeline</Title>
-      <RequestEvents request={request} />
+      <div className="request-page">
+        <RequestDetails request={request} />
+        <div className="request-main">
+          {emergency !== null && (
+            <p>
+              <b>Emergency reason:</b> <UserText>{emergency}</UserText>
+            </p>
+          )}
+          {note !== null && note !== emergency && (
+            <p>
+              <UserText>{note}</UserText>
+            </p>
+          )}
+          <RequestedChanges items={items} isPending={!isLive && !closedStates.includes(state)} />
+          <RequestDiscussion request={request} />
+        </div>
+      </div>
       <RequestActions request={request} hash={reviewedHash} onReviewed={setReviewedHash} />
     </Screen>
   );

@@ -1,46 +1,32 @@
-import { Select, Title } from '@mantine/core';
+import { Skeleton, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
+import { Link, useParams, useSearch } from '@tanstack/react-router';
 import type { ChangeRequestState } from '../../api/change-requests';
 import { activeChangeRequestsQuery, changeRequestsQuery, waitingChangeRequestsQuery } from '../../api/change-requests';
-import { activeRolloutsQuery } from '../../api/rollouts';
-import { QueryView } from '../../ui/query-view';
+import { useProjectFamily } from '../../shell/project-family';
+import type { ProjectFamily } from '../../shell/project-family';
 import { Empty } from '../../ui/empty';
+import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { ButtonLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
+import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import { RolloutRows } from '../rollouts/rollout-rows';
 import { RequestRows } from './request-rows';
 import type { RequestsSearch } from './requests-search';
 import { stateNames } from './requests-search';
 
-const stateOptions = Object.entries(stateNames).map(([value, label]) => ({ value, label }));
+const filters = [undefined, ...(Object.keys(stateNames) as ChangeRequestState[])];
 
-/** Lists the change requests of one project, or of all projects that the user can access. */
+/** Lists the change requests of a project and its environments, or of all projects that the user can access. */
 export function RequestsScreen() {
   const { projectId } = useParams({ strict: false });
   const { state }: RequestsSearch = useSearch({ strict: false });
-  const navigate = useNavigate();
-  const { data: waitingForUser = [] } = useQuery(waitingChangeRequestsQuery());
-  const actionable = waitingForUser.filter(
-    ({ projectIds }) => projectId === undefined || projectIds.includes(projectId),
-  );
-  const list = useInfiniteQuery(changeRequestsQuery({ projectId, state }));
-  const isFiltered = state !== undefined || list.isPlaceholderData;
-  // Loaded separately, because a temporary change may be older than many pages of closed change requests.
-  const { data: active = [] } = useQuery(activeChangeRequestsQuery(projectId));
-  const running = isFiltered
-    ? []
-    : active.filter(({ id, isLive }) => isLive && !actionable.some((other) => other.id === id));
-  const { data: activeRollouts = [] } = useQuery(activeRolloutsQuery(projectId));
-  const rollouts = isFiltered ? [] : activeRollouts;
-  const listedIds = new Set([...actionable, ...running].map(({ id }) => id));
-  for (const { requestId } of rollouts) listedIds.add(requestId);
+  const family = useProjectFamily(projectId);
   return (
     <Screen
       title={projectId === undefined ? 'All change requests' : 'Change requests'}
-      subtitle="Changes that are waiting for approval, scheduled for later, or temporary."
+      subtitle="Changes that need approval, are scheduled or expire, across environments."
       actions={
         <ButtonLink
           to={projectId === undefined ? '/requests/rollouts' : '/projects/$projectId/requests/rollouts'}
@@ -52,61 +38,86 @@ export function RequestsScreen() {
         </ButtonLink>
       }
     >
-      {rollouts.length > 0 && (
-        <>
-          <Title order={2}>Rollouts in progress</Title>
-          <RolloutRows rollouts={rollouts} showsProject={projectId === undefined} />
-        </>
+      <nav className="request-filters" aria-label="Status">
+        {filters.map((filter) => (
+          <Link
+            key={filter ?? 'all'}
+            to="."
+            search={filter ? { state: filter } : {}}
+            activeOptions={{ exact: true }}
+            replace
+          >
+            {filter ? stateNames[filter] : 'All'}
+          </Link>
+        ))}
+      </nav>
+      {projectId === undefined || family ? (
+        <RequestSections key={`${projectId} ${state}`} family={family} state={state} />
+      ) : (
+        <Skeleton h={240} />
       )}
-      {actionable.length > 0 && (
-        <>
-          <Title order={2}>Needs your attention</Title>
-          <RequestRows projectId={projectId} requests={actionable} />
-        </>
+    </Screen>
+  );
+}
+
+interface RequestSectionsProps {
+  readonly family: ProjectFamily | undefined;
+  readonly state: ChangeRequestState | undefined;
+}
+
+function RequestSections({ family, state }: RequestSectionsProps) {
+  const projectId = family && (family.current.parentId ?? family.current.id);
+  const familyIds = family?.accessible.map(({ id }) => id);
+  const list = useInfiniteQuery(changeRequestsQuery({ projectId, state }));
+  // Loaded separately, because these may be older than many pages of closed change requests.
+  const waiting = useQuery(waitingChangeRequestsQuery());
+  const active = useQuery(activeChangeRequestsQuery(projectId, undefined, { withEnvironments: true }));
+  const actionable =
+    waiting.data?.filter(({ projectIds }) => projectIds.some((id) => familyIds?.includes(id) ?? true)) ?? [];
+  const rest = active.data?.filter(({ id }) => !actionable.some((other) => other.id === id)) ?? [];
+  const sections = [
+    { title: 'Needs your attention', requests: actionable },
+    { title: 'Running temporary changes', requests: rest.filter(({ isLive }) => isLive) },
+    {
+      title: 'In progress',
+      requests: rest.filter((request) => request.state === 'open' || request.state === 'approved'),
+    },
+  ].filter(({ requests }) => state === undefined && requests.length > 0);
+  const listedIds = new Set(sections.flatMap(({ requests }) => requests.map(({ id }) => id)));
+  const failed = list.error ? undefined : [waiting, active].find(({ error }) => error);
+  // Rows must not move to another section while the user aims at them.
+  if (waiting.isPending || active.isPending) return <Skeleton h={240} role="status" aria-label="Loading" />;
+  return (
+    <>
+      {failed && (
+        <ErrorAlert title="This list is not up to date" error={failed.error} onRetry={() => void failed.refetch()} />
       )}
-      {running.length > 0 && (
-        <>
-          <Title order={2}>Running temporary changes</Title>
-          <RequestRows projectId={projectId} requests={running} />
-        </>
-      )}
+      {sections.map(({ title, requests }) => (
+        <section key={title} className="request-section">
+          <Title order={2}>{title}</Title>
+          <RequestRows familyIds={familyIds} requests={requests} />
+        </section>
+      ))}
       <QueryView query={list} height={240}>
         {(items) => {
           const others = items.filter(({ id }) => !listedIds.has(id));
+          if (others.length > 0)
+            return (
+              <section className="request-section">
+                {sections.length > 0 && <Title order={2}>Other change requests</Title>}
+                <RequestRows familyIds={familyIds} requests={others} />
+              </section>
+            );
           return (
-            <>
-              {listedIds.size > 0 && (isFiltered || others.length > 0) && (
-                <Title order={2}>Other change requests</Title>
-              )}
-              {(isFiltered || others.length > 0) && (
-                <Select
-                  aria-label="Status"
-                  placeholder="Any status"
-                  clearable
-                  clearButtonProps={{ 'aria-label': 'Clear status' }}
-                  maw={280}
-                  data={stateOptions}
-                  value={state ?? null}
-                  onChange={(next) =>
-                    void navigate({ to: '.', search: next ? { state: next as ChangeRequestState } : {}, replace: true })
-                  }
-                />
-              )}
-              {others.length > 0 ? (
-                <RequestRows projectId={projectId} requests={others} />
-              ) : (
-                (isFiltered || listedIds.size === 0) && (
-                  <Empty icon="requests" title={isFiltered ? 'No matching change requests' : 'No change requests yet'}>
-                    {!isFiltered &&
-                      'When you publish a config, you can schedule the change or request approval instead.'}
-                  </Empty>
-                )
-              )}
-            </>
+            sections.length === 0 && (
+              <Empty icon="requests" title={state ? 'No matching change requests' : 'No change requests yet'}>
+                {!state && 'When you publish a config, you can schedule the change or request approval instead.'}
+              </Empty>
+            )
           );
         }}
       </QueryView>
       <LoadMore {...list} />
-    </Screen>
+    </>
   );
 }

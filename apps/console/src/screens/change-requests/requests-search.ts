@@ -2,13 +2,13 @@ import type { ChangeRequestState } from '../../api/change-requests';
 
 /** Display names of the change request states. */
 export const stateNames: Readonly<Record<ChangeRequestState, string>> = {
-  open: 'awaiting approval',
-  approved: 'approved',
-  rejected: 'rejected',
-  failed: 'failed',
-  published: 'published',
-  ended: 'expired',
-  withdrawn: 'withdrawn',
+  open: 'Open',
+  approved: 'Approved or scheduled',
+  published: 'Published',
+  rejected: 'Rejected',
+  failed: 'Failed',
+  ended: 'Expired',
+  withdrawn: 'Withdrawn',
 };
 
 /** The URL search parameters of the change request list. */

@@ -117,13 +117,18 @@ function RemainingCopies({ erasure, configKey }: { readonly erasure: Erasure; re
         <Alert color="orange" role="alert" title={dryRun ? 'Copies would remain' : 'Copies remain'}>
           <ul className="changes">
             {copies.map((copy) => (
-              <Copy key={`${copy.projectId} ${copy.version} ${copy.requestId}`} copy={copy} configKey={configKey} />
+              <Copy
+                key={`${copy.projectId} ${copy.version} ${copy.requestId} ${copy.commentId}`}
+                copy={copy}
+                configKey={configKey}
+              />
             ))}
           </ul>
           {copies.some(({ version }) => version !== null) && (
             <p>Erase each version in its own project. Replace a current version first.</p>
           )}
-          {copies.some(({ requestId }) => requestId !== null) && (
+          {copies.some(({ commentId }) => commentId) && <p>Delete each comment on the page of its change request.</p>}
+          {copies.some(({ requestId, commentId }) => requestId !== null && !commentId) && (
             <p>
               {dryRun
                 ? 'Withdraw unpublished change requests before you erase. The erasure skips them, and cannot search for them later.'
@@ -177,7 +182,7 @@ function Copy({
         </TextLink>
       ) : (
         <TextLink to="/requests/$requestId" params={{ requestId }} target="_blank" underline="always" inherit>
-          change request {requestId.slice(0, 8)}
+          {copy.commentId !== undefined && 'a comment on '}change request {requestId.slice(0, 8)}
         </TextLink>
       )}{' '}
       has {match === 'content' ? 'the same content' : 'one of the values'}

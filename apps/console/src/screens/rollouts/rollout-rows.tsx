@@ -1,53 +1,49 @@
 import type { RolloutSummary } from '../../api/rollouts';
-import { describeProgress, toRollout } from '../../rollouts/rollout-link';
+import { toRollout } from '../../rollouts/rollout-link';
 import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
-import { Table } from '../../ui/table';
+import { RolloutStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { RequestProject } from '../change-requests/request-project';
+import '../change-requests/requests.css';
 
-export const RolloutState = ({ rollout }: { readonly rollout: RolloutSummary }) => (
-  <span className="tag" data-is={rollout.state === 'halted' ? 'error' : undefined}>
-    {rollout.unstaged ? 'published without stages' : describeProgress(rollout)}
-  </span>
-);
-
-interface RolloutRowsProps {
-  readonly rollouts: readonly RolloutSummary[];
-  readonly showsProject: boolean;
+export function RolloutByline({ rollout }: { readonly rollout: RolloutSummary }) {
+  const { state, stage, stages, unstaged, startedBy, startedByName, startedAt } = rollout;
+  return (
+    <span>
+      Started by <Person id={startedBy} name={startedByName} /> <RelativeTime time={startedAt} />
+      {state !== 'finished' && ` · stage ${stage} of ${stages.length}`}
+      {unstaged && ' · without stages'}
+    </span>
+  );
 }
 
-export const RolloutRows = ({ rollouts, showsProject }: RolloutRowsProps) => (
-  <Table columns={['Title', showsProject && 'Project', 'Started by', 'Status', 'Started']}>
+export const RolloutRows = ({ rollouts }: { readonly rollouts: readonly RolloutSummary[] }) => (
+  <ul className="request-list">
     {rollouts.map((rollout) => (
-      <tr key={rollout.requestId}>
-        <td className="col-wide row-link">
-          <TextLink {...toRollout(rollout)} fw={600}>
+      <li key={rollout.requestId}>
+        <RolloutStatus rollout={rollout} />
+        <div className="request-summary">
+          <TextLink {...toRollout(rollout)}>
             <UserText>{rollout.title}</UserText>
           </TextLink>
+          <p className="hint">
+            <RolloutByline rollout={rollout} />
+          </p>
           {rollout.reason && (
-            <div className="aside">
+            <p className="request-reason">
               <ClampedText text={rollout.reason} />
-            </div>
+            </p>
           )}
-        </td>
-        {showsProject && (
-          <td className="where" data-label="In">
+        </div>
+        <div className="request-marks">
+          <span>
             <RequestProject projectId={rollout.projectId} />
-          </td>
-        )}
-        <td className="who" data-label="By">
-          <Person id={rollout.startedBy} name={rollout.startedByName} />
-        </td>
-        <td className="col-narrow">
-          <RolloutState rollout={rollout} />
-        </td>
-        <td className="col-narrow">
-          <RelativeTime time={rollout.startedAt} />
-        </td>
-      </tr>
+          </span>
+        </div>
+      </li>
     ))}
-  </Table>
+  </ul>
 );

@@ -11,16 +11,17 @@ import { Empty } from '../../ui/empty';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
-import { Person } from '../../ui/people';
-import { ClockTime, RelativeTime } from '../../ui/relative-time';
 import { Screen } from '../../ui/screen';
+import { RolloutStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
+import { RequestProject } from '../change-requests/request-project';
+import { RequestedChanges } from '../change-requests/requested-changes';
+import { rolloutEntries, Timeline } from '../change-requests/timeline';
 import '../config/config.css';
-import { ItemChanges } from '../promotion/config-preview';
 import { CheckCharts } from './check-charts';
 import { InstanceGrids } from './instance-grids';
 import { RolloutActions } from './rollout-actions';
-import { RolloutState } from './rollout-rows';
+import { RolloutByline } from './rollout-rows';
 import './rollout.css';
 import { StageProgress } from './stage-progress';
 
@@ -38,10 +39,8 @@ export function RolloutScreen() {
   return <RolloutView key={requestId} rollout={data} refreshError={error} />;
 }
 
-const maxListedItems = 5;
-
 function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; readonly refreshError: Error | null }) {
-  const { requestId, projectId, title, state, startedAt, startedBy, startedByName, earlierReason } = rollout;
+  const { requestId, projectId, title, state, earlierReason } = rollout;
   const { data: request } = useQuery(changeRequestQuery(requestId));
   // The change request's actions and the lists depend on the rollout's state.
   useEffect(() => {
@@ -60,9 +59,12 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
         </TextLink>
       }
       subtitle={
-        <>
-          <RolloutState rollout={rollout} /> Started by <Person id={startedBy} name={startedByName} />,{' '}
-          <RelativeTime time={startedAt} /> ·{' '}
+        <div className="request-byline">
+          <RolloutStatus rollout={rollout} />
+          <span>
+            <RequestProject projectId={projectId} />
+          </span>
+          <RolloutByline rollout={rollout} />
           <TextLink
             to="/projects/$projectId/requests/$requestId"
             params={{ projectId, requestId }}
@@ -71,7 +73,7 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
           >
             View change request
           </TextLink>
-        </>
+        </div>
       }
     >
       {refreshError && <ErrorAlert title="This page is not up to date" error={refreshError} />}
@@ -90,18 +92,9 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
       )}
       <InstanceGrids rollout={rollout} />
       <CheckCharts rollout={rollout} />
-      {items.length > 0 && <Title order={2}>Changes</Title>}
-      {items.slice(0, maxListedItems).map((item) => (
-        <div key={item.key}>
-          <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key: item.key }} fw={600}>
-            <UserText isCode>{item.key}</UserText>
-          </TextLink>
-          <ItemChanges item={item} isSelected={false} />
-        </div>
-      ))}
-      {items.length > maxListedItems && <p>and {items.length - maxListedItems} more in the change request</p>}
+      {items.length > 0 && <RequestedChanges items={items} isPending={false} />}
       <Title order={2}>Timeline</Title>
-      <Timeline rollout={rollout} />
+      <Timeline entries={rolloutEntries(rollout)} />
       <RolloutActions rollout={rollout} request={request} />
     </Screen>
   );
@@ -121,7 +114,7 @@ function Outcome({ rollout: { state, reason, unstaged, apps } }: { readonly roll
     );
   if (state !== 'finished') return null;
   return (
-    <Alert color="teal" icon={<Icon name="check" />} role="status" title="The change is published">
+    <Alert color="green" icon={<Icon name="check" />} role="status" title="The change is published">
       {unstaged ? (
         'No instance could take part, so it was published without stages.'
       ) : reason === null ? (
@@ -134,37 +127,3 @@ function Outcome({ rollout: { state, reason, unstaged, apps } }: { readonly roll
     </Alert>
   );
 }
-
-function describeEvent({ type, stage }: Rollout['events'][number]): string {
-  const labels = {
-    started: 'Started',
-    advanced: `Stage ${stage} began`,
-    paused: 'Paused',
-    resumed: 'Resumed',
-    halted: `Halted in stage ${stage}`,
-    finished: 'Finished',
-  };
-  return labels[type];
-}
-
-const Timeline = ({ rollout }: { readonly rollout: Rollout }) => (
-  <ul className="changes">
-    {rollout.events.map((event) => (
-      <li key={`${event.index} ${event.type}`}>
-        {describeEvent(event)}
-        {event.actorId !== null && (
-          <>
-            {' by '}
-            <Person id={event.actorId} name={event.actorName} />
-          </>
-        )}
-        , <ClockTime time={event.at} />
-        {event.reason !== null && event !== rollout.events.at(-1) && (
-          <div className="aside">
-            <UserText>{event.reason}</UserText>
-          </div>
-        )}
-      </li>
-    ))}
-  </ul>
-);

@@ -1,6 +1,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { rolloutsQuery } from '../../api/rollouts';
+import { useProjectFamily } from '../../shell/project-family';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
@@ -8,11 +9,15 @@ import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { RolloutRows } from './rollout-rows';
 
-/** Lists the rollouts of one project, or of all projects that the user can access. */
+/** Lists the rollouts of a project and its environments, or of all projects that the user can access. */
 export function RolloutsScreen() {
   const { projectId } = useParams({ strict: false });
-  const list = useInfiniteQuery(rolloutsQuery(projectId));
   const isGlobal = projectId === undefined;
+  const current = useProjectFamily(projectId)?.current;
+  const list = useInfiniteQuery({
+    ...rolloutsQuery(current?.parentId ?? projectId),
+    enabled: isGlobal || current !== undefined,
+  });
   return (
     <Screen
       title={isGlobal ? 'All rollouts' : 'Rollouts'}
@@ -30,7 +35,7 @@ export function RolloutsScreen() {
       <QueryView query={list} height={240}>
         {(rollouts) =>
           rollouts.length > 0 ? (
-            <RolloutRows rollouts={rollouts} showsProject={isGlobal} />
+            <RolloutRows rollouts={rollouts} />
           ) : (
             <Empty icon="rollouts" title="No rollouts yet">
               When you publish a config, choose “Roll out in stages” to try the change on a few instances first.

@@ -1,0 +1,125 @@
+import { useQuery } from '@tanstack/react-query';
+import { Fragment, useState } from 'react';
+import type { ReactNode } from 'react';
+import type { ChangeRequest } from '../../api/change-requests';
+import type { ApiSchemas } from '../../api/client';
+import { api, dataOf } from '../../api/client';
+import { Icon } from '../../ui/icons';
+import { Person } from '../../ui/people';
+import './approvers.css';
+import { RequestProject } from './request-project';
+
+type ProjectApprovers = ApiSchemas['ProjectApproversDto'];
+
+/** The item of a dry run has both schemas instead of `changesSchema`. */
+export interface PlannedChange extends Readonly<ApiSchemas['PlannedChangeDto']> {
+  readonly previousSchema?: { readonly id: string | null } | null;
+  readonly schema?: { readonly id: string | null } | null;
+}
+
+/** Says who could approve these changes, before the user opens a change request. */
+export function Approvers({ changes }: { readonly changes: readonly PlannedChange[] }) {
+  const kinds = changes.map(({ projectId, operation, changesSchema, previousSchema, schema }) => ({
+    projectId,
+    operation,
+    changesSchema: changesSchema ?? Boolean(previousSchema && schema && previousSchema.id !== schema.id),
+  }));
+  const body = { changes: [...new Map(kinds.map((kind) => [JSON.stringify(kind), kind])).values()] };
+  const query = useQuery({
+    queryKey: ['approvers', body],
+    staleTime: 0,
+    enabled: changes.length > 0,
+    queryFn: ({ signal }) => dataOf(api.POST('/v1/approvers', { body, signal })),
+  });
+  return <ApproverList query={query} namesProjects={new Set(kinds.map(({ projectId }) => projectId)).size > 1} />;
+}
+
+/** Says who can give the approvals that a change request still lacks. */
+export function RequestApprovers({ request }: { readonly request: ChangeRequest }) {
+  const { id: requestId, hash, projectApprovals, projectIds } = request;
+  const query = useQuery({
+    queryKey: ['approvers', requestId, hash, projectApprovals],
+    staleTime: 0,
+    queryFn: ({ signal }) =>
+      dataOf(api.GET('/v1/requests/{requestId}/approvers', { params: { path: { requestId } }, signal })),
+  });
+  if (query.data?.projects.length === 0 && projectApprovals.every(({ missing }) => missing === 0))
+    return <p className="hint">Waiting for approval in a project that you cannot access.</p>;
+  return <ApproverList query={query} namesProjects={projectIds.length > 1} />;
+}
+
+interface ApproverListProps {
+  readonly query: { readonly data: ApiSchemas['ApproversDto'] | undefined; readonly isError: boolean };
+  readonly namesProjects: boolean;
+}
+
+const maxCollapsedProjects = 3;
+const maxCollapsedMembers = 4;
+
+function ApproverList({ query: { data, isError }, namesProjects }: ApproverListProps) {
+  const [isExpanded, setIsExpanded] = useState(false);
+  if (isError) return <p className="hint">Could not load who can approve this change.</p>;
+  const projects = (data?.projects ?? []).toSorted((a, b) => Number(a.isSufficient) - Number(b.isSufficient));
+  const isLong =
+    projects.length > maxCollapsedProjects || projects.some(({ members }) => members.length > maxCollapsedMembers);
+  return (
+    <div className="approvers">
+      {(isExpanded ? projects : projects.slice(0, maxCollapsedProjects)).map((project) => (
+        <p key={project.projectId} role={project.isSufficient ? undefined : 'status'}>
+          <Icon name={project.isSufficient ? 'members' : 'alert'} size={16} />
+          <span>
+            {namesProjects && (
+              <>
+                <RequestProject projectId={project.projectId} />:{' '}
+              </>
+            )}
+            <Requirement project={project} isExpanded={isExpanded} />
+          </span>
+        </p>
+      ))}
+      {isLong && (
+        <button type="button" className="link" aria-expanded={isExpanded} onClick={() => setIsExpanded(!isExpanded)}>
+          {isExpanded
+            ? 'Show fewer'
+            : projects.length > maxCollapsedProjects
+              ? `Show all ${projects.length} projects`
+              : 'Show more approvers'}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Requirement({ project, isExpanded }: { readonly project: ProjectApprovers; readonly isExpanded: boolean }) {
+  const { missing, role, members, memberCount, administratorCount, isSufficient } = project;
+  const named = isExpanded ? members : members.slice(0, maxCollapsedMembers);
+  const unnamed = memberCount - named.length;
+  const choices: ReactNode[] = named.map(({ id, name }) => (
+    <b key={id}>
+      <Person id={id} name={name} />
+    </b>
+  ));
+  if (unnamed > 0) choices.push(unnamed === 1 ? '1 other member' : `${unnamed} other members`);
+  if (administratorCount > 0)
+    choices.push(administratorCount === 1 ? 'a system administrator' : `${administratorCount} system administrators`);
+  const lastSeparator = missing === 1 ? ' or ' : ' and ';
+  const list = choices.map((choice, index) => (
+    <Fragment key={index}>
+      {index > 0 && (index === choices.length - 1 ? lastSeparator : ', ')}
+      {choice}
+    </Fragment>
+  ));
+  const requires = missing === 1 ? 'Requires 1 approval' : `Requires ${missing} approvals`;
+  if (isSufficient)
+    return (
+      <>
+        {requires} {missing === 1 ? 'from' : 'from among'} {list}.
+      </>
+    );
+  return (
+    <>
+      {requires}, but {list.length === 0 ? 'no other user' : <>only {list}</>} can approve. An admin must give more
+      users the {role} role.
+    </>
+  );
+}

@@ -1,0 +1,220 @@
+import { Title } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { useQueries, useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import { projectQuery, revisionQuery } from '../../api/queries';
+import { DiffView } from '../../document/diff-view';
+import { pretty } from '../../json/json-tree';
+import { textChangeOf } from '../../json/text-values';
+import { EnvironmentBadge } from '../../ui/environment';
+import { QueryView } from '../../ui/query-view';
+import { TextLink } from '../../ui/links';
+import { MissingChanges } from '../../ui/removed-content';
+import { StatusBadge } from '../../ui/status-badge';
+import { UserText } from '../../ui/user-text';
+import { ItemChanges } from '../promotion/config-preview';
+import { groupEqualChanges } from './change-groups';
+import type { ChangeGroup, RequestedItem } from './change-groups';
+import { PatchList } from './patch-list';
+import { RequestProject } from './request-project';
+
+/** With more configs than this, full diffs are shown on demand. */
+const maxOpenDiffs = 3;
+const maxCollapsedConfigs = 8;
+
+const idOf = ({ projectId, key }: RequestedItem): string => `${projectId} ${key}`;
+const spansProjects = (items: readonly RequestedItem[]): boolean =>
+  items.some(({ projectId }) => projectId !== items[0]?.projectId);
+
+const operationLabels: Readonly<Record<RequestedItem['operation'], string | undefined>> = {
+  create: 'new config',
+  delete: 'deletion',
+  rollback: 'rollback',
+  update: undefined,
+};
+
+interface RequestedChangesProps {
+  readonly items: readonly RequestedItem[];
+  /** Whether the changes still wait to be published, so that conflicts and errors matter. */
+  readonly isPending: boolean;
+}
+
+/** The changes of a change request. Configs with the same change share one block. */
+export function RequestedChanges({ items, isPending }: RequestedChangesProps) {
+  const groups = useMemo(
+    // Once a change request is closed, later versions of its configs say nothing about it.
+    () =>
+      groupEqualChanges(
+        isPending ? items : items.map((item) => ({ ...item, currentVersion: item.expectedVersion, errors: [] })),
+      ),
+    [items, isPending],
+  );
+  const hasMajority = groups.some((group) => group.length > items.length / 2);
+  return (
+    <>
+      <Title order={2}>
+        {items.length <= 1
+          ? 'Changes'
+          : groups.length === 1 || groups.length === items.length
+            ? `Changes to ${items.length} configs`
+            : `${groups.length} different changes to ${items.length} configs`}
+      </Title>
+      {groups.map((group) => (
+        <Changes
+          key={`${idOf(group[0])} ${group.length}`}
+          group={group}
+          isException={hasMajority && group !== groups.at(-1)}
+          isInitiallyOpen={isPending && group.length === 1 && items.length <= maxOpenDiffs}
+        />
+      ))}
+    </>
+  );
+}
+
+interface ChangesProps {
+  readonly group: ChangeGroup;
+  readonly isException?: boolean;
+  readonly isInitiallyOpen?: boolean;
+}
+
+/** One config opens into its full diff, and several open into a block for each. */
+function Changes({ group, isException = false, isInitiallyOpen = false }: ChangesProps) {
+  const [item] = group;
+  const { operation, expectedVersion, currentVersion, contentRemoved, schema } = item;
+  const [isOpen, { toggle }] = useDisclosure(isInitiallyOpen);
+  const isSingle = group.length === 1;
+  const hasDiff =
+    isSingle &&
+    !contentRemoved &&
+    expectedVersion > 0 &&
+    !textChangeOf(undefined, item.content.text) &&
+    (!item.patch || item.changes.length > 0) &&
+    (operation === 'update' || operation === 'rollback');
+  // Hide validation errors if the config has a newer version, because the notice above already reports that conflict.
+  const errors = expectedVersion === currentVersion ? item.errors : [];
+  return (
+    <>
+      <div className="change-group">
+        <header>
+          {isSingle ? (
+            <>
+              <b>
+                <ConfigLink item={item} />
+              </b>{' '}
+              <span className="hint">
+                <RequestProject projectId={item.projectId} />
+              </span>
+            </>
+          ) : (
+            <>
+              <b>
+                {group.length} configs{!contentRemoved && ' with the same change'}
+              </b>{' '}
+              <Environments group={group} />
+            </>
+          )}
+          {operationLabels[operation] && (
+            <span className="tag" data-is={operation === 'delete' ? 'error' : undefined}>
+              {operationLabels[operation]}
+            </span>
+          )}
+          {expectedVersion !== currentVersion && <span className="tag">has a newer version</span>}
+          {isException && <StatusBadge tone="orange">Differs from the rest</StatusBadge>}
+          {(hasDiff || !isSingle) && (
+            <button type="button" className="link" aria-expanded={isOpen} onClick={toggle}>
+              {isOpen ? 'Hide' : 'Show'} {isSingle ? 'full diff' : 'each config'}
+            </button>
+          )}
+        </header>
+        <div className="change-group-body">
+          {contentRemoved ? <MissingChanges reason={contentRemoved} /> : <ItemChanges item={{ ...item, errors }} />}
+          {operation === 'create' && schema?.name && (
+            <p className="hint">
+              Schema: <UserText>{schema.name}</UserText>
+            </p>
+          )}
+          {hasDiff && isOpen && <FullDiff item={item} />}
+          <Patch item={item} />
+        </div>
+        {!isSingle && <ConfigNames group={group} />}
+      </div>
+      {!isSingle && isOpen && group.map((each) => <Changes key={idOf(each)} group={[each]} />)}
+    </>
+  );
+}
+
+/** The patch starts collapsed only if the list of changes already shows each of its operations. */
+function Patch({ item: { patch, changes } }: { readonly item: RequestedItem }) {
+  if (!patch) return null;
+  const changedPaths = new Set(changes.map(({ pointer }) => pointer));
+  return (
+    <details open={patch.some(({ op, path }) => op === 'test' || !changedPaths.has(path))}>
+      <summary className="hint">Patch. Other values are not affected.</summary>
+      <PatchList patch={patch} />
+    </details>
+  );
+}
+
+const ConfigLink = ({ item: { projectId, key } }: { readonly item: RequestedItem }) => (
+  <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} inherit>
+    <UserText isCode>{key}</UserText>
+  </TextLink>
+);
+
+/** Counts the configs of each environment, so that one in production cannot hide among many in staging. */
+function Environments({ group }: { readonly group: ChangeGroup }) {
+  const projectIds = [...new Set(group.map(({ projectId }) => projectId))];
+  const projects = useQueries({ queries: projectIds.map((id) => projectQuery(id)) });
+  if (!spansProjects(group))
+    return (
+      <span className="hint">
+        <RequestProject projectId={group[0].projectId} />
+      </span>
+    );
+  const environments = group.map(({ projectId }) => projects[projectIds.indexOf(projectId)]?.data?.environment);
+  return [...new Set(environments)].map((environment, index) => (
+    <span key={index} className="hint">
+      {environments.filter((each) => each === environment).length} in{' '}
+      {environment === undefined ? 'projects that are not loaded' : <EnvironmentBadge project={{ environment }} />}
+    </span>
+  ));
+}
+
+const collator = new Intl.Collator('en', { numeric: true });
+
+function ConfigNames({ group }: { readonly group: ChangeGroup }) {
+  const [isExpanded, { toggle }] = useDisclosure();
+  const sorted = group.toSorted((a, b) => collator.compare(a.key, b.key));
+  const namesProjects = spansProjects(group);
+  return (
+    <ul className="change-group-configs">
+      {(isExpanded ? sorted : sorted.slice(0, maxCollapsedConfigs)).map((item) => (
+        <li key={idOf(item)}>
+          <ConfigLink item={item} /> {namesProjects && <RequestProject projectId={item.projectId} />}
+        </li>
+      ))}
+      {group.length > maxCollapsedConfigs && (
+        <li>
+          <button type="button" className="link" aria-expanded={isExpanded} onClick={toggle}>
+            {isExpanded ? 'Show fewer' : `and ${group.length - maxCollapsedConfigs} more`}
+          </button>
+        </li>
+      )}
+    </ul>
+  );
+}
+
+function FullDiff({ item: { projectId, key, expectedVersion, content } }: { readonly item: RequestedItem }) {
+  return (
+    <QueryView query={useQuery(revisionQuery(projectId, key, expectedVersion))}>
+      {(before) => (
+        <DiffView
+          areChangesListed
+          before={pretty(before.content.text)}
+          after={pretty(content.text)}
+          labels={[`Version ${expectedVersion}`, 'Proposed']}
+        />
+      )}
+    </QueryView>
+  );
+}
