@@ -71,8 +71,7 @@ function Shell({ expiredUser }: { expiredUser: User | undefined }) {
           <Outlet />
         </SettingsFrame>
       </main>
-      {/* The palette would cover the sign-in dialog. */}
-      {!expiredUser && <Palette />}
+      <Palette />
       <ShellDialogs expiredUser={expiredUser} />
     </div>
   );

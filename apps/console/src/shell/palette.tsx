@@ -20,9 +20,9 @@ const maxConfigs = 12;
 /** The maximum number of results of each other kind. */
 const maxPerKind = 5;
 
-const isPaletteOpen = new Subject(false);
+export const isPaletteOpen = new Subject(false);
 export const openPalette = (): void => isPaletteOpen.set(true);
-const close = (): void => isPaletteOpen.set(false);
+export const closePalette = (): void => isPaletteOpen.set(false);
 
 /**
  * The Ctrl+K command palette. Finds configs by key and content in all the user's projects, and everything else by name.
@@ -47,8 +47,8 @@ function PaletteDialog() {
       ref={dialogRef}
       className="palette"
       aria-label="Search"
-      onCancel={close}
-      onClick={({ target, currentTarget }) => target === currentTarget && close()}
+      onCancel={closePalette}
+      onClick={({ target, currentTarget }) => target === currentTarget && closePalette()}
     >
       <Search />
     </dialog>
@@ -73,7 +73,7 @@ function Search() {
   const isSettled = term === query.trim() && !isLoading;
   const openResult = (result: Result | undefined): void => {
     if (!result) return;
-    close();
+    closePalette();
     void result.open();
   };
   useEffect(() => {
@@ -117,7 +117,7 @@ function Search() {
           aria-controls="found"
           aria-activedescendant={results.length > 0 ? resultElementId(selectedIndex) : undefined}
         />
-        <button type="button" className="switch" aria-label="Close" onClick={close}>
+        <button type="button" className="switch" aria-label="Close" onClick={closePalette}>
           <Icon name="remove" size={16} />
         </button>
       </div>

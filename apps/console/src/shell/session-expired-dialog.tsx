@@ -1,7 +1,9 @@
 import { Modal, Stack, Text } from '@mantine/core';
 import { useEffect, useState } from 'react';
 import type { User } from '../api/login';
+import { useSubject } from '../api/subject';
 import { SignInOptions } from '../screens/sign-in/sign-in-options';
+import { closePalette, isPaletteOpen } from './palette';
 
 const pauseMs = 2_000;
 
@@ -32,6 +34,9 @@ function useTypingPause(): boolean {
  */
 export function SessionExpiredDialog({ user }: { user: User }) {
   const isPaused = useTypingPause();
+  // The palette is in the browser's top layer, where it would block this dialog.
+  const isCovered = useSubject(isPaletteOpen) && isPaused;
+  useEffect(() => void (isCovered && closePalette()), [isCovered]);
   return (
     <Modal
       opened={isPaused}
