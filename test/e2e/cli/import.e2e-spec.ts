@@ -168,3 +168,19 @@ describe('cg import configmap', () => {
     });
   });
 });
+
+describe('cg apply of an imported folder', () => {
+  it.each([
+    ['rejects its config', '{"type": "string"}', 2],
+    ['is not a valid schema', '{"type": "text"}', 1],
+  ])('deletes its new schemas if a proposal %s, and then uses the corrected one', async (_, proposal, count) => {
+    shell.write('repo/a.yml', 'port: 1\n');
+    shell.write('repo/b.yml', 'port: 2\n');
+    await shell.cg('import', 'spring', 'repo', '--out', 'configs');
+    shell.write('configs/.import/schemas/b.json', proposal);
+
+    expect((await shell.cg('apply', 'configs')).err).toContain(`Deleted ${count} new schema`);
+    shell.write('configs/.import/schemas/b.json', '{"type": "object"}');
+    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, err: like(/^Created 2 schemas/) });
+  });
+});

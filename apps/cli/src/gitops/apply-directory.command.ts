@@ -16,6 +16,7 @@ import { warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import { patchForEdit } from '../configs/config-patch';
 import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
+import type { CreatedSchema } from '../schemas/inferred-schema';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { formatCommitNote } from './applied-commits';
 import type { Part } from './changeset-parts';
@@ -40,7 +41,7 @@ import {
 } from './merged-commits';
 import { SchemasFile } from './schemas-file';
 import type { Step } from './plan';
-import { createProposedSchemas } from './proposed-schemas';
+import { createProposedSchemas, deleteUnusedSchemas } from './proposed-schemas';
 import { recordApplied, recordSent } from './record-apply';
 import { describeLostMapping, requireSafePrune } from './prune-guard';
 import type { Changeset } from './send-changeset';
@@ -94,7 +95,17 @@ async function applyDirectory(
   keys: readonly string[],
   options: Options,
 ): Promise<void> {
-  const plan = await planApply(context, directory, keys, options);
+  const createdSchemas: CreatedSchema[] = [];
+  try {
+    const plan = await planApply(context, directory, keys, options, (schema) => createdSchemas.push(schema));
+    await applyPlan(context, plan, options);
+  } catch (error) {
+    await deleteUnusedSchemas(context, createdSchemas);
+    throw error;
+  }
+}
+
+async function applyPlan(context: Context, plan: ApplyPlan, options: Options): Promise<void> {
   if (plan.items.length === 0) return reportNoChanges(context, plan, options);
   const parts = options.inParts ? splitIntoParts(plan) : [];
   if (parts.length > 1) return applyInParts(context, plan, parts, options);
@@ -164,6 +175,7 @@ async function planApply(
   directory: string,
   keys: readonly string[],
   options: Options,
+  onSchemaCreated: (schema: CreatedSchema) => void,
 ): Promise<ApplyPlan> {
   const { api, out } = context;
   const { base, dryRun, prune = false } = options;
@@ -184,7 +196,8 @@ async function planApply(
   warnAboutFiles(out, selectedSteps);
   await warnAboutDeletionsInUse(context, comparison, selectedSteps);
   const { project } = comparison;
-  await createProposedSchemas(context, { project, directory, schemas, isDryRun: dryRun === true }, selectedSteps);
+  const target = { project, directory, schemas, isDryRun: dryRun === true, onCreated: onSchemaCreated };
+  await createProposedSchemas(context, target, selectedSteps);
   const steps = await convertUntypedValues(api, selectedSteps, schemas);
   const items = await toChangesetItems(api, comparison.project.id, steps, schemas);
   const differences = listDifferences({

@@ -10,7 +10,8 @@ import { formatCount } from '../command-line/output';
 import { FormatError } from '../files/file-format';
 import { readConfigFile } from '../files/file-formats';
 import type { Project } from '../projects/find-project';
-import { findSchemaOwner } from '../schemas/inferred-schema';
+import type { CreatedSchema } from '../schemas/inferred-schema';
+import { deleteUnusedSchema, findSchemaOwner } from '../schemas/inferred-schema';
 import { describeBadTarget } from './local-configs';
 import type { Step } from './plan';
 import type { SchemasFile } from './schemas-file';
@@ -28,6 +29,7 @@ interface Target {
   readonly directory: string;
   readonly schemas: SchemasFile;
   readonly isDryRun: boolean;
+  readonly onCreated: (schema: CreatedSchema) => void;
 }
 
 /**
@@ -36,7 +38,7 @@ interface Target {
  */
 export async function createProposedSchemas(context: Context, target: Target, steps: readonly Step[]): Promise<void> {
   const { api, out, targetFlags } = context;
-  const { project, directory, schemas, isDryRun } = target;
+  const { project, directory, schemas, isDryRun, onCreated } = target;
   const proposals = steps
     .flatMap((step) => (step.kind === 'create' && schemas.get(step.local.key) === undefined ? [step.local.key] : []))
     .map((key) => ({ key, path: join(directory, proposedSchemaName(key)) }))
@@ -72,8 +74,27 @@ export async function createProposedSchemas(context: Context, target: Target, st
       throw error;
     });
     schemas.set(key, created.id);
+    onCreated({ id: created.id, version: created.version, projectId: project.id, key });
   }
   if (missingCount > 0) out.message(`Created ${formatCount(missingCount, 'schema')}, named ${nameOf('KEY')}.`);
+}
+
+/** Cleans up after a failed apply. Otherwise, the next attempt would ignore corrections to the proposals. */
+export async function deleteUnusedSchemas(context: Context, created: readonly CreatedSchema[]): Promise<void> {
+  const { out } = context;
+  let deletedCount = 0;
+  for (const [index, schema] of created.entries()) {
+    try {
+      if (await deleteUnusedSchema(context, schema)) deletedCount++;
+    } catch {
+      out.message(
+        `Could not delete ${formatCount(created.length - index, 'new schema')}, which the next attempt will reuse.`,
+      );
+      break;
+    }
+  }
+  if (deletedCount > 0)
+    out.message(`Deleted ${formatCount(deletedCount, 'new schema')} again, because the apply failed.`);
 }
 
 function readProposal(directory: string, path: string): JsonValue {

@@ -77,15 +77,34 @@ export async function withInferredSchema<Result>(
     return await createConfig(id);
   } catch (error) {
     try {
-      // A rollout can fail after its change request was opened. The server itself keeps a schema that a config uses.
-      if (!(await hasActiveRequests(context, { projectId, key }))) {
-        const note = `${key} was not created`;
-        await api.change('DELETE', `/v1/schemas/${id}`, undefined, { expectedVersion: version, note });
-        out.message(`Deleted schema ${name} again, because ${note}.`);
-      }
+      if (await deleteUnusedSchema(context, { id, version, projectId, key }))
+        out.message(`Deleted schema ${name} again, because ${key} was not created.`);
     } catch {
       out.message(`The schema ${name} still exists. The same command will use it.`);
     }
+    throw error;
+  }
+}
+
+/** A schema that the running command created for the new config `key` in the project `projectId`. */
+export interface CreatedSchema extends Pick<Schema, 'id' | 'version'> {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** Deletes the schema after a failure. Returns false if a config or a change request needs it. */
+export async function deleteUnusedSchema(
+  context: Context,
+  { id, version, projectId, key }: CreatedSchema,
+): Promise<boolean> {
+  // A rollout can fail after its change request was opened. The server itself keeps a schema that a config uses.
+  if (await hasActiveRequests(context, { projectId, key })) return false;
+  try {
+    const note = `${key} was not created`;
+    await context.api.change('DELETE', `/v1/schemas/${id}`, undefined, { expectedVersion: version, note });
+    return true;
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'schema-in-use') return false;
     throw error;
   }
 }
