@@ -184,3 +184,30 @@ describe('cg apply of an imported folder', () => {
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, err: like(/^Created 2 schemas/) });
   });
 });
+
+it('warns at each step when a forced import turns secrets into plain text again', async () => {
+  const importRepository = () => shell.cg('import', 'spring', 'repo', '--out', 'configs', '--force');
+  const warnedPaths = async (...args: readonly string[]) => {
+    const { code, err } = await shell.with({ EDITOR: 'cp plain.json', VISUAL: '' }, '', ...args);
+    return [code, ...(err.match(/(?<=replaces the secret db in )\S+/g) ?? [])];
+  };
+  shell.write('repo/a.yml', 'password: pw\nurl: u:pw@db\ntokens: [pw]\n');
+  await importRepository();
+  shell.write(
+    'configs/a.yaml',
+    'password: {$secret: db}\nurl: {$template: "u:{{secret db}}@db"}\ntokens: [{$secret: db}]\n',
+  );
+  await shell.cg('env', 'create', 'live');
+  for (const name of [project.name, `${project.name}/live`])
+    await shell.with({}, 'pw', 'secret', 'set', 'db', '-p', name);
+  expect(await warnedPaths('apply', 'configs')).toEqual([0]);
+  expect(await warnedPaths('promote', 'live')).toEqual([0]);
+
+  await importRepository();
+  const paths = ['a#/url', 'a#/tokens/0'];
+  expect(await warnedPaths('diff', 'configs')).toEqual([1, ...paths]);
+  expect(await warnedPaths('apply', 'configs')).toEqual([0, ...paths]);
+  expect(await warnedPaths('promote', 'live')).toEqual([0, ...paths]);
+  shell.write('plain.json', '{"password": "pw"}');
+  expect(await warnedPaths('edit', 'a')).toEqual([0, 'a#/password']);
+});

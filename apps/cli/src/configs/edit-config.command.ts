@@ -24,7 +24,7 @@ import type { Project } from '../projects/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { withChangeOptions } from '../change-requests/change-options';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
-import { warnAboutExposedValues } from '../secrets/reference-changes';
+import { warnAboutExposedValues, warnAboutPlainReplacements } from '../secrets/reference-changes';
 import { describePlainPlaceholder } from '../secrets/templates';
 import { patchForEdit } from './config-patch';
 import { requireKey } from './config-path';
@@ -138,6 +138,8 @@ async function editValues(session: EditSession): Promise<string> {
 async function saveEdit({ context, project, original, options }: EditSession, edited: JsonValue): Promise<void> {
   const { api, out } = context;
   const { note, emergency, confirm } = options;
+  const edits = changesBetween(original.content, edited);
+  await warnAboutPlainReplacements(context, project, [{ key: original.key, changes: edits }]);
   for (let [current, content] = [original, edited]; ;) {
     if (isSameJsonValue(current.content, content)) return out.message('Nothing was changed.');
     try {

@@ -21,6 +21,8 @@ import { describeInstances } from '../deletions/deletion-preview';
 import { findEnvironment } from '../projects/find-project';
 import type { Project } from '../projects/find-project';
 import { missingSecretHints } from '../secrets/missing-secrets';
+import { warnAboutPlainReplacements } from '../secrets/reference-changes';
+import { listSecrets } from '../secrets/secrets';
 import { localZone } from '../time-zones/local-zone';
 import { describeLeftBehind, describeRemovedOverride, describeKeptOverride } from './describe-overrides';
 import { findBaseProject } from './environments.command';
@@ -98,11 +100,14 @@ export const promoteCommand = (): Command =>
         };
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
         const pending = await listPendingIfPossible(context, environment.id);
-        if (pending.length > 0) {
+        const usesSecrets = (await listSecrets(api, environment)).some(({ usedBy }) => usedBy.length > 0);
+        if (pending.length > 0 || usesSecrets) {
           const { changesets } = await api.change<Promotion>('POST', path, { ...selection, dryRun: true, confirm });
           const previews = changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
           warnAboutAffectedRequests(context, previews);
           warnAboutExpiries(context, previews, options);
+          const targetItems = previews.filter(({ projectId }) => projectId === environment.id);
+          await warnAboutPlainReplacements(context, environment, targetItems);
         }
         const promotion = await (dryRun ? promote() : applyOrOpenRequest(context, options, buildDraft, promote)).catch(
           (error: unknown) => {

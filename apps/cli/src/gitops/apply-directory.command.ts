@@ -17,7 +17,7 @@ import { listPendingIfPossible, reportRunningChanges } from '../change-requests/
 import { patchForEdit } from '../configs/config-patch';
 import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import type { CreatedSchema } from '../schemas/inferred-schema';
-import { warnAboutExposedValues } from '../secrets/reference-changes';
+import { warnAboutExposedValues, warnAboutPlainReplacements } from '../secrets/reference-changes';
 import { formatCommitNote } from './applied-commits';
 import type { Part } from './changeset-parts';
 import { requireOnePart, sendParts, splitIntoParts, validateParts } from './changeset-parts';
@@ -204,6 +204,7 @@ async function planApply(
     ...comparison,
     plan: { ...comparison.plan, steps, outdatedKeys: [], conflicts: [] },
   });
+  await warnAboutPlainReplacements(context, project, differences);
   return { directory, keys, comparison, steps, items, differences };
 }
 

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../command-line/command';
 import { exitCodes, abortCommand } from '../command-line/command-error';
+import { warnAboutPlainReplacements } from '../secrets/reference-changes';
 import {
   compareDirectory,
   listDifferences,
@@ -40,6 +41,8 @@ export const diffCommand = (): Command =>
         for (const line of comparison.plan.conflicts.flatMap(describeRemovedBase)) context.out.message(line);
         const steps = await convertUntypedValues(context.api, comparison.plan.steps, new SchemasFile(directory));
         const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } });
+        const updates = differences.filter(({ state }) => state === 'changed');
+        await warnAboutPlainReplacements(context, comparison.project, updates);
         if (differences.length > 0) process.exitCode = exitCodes.differs;
         else context.out.message(`No differences from ${comparison.project.name}.`);
         if (differences.length > 0 || context.out.format === 'json')

@@ -65,7 +65,10 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
       '--api-key-file <file>',
       'With --verify: read the project as a service does, so that secrets are compared too',
     )
-    .option('--force', 'Overwrite edits, except references to secrets, or another import. Keeps copies in DIR/.cg')
+    .option(
+      '--force',
+      'Overwrite edits, except $secret fields outside lists, or another import. Keeps copies in DIR/.cg',
+    )
     .action(
       withContext(async (context, input: string, options: Options) => {
         const { out: directory, force = false, verify: url } = options;

@@ -1,4 +1,12 @@
-import { referencedSecretName, findSecretReferences, templateText, tokensOf, valueAt } from '@config-guardian/values';
+import {
+  isJsonArray,
+  isJsonObject,
+  referencedSecretName,
+  findSecretReferences,
+  templateText,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Context } from '../command-line/command';
 import { quoteForShell } from '../command-line/shell-quoting';
@@ -8,7 +16,7 @@ import { changesBetween } from '../configs/describe-changes';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 import type { SecretReference } from './secrets';
-import { formatReferencePath, listSecrets, findActiveSecretReferences } from './secrets';
+import { formatReferencePath, listSecrets, findActiveSecretReferences, selectActiveReferences } from './secrets';
 import { placeholderNames } from './templates';
 
 type ApiContext = Pick<Context, 'api' | 'targetFlags'>;
@@ -52,6 +60,30 @@ export async function warnAboutReplacedReference(
       `Warning: ${formatReferencePath(reference)} returns to plain text that all project members can read, instead of the secret ${reference.name}.`,
     );
 }
+
+/** Warns about each secret that the changes replace with a plain value. Pipelines may rely on that, so it is no error. */
+export async function warnAboutPlainReplacements(
+  { api, out }: Pick<Context, 'api' | 'out'>,
+  project: Project,
+  configs: readonly { readonly key: string; readonly changes?: readonly Change[] }[],
+): Promise<void> {
+  const replaced = configs.flatMap(({ key, changes = [] }) =>
+    changes.flatMap(({ pointer, before = null, after = null }) =>
+      [...findSecretReferences(before)]
+        .filter((site) => isPlainValue(valueAt(after, tokensOf(site.pointer) ?? [])))
+        .map((site) => ({ key, name: site.name, pointer: pointer + site.pointer })),
+    ),
+  );
+  const warnings = (await selectActiveReferences(api, project, replaced)).map(
+    (reference) =>
+      `Warning: This change replaces the secret ${reference.name} in ${formatReferencePath(reference)} with plain ` +
+      'text, which all project members can read and the history keeps. Rotating the secret will not update it.',
+  );
+  out.message([...new Set(warnings)]);
+}
+
+const isPlainValue = (value: JsonValue = null): boolean =>
+  value !== null && !isJsonObject(value) && !isJsonArray(value);
 
 /**
  * Fails if a plain string would replace a secret reference. A user who types a new password there most likely means to
