@@ -43,6 +43,18 @@ describe('the conversion of a Spring config repository', () => {
     });
   });
 
+  it('gives a logger the same path with and without its parent logger', () => {
+    const { contents, configs } = convert({
+      'a.yml': 'logging.level:\n  # Noisy\n  com:\n    acme.db: WARN\n',
+      'b.yml': 'logging.level: {com.acme: INFO, com.acme.db: WARN}\n',
+    });
+    expect(contents).toEqual({
+      a: { logging: { level: { 'com.acme.db': 'WARN' } } },
+      b: { logging: { level: { 'com.acme': 'INFO', 'com.acme.db': 'WARN' } } },
+    });
+    expect(configs[0]?.original).toContain('    # Noisy\n    com.acme.db:');
+  });
+
   it.each([
     [on('"!prod"'), 'profile expression "!prod"'],
     [on('a & b'), 'profile expression "a & b"'],

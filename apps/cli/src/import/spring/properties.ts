@@ -75,6 +75,9 @@ export function nestProperties(properties: ReadonlyMap<string, Pick<Property, 'v
 }
 
 function splitName(name: string): readonly string[] {
+  // Nested loggers would change their paths and types whenever a parent logger is added or removed.
+  const [, logger] = /^logging\.level\.([^[]+)$/.exec(name) ?? [];
+  if (logger !== undefined) return ['logging', 'level', logger];
   const fields = name.match(/\[[^\]]*\]|[^.[]+/g) ?? [];
   return name !== '' && fields.reduce(childName, '') === name ? fields : [name];
 }

@@ -17,7 +17,10 @@ export function writeWithComments(
       for (const { key, value } of node.items) if (isScalar(key)) visit(childName(name, String(key.value)), key, value);
   };
   if (comments.length > 0) visit('', undefined, parseDocument(text, { schema: 'failsafe' }).contents);
-  const insertions = comments.map(([name, lines]) => ({ offset: lineStarts.get(name) ?? 0, lines }));
+  // A parent has no line of its own if it is part of a dotted name.
+  const offsetOf = (name: string): number =>
+    lineStarts.get(name) ?? [...lineStarts].find(([other]) => other.startsWith(`${name}.`))?.[1] ?? 0;
+  const insertions = comments.map(([name, lines]) => ({ offset: offsetOf(name), lines }));
   let [result, end] = ['', 0];
   for (const { offset, lines } of insertions.sort((a, b) => a.offset - b.offset)) {
     const indent = /^ */.exec(text.slice(offset))?.[0] ?? '';
