@@ -39,7 +39,7 @@ import { readValue } from './read-value';
 import type { StoredConfig } from './stored-config';
 import { describeDeletion, findConfig, configUrlPath, requireConfig } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
-import { describeDuplicateProperties } from './duplicate-properties';
+import { describeDuplicateProperties, describeNewCiphers } from './spring-warnings';
 import type { ValueDestination } from './infer-types';
 import { wholeContent } from './infer-types';
 
@@ -154,6 +154,7 @@ async function createConfig(context: Context, creation: Creation, options: Optio
     );
   }
   const config = { projectId: project.id, key };
+  out.message(describeNewCiphers(key, input.value, undefined));
   const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
     const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
     const change = { title: `Create ${key}`, note, config, item, locate: locatorOf(input, configPath) };
@@ -225,6 +226,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const content = withValue(current.content, configPath, value);
   if (!options.plain) await requireReferencesKept(context, project, current, content);
   out.message(describeDuplicateProperties(key, content));
+  out.message(describeNewCiphers(key, content, current.content));
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
   const isEqual = !changesSchema && isSameJsonValue(current.content, content);
   const activatesReferences = isEqual && (await hasUnresolvedReferences(context, project, current));

@@ -7,7 +7,7 @@ import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
-import { describeDuplicateProperties } from '../configs/duplicate-properties';
+import { describeDuplicateProperties, describeNewCiphers } from '../configs/spring-warnings';
 import { inferTypes, wholeContent } from '../configs/infer-types';
 import type { Project } from '../projects/find-project';
 import { describePlainPlaceholder } from '../secrets/templates';
@@ -158,6 +158,7 @@ export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
     const remedy =
       format === 'text' ? `add template: true to its entry in ${mappingsFileName}.` : 'write {"$template": "..."}.';
     const previous = step.kind === 'update' ? step.stored.content : undefined;
+    out.message(describeNewCiphers(key, value, previous));
     for (const hint of describePlainPlaceholder(value, remedy, previous)) out.message(`${path}: ${hint}`);
   }
 }
