@@ -107,7 +107,7 @@ export async function hasActiveRequests({ api }: Pick<Context, 'api'>, scope: Sc
 }
 
 /** Older servers reject these queries. Any other rejection is reported by the write that follows. */
-function ignoreRejection(error: unknown): undefined {
+export function ignoreRejection(error: unknown): undefined {
   if (error instanceof ApiError && !error.isTemporary) return undefined;
   throw error;
 }

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../api/policy-errors';
-import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { ignoreRejection, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
@@ -102,8 +102,11 @@ export const promoteCommand = (): Command =>
         const pending = await listPendingIfPossible(context, environment.id);
         const usesSecrets = (await listSecrets(api, environment)).some(({ usedBy }) => usedBy.length > 0);
         if (pending.length > 0 || usesSecrets) {
-          const { changesets } = await api.change<Promotion>('POST', path, { ...selection, dryRun: true, confirm });
-          const previews = changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
+          // A promotion can be valid although its preview exceeds the response limit.
+          const result = await api
+            .change<Promotion>('POST', path, { ...selection, dryRun: true, confirm })
+            .catch(ignoreRejection);
+          const previews = result?.changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items) ?? [];
           warnAboutAffectedRequests(context, previews);
           warnAboutExpiries(context, previews, options);
           const targetItems = previews.filter(({ projectId }) => projectId === environment.id);
