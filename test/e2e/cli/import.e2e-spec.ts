@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import type { RequestListener, Server } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -174,6 +174,7 @@ describe('cg apply of an imported folder', () => {
     ['rejects its config', '{"type": "string"}', 2],
     ['is not a valid schema', '{"type": "text"}', 1],
   ])('deletes its new schemas if a proposal %s, and then uses the corrected one', async (_, proposal, count) => {
+    mkdirSync(join(shell.folder, 'repo'));
     shell.write('repo/a.yml', 'port: 1\n');
     shell.write('repo/b.yml', 'port: 2\n');
     await shell.cg('import', 'spring', 'repo', '--out', 'configs');
@@ -191,6 +192,7 @@ it('warns at each step when a forced import turns secrets into plain text again'
     const { code, err } = await shell.with({ EDITOR: 'cp plain.json', VISUAL: '' }, '', ...args);
     return [code, ...(err.match(/(?<=replaces the secret db in )\S+/g) ?? [])];
   };
+  mkdirSync(join(shell.folder, 'repo'));
   shell.write('repo/a.yml', 'password: pw\nurl: u:pw@db\ntokens: [pw]\n');
   await importRepository();
   shell.write(
