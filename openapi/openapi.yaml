@@ -28056,6 +28056,399 @@ paths:
       summary: Preview a find-and-replace across configs
       tags:
         - Changesets
+  /v1/projects/{projectId}/values:
+    get:
+      description: Returns a row for each config, in natural order, with a column for the base project and each environment in which you have a role. Secrets are not resolved.
+      operationId: listValues
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            default: linearizable
+            type: string
+            enum:
+              - linearizable
+              - local
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          description: Wait until the node has applied this log index (the X-Config-Index of an earlier response).
+          schema:
+            minimum: 0
+            type: integer
+            format: int64
+        - name: limit
+          required: false
+          in: query
+          description: The maximum number of items to return.
+          schema:
+            minimum: 1
+            maximum: 200
+            default: 50
+            type: integer
+        - name: cursor
+          required: false
+          in: query
+          description: The `nextCursor` of the previous page.
+          schema:
+            type: string
+        - name: environments
+          required: false
+          in: query
+          description: The columns to return and compare, as comma-separated IDs of the base project and its environments. Defaults to all in which you have a role.
+          schema:
+            maxLength: 2000
+            type: string
+        - name: differing
+          required: false
+          in: query
+          description: Only return configs and fields that differ.
+          schema:
+            default: false
+            type: boolean
+        - name: q
+          required: false
+          in: query
+          description: Only return configs whose key or content contains this text in any environment. Case-insensitive.
+          schema:
+            maxLength: 200
+            type: string
+        - name: prefix
+          required: false
+          in: query
+          description: Only return keys that start with this prefix.
+          schema:
+            maxLength: 255
+            type: string
+        - name: key
+          required: false
+          in: query
+          description: Only return this config. Takes precedence over `q` and `prefix`.
+          schema:
+            maxLength: 255
+            type: string
+        - name: collapsed
+          required: false
+          in: query
+          description: Only return the first config of these folders, given as comma-separated prefixes.
+          schema:
+            maxLength: 4000
+            type: string
+        - name: collapseAbove
+          required: false
+          in: query
+          description: Also collapse all folders with more configs than this.
+          schema:
+            minimum: 0
+            type: integer
+        - name: expanded
+          required: false
+          in: query
+          description: Comma-separated exceptions from `collapseAbove`.
+          schema:
+            maxLength: 4000
+            type: string
+        - name: fields
+          required: false
+          in: query
+          description: The maximum number of fields per config.
+          schema:
+            minimum: 1
+            maximum: 500
+            default: 12
+            type: integer
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ValueTableDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: List values by environment
+      tags:
+        - Configs
+  /v1/projects/{projectId}/values/revision:
+    get:
+      description: Returns the `revision` and columns that a list of values would have now. Poll it to follow all environments.
+      operationId: getValuesRevision
+      parameters:
+        - name: projectId
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The project ID.
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        - name: consistency
+          required: false
+          in: query
+          description: "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale."
+          schema:
+            enum:
+              - linearizable
+              - local
+            type: string
+        - name: maxStaleness
+          required: false
+          in: query
+          description: "With `consistency=local`: fail if the node's state may be older than this."
+          schema:
+            example: 500ms
+            type: string
+        - name: minIndex
+          required: false
+          in: query
+          schema:
+            type: integer
+            minimum: 0
+            format: int64
+          description: Wait until the node has applied this log index.
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              description: The log index that the response reflects.
+              schema:
+                type: integer
+                format: int64
+            X-Config-Age:
+              description: "With `consistency=local`: the maximum staleness of the response, in milliseconds."
+              schema:
+                type: integer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ValuesRevisionDto"
+        "400":
+          description: "`validation-failed`: Validation failed."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/validation-failed
+                title: Validation failed
+                status: 400
+                detail: A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in "errors" gives the location and what is expected.
+                instance: /v1/...
+                code: validation-failed
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "401":
+          description: "`unauthenticated`: Authentication required. `token-expired`: Token expired."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/unauthenticated
+                title: Authentication required
+                status: 401
+                detail: 'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted users are not accepted.'
+                instance: /v1/...
+                code: unauthenticated
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "403":
+          description: "`forbidden`: Permission denied."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/forbidden
+                title: Permission denied
+                status: 403
+                detail: Your role does not allow this operation. The detail names the required role.
+                instance: /v1/...
+                code: forbidden
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "404":
+          description: "`project-not-found`: Project not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/project-not-found
+                title: Project not found
+                status: 404
+                detail: No project has this ID, or you are not a member of it.
+                instance: /v1/...
+                code: project-not-found
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "429":
+          description: "`rate-limited`: Too many requests."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/rate-limited
+                title: Too many requests
+                status: 429
+                detail: You have exceeded a rate limit. Retry after the number of seconds in Retry-After.
+                instance: /v1/...
+                code: rate-limited
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "500":
+          description: "`internal-error`: Internal server error."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/internal-error
+                title: Internal server error
+                status: 500
+                detail: The server hit an unexpected error. Search its log for the request ID to find the details.
+                instance: /v1/...
+                code: internal-error
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+        "503":
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+              example:
+                type: /problems/no-leader
+                title: No leader
+                status: 503
+                detail: The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.
+                instance: /v1/...
+                code: no-leader
+                requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
+      security:
+        - bearer: []
+      summary: Check whether values have changed
+      tags:
+        - Configs
   /v1/activity:
     get:
       description: Returns config changes and changesets, newest first, from the projects and environments where you have a role. Each entry includes the author, approvers, time, note, and the old and new values.
@@ -37527,6 +37920,260 @@ components:
         - hasMore
         - partialMatches
         - nextCursor
+    ValueColumnDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        environment:
+          type: string
+          nullable: true
+          example: production
+          description: Null for the base project.
+        isProtected:
+          type: boolean
+          example: true
+          description: Whether changes require approval.
+        canEdit:
+          type: boolean
+          example: true
+          description: Whether your role allows updating configs.
+      required:
+        - id
+        - environment
+        - isProtected
+        - canEdit
+    ValueFolderDto:
+      type: object
+      properties:
+        prefix:
+          type: string
+          example: checkout.
+          description: The key up to the first dot after the requested `prefix`.
+        count:
+          type: integer
+          example: 8
+          description: The number of its configs that match `q`.
+      required:
+        - prefix
+        - count
+    ValueMarkDto:
+      type: object
+      properties:
+        type:
+          type: string
+          enum:
+            - override
+            - behind-base
+            - temporary
+            - change-request
+            - rollout
+          example: temporary
+          description: "`override` and `behind-base` require a role in the base project."
+        requestId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The change request that causes the mark.
+        title:
+          type: string
+          example: Weekend sale
+          description: The title of that change request.
+        at:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: When the temporary value expires, or the scheduled change is published.
+      required:
+        - type
+    ValueCellDto:
+      type: object
+      properties:
+        version:
+          type: integer
+          minimum: 1
+          example: 3
+          nullable: true
+          description: Null if the config does not exist here.
+        schemaName:
+          type: string
+          nullable: true
+          example: backend
+        marks:
+          description: Includes at most ten open change requests.
+          type: array
+          items:
+            $ref: "#/components/schemas/ValueMarkDto"
+      required:
+        - version
+        - schemaName
+        - marks
+    FieldValueDto:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+            - boolean
+            - number
+            - string
+            - "null"
+            - array
+            - object
+            - secret
+            - text
+            - unset
+          example: number
+          description: "`text` is a template or a multi-line string."
+        preview:
+          type: string
+          maxLength: 200
+          example: "20"
+          description: The characters of a string or text, the name of a secret, and JSON for all other kinds.
+        isTruncated:
+          type: boolean
+          example: false
+          description: True if `preview` is only the start of the value.
+        variant:
+          type: integer
+          example: 0
+          description: The position of the first column with an equal value.
+        marks:
+          example:
+            - 0
+          description: The positions of the cell's `marks` that apply to this field.
+          type: array
+          items:
+            type: integer
+      required:
+        - kind
+        - preview
+        - variant
+        - marks
+    ValueFieldDto:
+      type: object
+      properties:
+        pointer:
+          type: string
+          example: /pool/size
+          description: A JSON Pointer. Empty if the content is a single value.
+        position:
+          type: integer
+          example: 0
+          description: The position of the field in document order.
+        differs:
+          type: boolean
+          example: true
+          description: Whether the value differs between the columns that have the config.
+        values:
+          description: One for each column.
+          type: array
+          items:
+            $ref: "#/components/schemas/FieldValueDto"
+      required:
+        - pointer
+        - position
+        - differs
+        - values
+    ValueRowDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        folder:
+          description: Present if some, but not all, other matching configs share the folder.
+          allOf:
+            - $ref: "#/components/schemas/ValueFolderDto"
+        differs:
+          type: boolean
+          example: true
+          description: Whether a value or the schema differs, or a column lacks the config.
+        schemaDiffers:
+          type: boolean
+          example: false
+        cells:
+          description: One for each column.
+          type: array
+          items:
+            $ref: "#/components/schemas/ValueCellDto"
+        fields:
+          description: Fields that match `q` come first, then those that differ, then those with a temporary value or a pending change. An array is one field.
+          type: array
+          items:
+            $ref: "#/components/schemas/ValueFieldDto"
+        fieldCount:
+          type: integer
+          example: 7
+          description: The length that `fields` would have without limits.
+        differingCount:
+          type: integer
+          example: 1
+          description: The number of fields that differ.
+        isTooLarge:
+          type: boolean
+          example: false
+          description: True if the contents together are too large to compare by field. `fields` is then empty, and `differs` and the marks compare JSON texts. Request fewer `environments`.
+      required:
+        - key
+        - differs
+        - schemaDiffers
+        - cells
+        - fields
+        - fieldCount
+        - differingCount
+    ValueTableDto:
+      type: object
+      properties:
+        revision:
+          type: string
+          example: q1Zp0c3v9dUe7mXk
+          description: Changes whenever a config, mark or column that you can read changes.
+        environments:
+          description: The columns. By default, the base project comes first.
+          type: array
+          items:
+            $ref: "#/components/schemas/ValueColumnDto"
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ValueRowDto"
+        total:
+          type: integer
+          example: 42
+          description: The number of configs that match `q` and `prefix`.
+        hasAllMarks:
+          type: boolean
+          example: true
+          description: False if marks may be missing because the database is unavailable.
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page. Earlier pages can be short or empty.
+      required:
+        - revision
+        - environments
+        - items
+        - total
+        - hasAllMarks
+        - nextCursor
+    ValuesRevisionDto:
+      type: object
+      properties:
+        revision:
+          type: string
+          example: q1Zp0c3v9dUe7mXk
+          description: Changes whenever a config, mark or column that you can read changes.
+        environments:
+          description: The columns. By default, the base project comes first.
+          type: array
+          items:
+            $ref: "#/components/schemas/ValueColumnDto"
+      required:
+        - revision
+        - environments
     ActivityEmergencyDto:
       type: object
       properties:

@@ -100,6 +100,8 @@ export function routeCases(seeded: SeededData): Readonly<Record<string, RouteCas
     protection: routeAt(`/v1/projects/${project}/protection`),
     secrets: routeAt(`/v1/projects/${project}/secrets`, 'every config of the project, for its references'),
     environments: routeAt(`/v1/projects/${project}/environments`),
+    values: routeAt(`/v1/projects/${project}/values`, 'every key of the project, for the natural order'),
+    'revision of values': routeAt(`/v1/projects/${project}/values/revision`),
     overrides: routeAt(`/v1/projects/${seeded.environmentId}/configs/own/overrides`),
     webhooks: routeAt(`/v1/projects/${project}/webhooks`),
     webhook: routeAt(`/v1/projects/${project}/webhooks/${seeded.webhookId}`),

@@ -38,6 +38,7 @@ import { TelemetryModule } from './telemetry/telemetry.module';
 import { SsoSignInModule } from './sso/console/sso-sign-in.module';
 import { TransferModule } from './transfer/transfer.module';
 import { UndoModule } from './undo/undo.module';
+import { ValueTableModule } from './value-table/value-table.module';
 
 export interface AppOptions {
   readonly settings: Settings;
@@ -51,6 +52,7 @@ const hotPathModules = [HealthModule, ReadModule, ConfigsModule];
 const remainingModules = [
   TransferModule,
   ComparisonModule,
+  ValueTableModule,
   ActivityModule,
   OverviewModule,
   UndoModule,

@@ -21,6 +21,8 @@ export type { NumberRange } from './json/raw-numbers';
 export { parseJson, parseStored, UnrepresentableJson } from './json/parse-json';
 export type { ParseLimits } from './json/parse-json';
 export { scalarToString } from './json/scalar-text';
+export { maxPreviewLength, summarizeValue, valueKinds } from './json/value-summary';
+export type { ValueSummary } from './json/value-summary';
 export { referencedSecretName, findSecretReferences } from './json/secret-references';
 export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';

@@ -149,6 +149,8 @@ const environments: Readonly<Record<string, Row>> = {
     parameters: await theEnvironment(fixture),
     body: { dryRun: true },
   })),
+  listValues: row(may.members),
+  getValuesRevision: row(may.members),
   listOverrides: row(may.members, async (fixture) => {
     const { parameters = {} } = await aConfigBehindBase(fixture);
     return { parameters };

@@ -71,6 +71,6 @@ import { Watchers } from './watch/watchers';
       inject: [DomainEvents, ServedConfigs],
     },
   ],
-  exports: [ApiKeyUsage, ReadAdmission, ReadWorkers, Watchers, WatchStreams],
+  exports: [ApiKeyUsage, ProjectRevisions, ReadAdmission, ReadWorkers, Watchers, WatchStreams],
 })
 export class ReadModule {}

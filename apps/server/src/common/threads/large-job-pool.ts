@@ -5,7 +5,8 @@ import { WorkerPool } from './worker-pool';
 const maxInlineLength = 16 * 1024;
 const timeoutMs = 5000;
 
-const lengthOf = (input: unknown): number =>
+/** The combined length of all strings in a job. */
+export const lengthOf = (input: unknown): number =>
   typeof input === 'string'
     ? input.length
     : typeof input === 'object' && input !== null
