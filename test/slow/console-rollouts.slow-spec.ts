@@ -240,6 +240,9 @@ describeConsole('rollouts in the console', () => {
     await press('Start rollout');
     const { stages, checks } = await rollouts.get(await rolloutId());
     expect([stages.length, checks]).toMatchObject([3, [{ name: 'orders', query: 'sum(orders)', min: 0 }]]);
+    await user.navigate(`/projects/${project.id}/configs`);
+    await page.getByRole('link', { name: 'Rolling out: Move the port' }).click();
+    await page.waitForURL(/\/rollout$/);
   });
 
   it('rolls out a replacement, which an emergency change halts', async () => {

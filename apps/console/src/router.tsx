@@ -37,7 +37,7 @@ const projectIndex = createRoute({
 const configs = createRoute({
   getParentRoute: () => project,
   path: 'configs',
-  validateSearch: (search) => stringParams(search, 'q', 'prefix'),
+  validateSearch: (search) => stringParams(search, 'q', 'prefix', 'differing', 'environments'),
   component: lazyRouteComponent(() => import('./screens/configs/configs-screen'), 'ConfigsScreen'),
 });
 
@@ -107,7 +107,9 @@ const projectRoutes = {
   environments: createRoute({
     getParentRoute: () => project,
     path: 'environments',
-    component: lazyRouteComponent(() => import('./screens/environments/environments-screen'), 'EnvironmentsScreen'),
+    beforeLoad: ({ params }) => {
+      throw redirect({ to: '/projects/$projectId/configs', params, replace: true });
+    },
   }),
   secrets: createRoute({
     getParentRoute: () => project,

@@ -64,10 +64,8 @@ describeConsole('environments in the console', () => {
     await update(staging, content(2));
     await update(project.id, { ...content(3), port: 80 });
     const count = '500 overrides, too many to list';
-    await user.open(`/projects/${project.id}/compare?left=${project.id}&right=${staging}`);
-    await page.getByText(count).waitFor();
     await user.open(`/projects/${project.id}/environments`);
-    await page.getByRole('row').getByText(count).waitFor();
+    await page.getByRole('row').getByRole('img', { name: 'Override' }).waitFor();
     await page.getByRole('button', { name: 'Promote to staging' }).click();
     await page.getByRole('dialog').getByRole('checkbox').check();
     await page.getByRole('dialog').getByText(count).waitFor();
@@ -138,13 +136,13 @@ describeConsole('environments in the console', () => {
     await post(`/v1/projects/${staging}/configs`, { key: 'only-there', schemaId, content: { port: 1 } });
     await user.open(`/projects/${project.id}/environments`);
     const row = (key: string) => page.getByRole('row').filter({ hasText: key });
-    await row('key-000').getByText('same as base').waitFor();
+    await row('key-000').getByText('missing').waitFor();
     const last = page.getByRole('main').getByRole('row').last();
     while ((await row('only-there').count()) === 0) await last.scrollIntoViewIfNeeded();
-    await row('key-229').getByText('1 override').waitFor();
+    await row('key-229').getByRole('img', { name: 'Override' }).waitFor();
     await row('key-229').getByText('missing').waitFor();
     // A config that exists in only one environment is listed too, as missing in the other two columns.
-    await row('only-there').getByText('1 override').waitFor();
+    await row('only-there').getByRole('img', { name: 'Override' }).waitFor();
     expect(await row('only-there').getByText('missing').count()).toBe(2);
 
     // A promotion of all configs renders them in pages, but promotes every selected one.

@@ -188,15 +188,15 @@ for (const [device, width] of sampleUnlessNightly(Object.entries(screens), ([nam
       const override = { content: { pool: 2, host: 'db.staging' }, expectedVersion: 2 };
       await send('put', `/v1/projects/${staging.id}/configs/cart`, override, 200);
       await user.signIn(editor, `/projects/${shop.id}/configs`);
-      await person.goTo('Compare');
-      await page.getByText('overridden in staging').waitFor();
+      await person.press('staging vs production');
+      await page.getByRole('rowheader', { name: 'host', exact: true }).waitFor();
+      await person.press('Promote to production');
       for (const key of keys.slice(0, 3)) await person.tap(page.getByRole('checkbox', { name: key, exact: true }));
       await person.press('Promote 3 to production');
-      await person.press('Promote to production', page.getByRole('dialog'));
       await page.getByText('3 configs promoted to production').waitFor();
       expect(await contentOf(production, 'cart')).toEqual({ pool: 2, host: 'db' });
       expect(await contentOf(production, 'stock')).toEqual({ pool: 1, host: 'db' });
-      expect(person.taps).toBe(width < 400 ? 7 : 6);
+      expect(person.taps).toBe(6);
 
       const bothSides = `left=${production.id}&right=${production.id}`;
       await user.open(`/projects/${shop.id}/compare?${bothSides}&at=2999-01-01T00:00:00.000Z`);

@@ -254,7 +254,7 @@ describeConsole('publishing from the console', () => {
     const override = { content: { port: 7001 }, expectedVersion: 1 };
     await world.asAdmin('put', `/v1/projects/${staging}/configs/${key}`).send(override).expect(200);
     await user.open(`/projects/${staging}/environments`);
-    await page.getByText('port 7001').waitFor();
+    await page.getByRole('button', { name: 'port in staging: 7001' }).waitFor();
     await page.getByRole('button', { name: 'Promote to production' }).click();
     await page.getByText('These overrides stay in staging').waitFor();
     const dialog = page.getByRole('dialog');

@@ -133,8 +133,10 @@ describeConsole('undoing and revoking in the console', () => {
     // From the list, while this tab still has the deleted config cached.
     await button('Delete').click();
     await inDialog('Delete').click();
-    await button('Deleted configs').click();
-    await page.getByRole('link', { name: key, exact: true }).click();
+    await page.getByRole('heading', { level: 1, name: 'Configs' }).waitFor();
+    await button('More actions').click();
+    await page.getByRole('menuitem', { name: 'Deleted configs' }).click();
+    await page.getByRole('dialog').getByRole('link', { name: key, exact: true }).click();
     await button('Restore version 5').click();
     await page.getByRole('textbox', { name: 'port', exact: true }).waitFor();
     expect(await readConfig()).toMatchObject({ version: 7, content: { port: 4711 } });

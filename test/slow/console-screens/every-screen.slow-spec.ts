@@ -32,7 +32,7 @@ describeConsole('every screen of the console', () => {
     ],
     ['activity', ({ projectId }) => `/projects/${projectId}/activity`, markup],
     ['all activity', () => '/activity', markup],
-    ['a comparison', ({ projectId }) => `/projects/${projectId}/compare`, markup],
+    ['a comparison', ({ projectId }) => `/projects/${projectId}/compare?left=${projectId}&right=${projectId}`, markup],
     ['a search', ({ key }) => `/search?q=${key}`, 'Secrets are not searched'],
     ['drafts', ({ projectId }) => `/projects/${projectId}/changes`, markup],
     ['change requests', ({ projectId }) => `/projects/${projectId}/requests`, markup],
@@ -42,7 +42,11 @@ describeConsole('every screen of the console', () => {
     ['all change requests', () => '/requests', markup],
     ['protection', ({ projectId }) => `/projects/${projectId}/protection`, 'Required approvals'],
     ['retention', ({ projectId }) => `/projects/${projectId}/retention`, 'Prune old versions'],
-    ['environments', ({ projectId }) => `/projects/${projectId}/environments`, 'override:'],
+    [
+      'differences between environments',
+      ({ projectId }) => `/projects/${projectId}/configs?differing=true`,
+      'Override',
+    ],
     ['configs of an environment', ({ environmentId }) => `/projects/${environmentId}/configs`, markup],
     ['secrets', ({ projectId }) => `/projects/${projectId}/secrets`, 'planted-secret'],
     [

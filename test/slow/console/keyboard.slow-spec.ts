@@ -78,8 +78,10 @@ describeConsole('the console without a mouse', () => {
     await press(page.getByRole('main').getByRole('button', { name: 'Create config', disabled: false }));
     await page.getByRole('heading', { level: 1, name: key }).waitFor();
 
-    await press(page.getByRole('navigation').getByRole('link', { name: 'Environments' }));
-    await press(page.getByRole('main').getByRole('button', { name: 'Create environment' }));
+    await press(page.getByRole('navigation').getByRole('link', { name: 'Configs' }));
+    await page.getByRole('table').waitFor();
+    await press(button('More actions'));
+    await press(page.getByRole('menuitem', { name: 'Add environment' }));
     await page.getByRole('dialog').waitFor();
     await typeInto('Name', 'staging');
     await page.keyboard.press('Enter');

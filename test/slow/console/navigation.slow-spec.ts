@@ -169,7 +169,7 @@ describeConsole('navigating the console', () => {
     const failure = { status: 500, contentType: 'application/problem+json', body };
     const lists = [
       [`/projects/${project.id}/webhooks`, /\/webhooks\?/, 'No webhooks yet'],
-      [`/projects/${project.id}/configs`, /\/configs\?/, 'No configs yet'],
+      [`/projects/${project.id}/configs`, /\/values\?/, 'No configs yet'],
       [`/projects/${project.id}/members`, /\/roles\?/, 'No members yet'],
     ] as const;
     for (const [path, requests, content] of lists) {

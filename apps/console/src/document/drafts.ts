@@ -1,4 +1,4 @@
-import { useState, useSyncExternalStore } from 'react';
+import { useMemo, useState, useSyncExternalStore } from 'react';
 import { login } from '../api/login';
 
 /** Unpublished text and the version it is based on. */
@@ -49,9 +49,11 @@ export function draftOf(draftKey: DraftKey): Draft | undefined {
   return readDraft(storageKeyOf(draftKey));
 }
 
-export function useDrafts(projectId: string): readonly Draft[] {
+/** Returns the drafts of these projects, in the order of the IDs. */
+export function useDrafts(...projectIds: readonly string[]): readonly Draft[] {
   const all = useSyncExternalStore(subscribe, allDrafts);
-  return all.filter((draft) => draft.projectId === projectId);
+  const ids = projectIds.join();
+  return useMemo(() => ids.split(',').flatMap((id) => all.filter(({ projectId }) => projectId === id)), [all, ids]);
 }
 
 /** Whether this tab has any unpublished edits. */

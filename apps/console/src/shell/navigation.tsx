@@ -101,7 +101,7 @@ function GlobalEntries({ waiting, isInSettings }: EntriesProps) {
 
 function ProjectEntries({ projectId, waiting, isInSettings }: EntriesProps & { readonly projectId: string }) {
   const family = useProjectFamily(projectId);
-  const drafts = useDrafts(projectId);
+  const drafts = useDrafts(...(family?.accessible.map(({ id }) => id) ?? [projectId]));
   const params = { projectId };
   return (
     <>

@@ -1,6 +1,6 @@
 import { ActionIcon, Button, Group, Select, Skeleton } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
+import { Navigate, useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { projectsQuery } from '../../api/queries';
 import type { ProjectFamily } from '../../shell/project-family';
@@ -8,6 +8,7 @@ import { useProjectFamily } from '../../shell/project-family';
 import { qualifiedNameOf, useProjectInfos } from '../../shell/project-info';
 import { DateTimeInput } from '../../ui/date-time-input';
 import { Icon } from '../../ui/icons';
+import { TextLink } from '../../ui/links';
 import { validateDateTimeField, fromDateTimeField, incompleteDateTime, toDateTimeField } from '../../ui/local-time';
 import { Screen } from '../../ui/screen';
 import type { CompareSearch } from './compare-sides';
@@ -15,7 +16,7 @@ import { hoursAgo, resolveSides, timePresets } from './compare-sides';
 import { Differences } from './differences';
 import './compare.css';
 
-/** Compares two environments or projects, or one of them with an earlier point in time. */
+/** Compares a project or environment with an earlier point in time, or with another project. */
 export function CompareScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/compare' });
   const search = useSearch({ from: '/projects/$projectId/compare' });
@@ -29,6 +30,17 @@ export function CompareScreen() {
   const { left, right } = family ? resolveSides(family, search) : { left: '', right: '' };
   const projectInfos = useProjectInfos(family ? [left, right] : []);
   if (!family) return <Skeleton h={240} />;
+  const areSiblings = (...ids: readonly string[]): boolean =>
+    family.accessible.filter(({ id }) => ids.includes(id)).length === 2;
+  if (areSiblings(left, right))
+    return (
+      <Navigate
+        to="/projects/$projectId/configs"
+        params={{ projectId }}
+        search={{ differing: 'true', environments: `${left},${right}` }}
+        replace
+      />
+    );
   const at = left === right ? (search.at ?? yesterday) : undefined;
   // The URL is updated after the input, so keep the typed text while the URL has the time from before or after the
   // last edit. Any other time in the URL, e.g. from a preset button, replaces the typed text.
@@ -47,10 +59,20 @@ export function CompareScreen() {
   return (
     <Screen
       title="Compare"
-      subtitle="Shows only the differences. Select the same environment on both sides to compare it with an earlier point in time."
+      back={
+        <TextLink to="/projects/$projectId/configs" params={{ projectId }}>
+          Configs
+        </TextLink>
+      }
+      subtitle="Compare an environment with an earlier point in time, or select another project on one side."
     >
       <div className="compared-sides">
-        <ProjectSelect label="Left" family={family} value={left} onChange={(id) => updateSearch({ left: id })} />
+        <ProjectSelect
+          label="Left"
+          family={family}
+          value={left}
+          onChange={(id) => updateSearch({ left: id, ...(areSiblings(id, right) && { right: id }) })}
+        />
         <ActionIcon
           variant="default"
           size={36}
@@ -61,7 +83,12 @@ export function CompareScreen() {
         >
           <Icon name="swap" />
         </ActionIcon>
-        <ProjectSelect label="Right" family={family} value={right} onChange={(id) => updateSearch({ right: id })} />
+        <ProjectSelect
+          label="Right"
+          family={family}
+          value={right}
+          onChange={(id) => updateSearch({ right: id, ...(areSiblings(id, left) && { left: id }) })}
+        />
       </div>
       {at !== undefined && (
         <Group align="flex-end" gap="xs">
@@ -92,7 +119,7 @@ export function CompareScreen() {
         </p>
       )}
       {leftInfo && rightInfo && isValid && !isFuture && (
-        <Differences key={`${left} ${right} ${at}`} family={family} left={leftInfo} right={rightInfo} at={at} />
+        <Differences key={`${left} ${right} ${at}`} left={leftInfo} right={rightInfo} at={at} />
       )}
     </Screen>
   );

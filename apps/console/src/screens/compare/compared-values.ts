@@ -33,23 +33,6 @@ export function listDifferingValues({ changes }: Pick<Compared, 'changes'>): rea
   }));
 }
 
-type Side = Compared['left'];
-
-/**
- * Whether a value is known to be an override, which a promotion neither copies nor changes. If there are too many
- * overrides to list, the API sets `ownValuesCombined` and the individual values are unknown.
- */
-export const isOverride = (side: Side, pointer: string): boolean =>
-  side?.ownValuesCombined === undefined &&
-  (side?.ownValues?.some((overridePointer) => `${pointer}/`.startsWith(`${overridePointer}/`)) ?? false);
-
-/** Whether promoting from left to right would change anything. `ownValues` is the API's name for overrides. */
-export function isPromotable({ left, right, changes }: Compared): boolean {
-  if (!left) return right?.baseVersion !== undefined && right.ownValues?.length === 0;
-  if (right && left.schema.id !== right.schema.id) return true;
-  return changes.some(({ pointer }) => !isOverride(left, pointer) && !isOverride(right, pointer));
-}
-
 /** A rollback has nothing to write to such a config, because it does not restore the values of secrets. */
 export const differsOnlyInSecrets = ({ changedSecrets, changes, left, right }: Compared): boolean =>
   changedSecrets !== undefined && changes.length === 0 && left?.schema.id === right?.schema.id;

@@ -2,47 +2,35 @@ import { Button, Checkbox } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useCallback, useState } from 'react';
-import type { Compared } from '../../api/comparison';
 import { comparisonQuery } from '../../api/comparison';
 import { projectPermissionsQuery } from '../../api/queries';
-import type { ProjectFamily } from '../../shell/project-family';
 import type { ProjectInfo } from '../../shell/project-info';
 import { QualifiedName } from '../../shell/project-info';
 import { notifyError } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
 import { LoadMore } from '../../ui/load-more';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import '../config/config.css';
-import { PromoteDialog } from '../promotion/promote-dialog';
-import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { ComparedConfig } from './compared-config';
-import { differsOnlyInSecrets, isPromotable } from './compared-values';
+import { differsOnlyInSecrets } from './compared-values';
 import { RollbackToTimeDialog } from '../activity/rollback-to-time-dialog';
 
 interface DifferencesProps {
-  readonly family: ProjectFamily;
   readonly left: ProjectInfo;
   readonly right: ProjectInfo;
   /** The point in time of the left side, if both sides are the same project. */
   readonly at: string | undefined;
 }
 
-/** Lists the differences config by config. Configs that can be promoted or rolled back are selectable. */
-export function Differences({ family, left: leftInfo, right: rightInfo, at }: DifferencesProps) {
+/** Lists the differences config by config. Configs that can be rolled back are selectable. */
+export function Differences({ left: leftInfo, right: rightInfo, at }: DifferencesProps) {
   const [left, right] = [leftInfo.project, rightInfo.project];
   const list = useInfiniteQuery(comparisonQuery(at === undefined ? left.id : `${left.id}@${at}`, right.id));
   const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const [isOpen, dialog] = useDisclosure();
-  /** Environments of one project are identified by their badges; anything else also needs the project name. */
-  const isSameFamily = [left, right].every((side) => family.accessible.some(({ id }) => id === side.id));
-  const isTarget = usePromotionTargets(family).some(({ id }) => id === right.id);
   const { data: access } = useQuery({ ...projectPermissionsQuery(right.id), enabled: at !== undefined });
-  const canRollBack = access?.permissions.includes('config.update') === true;
-  const canPromote = at === undefined && isSameFamily && isTarget;
-  const canSelect = (config: Compared): boolean =>
-    at === undefined ? canPromote && isPromotable(config) : canRollBack;
+  const canRollBack = at !== undefined && access?.permissions.includes('config.update') === true;
   const setSelected = useCallback(
     (key: string, isSelected: boolean): void =>
       setSelectedKeys(
@@ -51,7 +39,7 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
     [],
   );
   const selectableKeys = (list.data ?? [])
-    .filter((config) => canSelect(config) && !differsOnlyInSecrets(config))
+    .filter((config) => canRollBack && !differsOnlyInSecrets(config))
     .map(({ key }) => key);
   const keysToApply = selectableKeys.filter((key) => selectedKeys.has(key));
   const [isSelectingAll, setIsSelectingAll] = useState(false);
@@ -65,7 +53,7 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
     }
     setIsSelectingAll(false);
     if (loaded.isError) notifyError(loaded.error);
-    else setSelectedKeys(new Set(loaded.data?.filter(canSelect).map(({ key }) => key)));
+    else setSelectedKeys(new Set(loaded.data?.map(({ key }) => key)));
   };
   const isAllSelected = keysToApply.length === selectableKeys.length && !list.hasNextPage;
   return (
@@ -93,7 +81,7 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
                     )}
                   </th>
                   <th>
-                    {isSameFamily ? <EnvironmentBadge project={left} /> : <QualifiedName info={leftInfo} />}
+                    <QualifiedName info={leftInfo} />
                     {at !== undefined && (
                       <span className="mark">
                         <ScheduledTime time={at} timeZone={null} />
@@ -101,7 +89,7 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
                     )}
                   </th>
                   <th>
-                    {isSameFamily ? <EnvironmentBadge project={right} /> : <QualifiedName info={rightInfo} />}
+                    <QualifiedName info={rightInfo} />
                     {at !== undefined && <span className="mark">now</span>}
                   </th>
                 </tr>
@@ -112,8 +100,8 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
                   config={config}
                   left={left}
                   right={right}
-                  showOverrides={at === undefined && isSameFamily}
-                  isSelected={canSelect(config) ? selectedKeys.has(config.key) : undefined}
+
+                  isSelected={canRollBack ? selectedKeys.has(config.key) : undefined}
                   onSelect={setSelected}
                 />
               ))}
@@ -127,25 +115,13 @@ export function Differences({ family, left: leftInfo, right: rightInfo, at }: Di
           <div className="edit-bar">
             <span className="rest">{keysToApply.length} selected</span>
             <Button onClick={dialog.open} loading={isSelectingAll} maw="100%">
-              {at === undefined
-                ? `Promote ${keysToApply.length} to ${environmentNameOf(right)}`
-                : `Roll back ${keysToApply.length}`}
+              Roll back {keysToApply.length}
             </Button>
           </div>
         </div>
       )}
       {isOpen && at !== undefined && (
         <RollbackToTimeDialog projectId={right.id} at={at} keys={keysToApply} onClose={dialog.close} />
-      )}
-      {isOpen && at === undefined && (
-        <PromoteDialog
-          family={{ current: left, accessible: family.accessible }}
-          targets={[right]}
-          source={left}
-          keys={keysToApply}
-          onPromoted={() => setSelectedKeys(new Set())}
-          onClose={dialog.close}
-        />
       )}
     </>
   );

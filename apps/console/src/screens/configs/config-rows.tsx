@@ -1,54 +1,205 @@
-import { memo } from 'react';
-import type { ApiSchemas } from '../../api/client';
-import { useDrafts } from '../../document/drafts';
-import { ClampedText } from '../../ui/clamped-text';
-import { TextLink } from '../../ui/links';
-import { Person } from '../../ui/people';
-import { RelativeTime } from '../../ui/relative-time';
-import { Table } from '../../ui/table';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { memo, useState } from 'react';
+import { allFieldsQuery } from '../../api/values';
+import type { ValueField, ValueRow } from '../../api/values';
+import type { Draft } from '../../document/drafts';
+import { ErrorAlert } from '../../ui/error-alert';
+import { Icon } from '../../ui/icons';
+import { UserText } from '../../ui/user-text';
+import { fieldNameOf } from './field-names';
+import { FieldValue } from './field-value';
+import { useTable } from './table-context';
+import type { CellAddress } from './table-context';
+import { CellMenu } from './table-menu';
+import { useRowDrafts } from './use-row-drafts';
+import type { DraftLookup, RowDrafts } from './use-row-drafts';
+import { ValueMarks } from './value-marks';
 
-interface ConfigRowsProps {
-  readonly projectId: string;
-  readonly configs: readonly ApiSchemas['ConfigItemDto'][];
-}
+const previewFields = 2;
 
-export function ConfigRows({ projectId, configs }: ConfigRowsProps) {
-  const keysWithDrafts = new Set(useDrafts(projectId).map(({ key }) => key));
+const isSingleValue = ({ fields }: ValueRow): boolean => fields[0]?.pointer === '';
+
+/** A config's row and, if it is open, a row for each field. Memoized, because there can be thousands. */
+export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readonly Draft[] }) => {
+  const { projectId, filter, columns } = useTable();
+  const { key, folder, cells, fieldCount, differingCount } = row;
+  const [choice, setChoice] = useState<boolean>();
+  const canOpen = fieldCount > 0 && !isSingleValue(row);
+  const isOpen = canOpen && (choice ?? (filter.differing === true && differingCount > 0));
+  const rowDrafts = useRowDrafts(drafts);
+  const isMissingHere = cells[columns.findIndex(({ id }) => id === projectId)]?.version === null;
+  const linkedId = (isMissingHere && columns[cells.findIndex(({ version }) => version !== null)]?.id) || projectId;
   return (
-    <Table columns={['Key', 'Schema', 'Version', 'Updated by', 'Updated']}>
-      {configs.map((config) => (
-        <ConfigRow key={config.key} config={config} hasDraft={keysWithDrafts.has(config.key)} />
-      ))}
-    </Table>
-  );
-}
-
-interface ConfigRowProps {
-  readonly config: ApiSchemas['ConfigItemDto'];
-  readonly hasDraft: boolean;
-}
-
-/** Memoized, so that existing rows do not re-render when more are loaded. */
-const ConfigRow = memo(({ config, hasDraft }: ConfigRowProps) => {
-  const { projectId, key, schemaName, version, updatedBy, updatedByName, updatedAt } = config;
-  return (
-    <tr>
-      <td className="row-link">
-        <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
-          <ClampedText text={key} isCode />
-        </TextLink>
-        {hasDraft && <span className="mark">unpublished draft</span>}
-      </td>
-      <td className="col-optional">{schemaName !== null && <ClampedText text={schemaName} />}</td>
-      <td className="col-narrow" data-label="Version">
-        {version}
-      </td>
-      <td className="col-optional who">
-        <Person id={updatedBy} name={updatedByName} />
-      </td>
-      <td className="col-narrow">
-        <RelativeTime time={updatedAt} />
-      </td>
-    </tr>
+    <tbody data-open={isOpen || undefined} data-nested={folder && true}>
+      <tr className="values-config">
+        <th scope="row">
+          {canOpen ? (
+            <button
+              type="button"
+              className="values-toggle"
+              aria-label={`Fields of ${key}`}
+              aria-expanded={isOpen}
+              onClick={() => setChoice(!isOpen)}
+            >
+              <Icon name="down" size={14} />
+            </button>
+          ) : (
+            <span className="values-toggle" />
+          )}
+          <span className="values-key">
+            <Link to="/projects/$projectId/configs/$key" params={{ projectId: linkedId, key }} title={key}>
+              {key}
+            </Link>
+            <small>{summarize(row, canOpen && !filter.differing)}</small>
+          </span>
+        </th>
+        {columns.map((column, position) => (
+          <ConfigCell key={column.id} {...{ row, column, position, isOpen }} draft={rowDrafts.get(column.id)} />
+        ))}
+      </tr>
+      {isOpen && (
+        <FieldRows row={row} drafts={rowDrafts} loadsAll={choice === true} onLoadAll={() => setChoice(true)} />
+      )}
+    </tbody>
   );
 });
+
+const summarize = (row: ValueRow, countsFields: boolean): string =>
+  [
+    countsFields && `${row.fieldCount} ${row.fieldCount === 1 ? 'field' : 'fields'}`,
+    row.differingCount > 0 &&
+      (isSingleValue(row) ? 'differs' : `${row.differingCount} ${row.differingCount === 1 ? 'differs' : 'differ'}`),
+    row.schemaDiffers && 'schemas differ',
+    row.isTooLarge && 'too large: select fewer environments',
+  ]
+    .filter(Boolean)
+    .join(' · ');
+
+interface CellProps extends CellAddress {
+  readonly draft: DraftLookup | undefined;
+}
+
+function ConfigCell({ draft, isOpen, ...address }: CellProps & { readonly isOpen: boolean }) {
+  const { row, column, position } = address;
+  const { version = null, schemaName, marks = [] } = row.cells[position] ?? {};
+  const edited = draft ? row.fields.filter(({ pointer }) => draft(pointer)) : [];
+  const first = row.fields.slice(0, previewFields);
+  return (
+    <td>
+      <div className="cell-content">
+        {version === null ? (
+          <span className="cell-note">missing</span>
+        ) : isOpen || row.fields.length === 0 ? (
+          <Link
+            className="cell-note"
+            to="/projects/$projectId/configs/$key"
+            params={{ projectId: column.id, key: row.key }}
+          >
+            version {version}
+            {row.schemaDiffers && <UserText> · {schemaName}</UserText>}
+          </Link>
+        ) : (
+          [...new Set([...first, ...edited])].map((field) => (
+            <ValueLine key={field.pointer} {...address} field={field} draft={draft} showsName />
+          ))
+        )}
+      </div>
+      <span className="cell-marks">
+        <ValueMarks projectId={column.id} marks={marks} isDraft={draft !== undefined} />
+      </span>
+      <CellMenu {...address} />
+    </td>
+  );
+}
+
+function ValueLine({
+  draft,
+  showsName,
+  ...address
+}: CellProps & { readonly field: ValueField; readonly showsName?: boolean }) {
+  const { row, field, position } = address;
+  const edited = draft?.(field.pointer);
+  const reference = field.values[row.cells.findIndex(({ version }) => version !== null)];
+  const name = fieldNameOf(field.pointer);
+  return (
+    <div
+      className="cell-line"
+      data-edited={edited && true}
+      data-differs={field.values[position]?.variant !== reference?.variant || undefined}
+    >
+      {showsName && name !== '' && (
+        <span className="cell-name" title={name}>
+          <UserText>{fieldNameOf(field.pointer.slice(field.pointer.lastIndexOf('/')))}</UserText>
+        </span>
+      )}
+      <FieldValue {...address} edited={edited} />
+    </div>
+  );
+}
+
+interface FieldRowsProps {
+  readonly row: ValueRow;
+  readonly drafts: RowDrafts;
+  /** False for rows that opened by themselves, which would otherwise send one request each. */
+  readonly loadsAll: boolean;
+  readonly onLoadAll: () => void;
+}
+
+function FieldRows({ row: listed, drafts, loadsAll, onLoadAll }: FieldRowsProps) {
+  const { projectId, filter, columns } = useTable();
+  const enabled = loadsAll && listed.fields.length < listed.fieldCount;
+  const all = useQuery({ ...allFieldsQuery(projectId, filter, listed), enabled, placeholderData: keepPreviousData });
+  const row = (enabled && all.data?.items[0]) || listed;
+  const omitted = row.fieldCount - row.fields.length;
+  return (
+    <>
+      {row.fields
+        .toSorted((a, b) => a.position - b.position)
+        .map((field) => (
+          <tr key={field.pointer} className="values-field">
+            <th scope="row">
+              <UserText>{fieldNameOf(field.pointer)}</UserText>
+              {field.differs && !filter.differing && <small>differs</small>}
+            </th>
+            {columns.map((column, position) => (
+              <FieldCell key={column.id} {...{ row, column, position, field }} draft={drafts.get(column.id)} />
+            ))}
+          </tr>
+        ))}
+      {omitted > 0 && (
+        <tr className="values-omitted">
+          <td colSpan={columns.length + 1}>
+            {all.error ? (
+              <ErrorAlert error={all.error} onRetry={() => void all.refetch()} />
+            ) : !loadsAll ? (
+              <button type="button" onClick={onLoadAll}>
+                Show {omitted} more
+              </button>
+            ) : all.isPending ? (
+              `Loading ${omitted} more…`
+            ) : (
+              `${omitted} more not shown. Open the config to see all fields.`
+            )}
+          </td>
+        </tr>
+      )}
+    </>
+  );
+}
+
+function FieldCell({ draft, ...address }: CellProps & { readonly field: ValueField }) {
+  const { row, column, position, field } = address;
+  const cell = row.cells[position];
+  if (!cell?.version) return <td />;
+  const marks = cell.marks.filter((_mark, index) => field.values[position]?.marks.includes(index));
+  return (
+    <td>
+      <div className="cell-content">
+        <ValueLine {...address} draft={draft} />
+      </div>
+      <ValueMarks projectId={column.id} marks={marks} isDraft={draft?.(field.pointer) !== undefined} />
+      <CellMenu {...address} />
+    </td>
+  );
+}

@@ -1,91 +1,197 @@
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
-import { configsQuery, projectPermissionsQuery, projectQuery } from '../../api/queries';
-import { QueryView } from '../../ui/query-view';
+import { Button } from '@mantine/core';
+import { useMediaQuery } from '@mantine/hooks';
+import { useQuery } from '@tanstack/react-query';
+import { useParams, useSearch } from '@tanstack/react-router';
+import { lazy, Suspense, useEffect, useState } from 'react';
+import { currentUserQuery, environmentsQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
+import { valuesRevisionQuery } from '../../api/values';
+import type { ValueColumn, ValuesFilter } from '../../api/values';
+import { useDrafts } from '../../document/drafts';
+import { useProjectFamily } from '../../shell/project-family';
 import { Empty } from '../../ui/empty';
-import { Filter } from '../../ui/filter';
+import { EnvironmentBadge, stageOf } from '../../ui/environment';
+import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { ButtonLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
+import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
-import { ConfigRows } from './config-rows';
-import { DeletedConfigs } from './deleted-configs';
+import { usePromotionTargets } from '../promotion/use-promotion-targets';
+import type { TableScope } from './table-context';
+import type { TableDialog } from './table-dialogs';
+import { ProjectMenu } from './table-menu';
+import { idsOf, TableToolbar } from './table-toolbar';
+import { useFolders, useValuePages } from './use-value-pages';
+import { MarkLegend } from './value-marks';
+import { ValueTable } from './value-table';
+import './value-table.css';
+import './value-cells.css';
 
-/** `app.*` matches keys that start with `app.`. Any other text is searched for in keys and values. */
-const parseFilter = (text: string) => (text.endsWith('*') ? { prefix: text.slice(0, -1) } : { q: text });
+const TableDialogs = lazy(async () => ({ default: (await import('./table-dialogs')).TableDialogs }));
 
+/** A project's configs by environment, with their values. */
 export function ConfigsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/configs' });
-  const search = useSearch({ from: '/projects/$projectId/configs' });
-  const { data: currentProject } = useQuery(projectQuery(projectId));
+  return <ProjectConfigs key={projectId} projectId={projectId} />;
+}
+
+const rankOf = (column: ValueColumn): number => (column.environment === null ? 0 : stageOf(column) || 0.5);
+const inPromotionOrder = ({ environments }: { readonly environments: readonly ValueColumn[] }) =>
+  environments.toSorted((a, b) => rankOf(a) - rankOf(b));
+
+function ProjectConfigs({ projectId }: { projectId: string }) {
+  const family = useProjectFamily(projectId);
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const list = useInfiniteQuery(configsQuery(projectId, search));
-  const count = list.data?.length;
-  const navigate = useNavigate();
-  const isFiltered = Boolean(search.q || search.prefix) || list.isPlaceholderData;
-  const createButton = access?.permissions.includes('config.create') && (
-    <ButtonLink to="/projects/$projectId/new-config" params={{ projectId }} leftSection={<Icon name="add" />}>
-      Create config
-    </ButtonLink>
-  );
+  const columns = useQuery({ ...valuesRevisionQuery(projectId), select: inPromotionOrder });
+  const [dialog, setDialog] = useState<TableDialog>();
+  const hasDrafts = useDrafts(...(columns.data ?? []).map(({ id }) => id)).length > 0;
+  const baseId = family && (family.current.parentId ?? family.current.id);
+  const hasNewColumn = columns.data?.some(({ id }) => !family?.accessible.some((project) => project.id === id));
+  // The dialogs work with the family, which must learn of environments and roles that others have added.
+  useEffect(() => {
+    if (!hasNewColumn || baseId === undefined) return;
+    for (const { queryKey } of [currentUserQuery(), environmentsQuery(baseId)])
+      void queryClient.invalidateQueries({ queryKey }, { cancelRefetch: false });
+  }, [hasNewColumn, baseId]);
+  const description = (family?.parent ?? family?.current)?.description;
+  const inaccessibleNames = family?.inaccessible.map(({ environment }) => environment).join(', ');
   return (
     <Screen
       title="Configs"
       subtitle={
-        currentProject?.description && (
+        description && (
           <span className="aside">
-            <UserText>{currentProject.description}</UserText>
+            <UserText>{description}</UserText>
           </span>
         )
       }
-      actions={count !== 0 && createButton}
+      actions={
+        <>
+          {access?.permissions.includes('config.create') && (
+            <ButtonLink
+              variant={hasDrafts ? 'default' : 'filled'}
+              to="/projects/$projectId/new-config"
+              params={{ projectId }}
+              leftSection={<Icon name="add" />}
+            >
+              Create config
+            </ButtonLink>
+          )}
+          {family && <ProjectMenu family={family} readable={columns.data ?? []} openDialog={setDialog} />}
+        </>
+      }
     >
-      {(isFiltered || (count ?? 0) > 0) && (
-        <Filter
-          label="Filter configs"
-          placeholder="Search keys and values, or app.*"
-          value={search.prefix ? `${search.prefix}*` : (search.q ?? '')}
-          onChange={(text) =>
-            void navigate({
-              to: '/projects/$projectId/configs',
-              params: { projectId },
-              search: parseFilter(text),
-              replace: true,
-            })
-          }
+      <QueryView query={columns} height={240}>
+        {(readable) => <FilteredTable {...{ projectId, readable }} openDialog={setDialog} />}
+      </QueryView>
+      {inaccessibleNames && (
+        <p className="hint">
+          You have no role in <UserText>{inaccessibleNames}</UserText>. Ask an admin there to add you.
+        </p>
+      )}
+      <Suspense>
+        {family && dialog && <TableDialogs family={family} dialog={dialog} onClose={() => setDialog(undefined)} />}
+      </Suspense>
+    </Screen>
+  );
+}
+
+/** The columns in the URL or, by default, the current one and as many of the last stages as fit. */
+function useShownColumns(projectId: string, readable: readonly ValueColumn[], ids = ''): readonly ValueColumn[] {
+  const isPhone = useMediaQuery('(max-width: 48em)', undefined, { getInitialValueInEffect: false });
+  const requested = readable.filter(({ id }) => ids.split(',').includes(id));
+  if (requested.length > 0) return requested;
+  const others = readable.filter(({ id }) => id !== projectId).slice(isPhone ? -1 : -4);
+  return readable.filter((column) => column.id === projectId || others.includes(column));
+}
+
+function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'projectId' | 'readable' | 'openDialog'>) {
+  const { q, prefix, environments, differing } = useSearch({ from: '/projects/$projectId/configs' });
+  const shown = useShownColumns(projectId, readable, environments);
+  const filter = { q, prefix, environments: idsOf(shown), differing: differing === 'true' && shown.length > 1 };
+  const folders = useFolders(filter);
+  const list = useValuePages(projectId, filter, folders.folding);
+  const drafts = useDrafts(...readable.map(({ id }) => id));
+  const targets = usePromotionTargets(useProjectFamily(projectId));
+  const pages = list.data?.pages ?? [];
+  const [firstPage] = pages;
+  const rows = pages.flatMap(({ items }) => items);
+  const hasEnvironments = readable.some(({ environment }) => environment !== null);
+  const markTypes = new Set(rows.flatMap(({ cells }) => cells.flatMap(({ marks }) => marks.map(({ type }) => type))));
+  return (
+    <>
+      {(firstPage?.total !== 0 || q || prefix || list.isPlaceholderData) && (
+        <TableToolbar readable={readable} shown={shown} isDiffering={filter.differing} />
+      )}
+      {drafts.length > 0 && (
+        // The bar is shown below the table, but precedes it so that Tab reaches it without passing every row.
+        <div className="drafts-bar" role="region" aria-label="Drafts">
+          <span role="status">
+            {drafts.length} unpublished {drafts.length === 1 ? 'draft' : 'drafts'}
+          </span>
+          {hasEnvironments &&
+            readable
+              .filter(({ id }) => drafts.some((draft) => draft.projectId === id))
+              .map((column) => <EnvironmentBadge key={column.id} project={column} />)}
+          <Button onClick={() => openDialog({ type: 'drafts' })}>Review drafts</Button>
+        </div>
+      )}
+      {firstPage && list.error && (
+        <ErrorAlert
+          title="This table may be outdated or incomplete"
+          error={list.error}
+          onRetry={() => void list.refetch()}
         />
       )}
-      <QueryView query={list} height={240}>
-        {(items) =>
-          items.length === 0 ? (
-            <Empty icon="configs" title={isFiltered ? 'No matching configs' : 'No configs yet'}>
-              {isFiltered ? (
-                'Try different search terms, or a key prefix such as app.*'
-              ) : currentProject?.environment ? (
-                <>
-                  <p>An environment gets its configs when you promote them from the base project.</p>
-                  <ButtonLink to="/projects/$projectId/environments" params={{ projectId }} variant="default">
-                    View environments
-                  </ButtonLink>
-                </>
-              ) : (
-                <>
-                  <p>
-                    A config is a JSON value stored under a key. Every change is validated and creates a version that
-                    you can roll back to.
-                  </p>
-                  {createButton}
-                </>
-              )}
-            </Empty>
+      <QueryView query={{ data: firstPage, error: list.error, refetch: list.refetch }} height={240}>
+        {(page) =>
+          rows.length === 0 ? (
+            !list.hasNextPage && <NoRows filter={page.filter} total={page.total} />
           ) : (
-            <ConfigRows projectId={projectId} configs={items} />
+            <div aria-busy={list.isPlaceholderData}>
+              <div className="values-legend">
+                <span>
+                  {page.total.toLocaleString('en')} {page.total === 1 ? 'config' : 'configs'}
+                  {page.filter.differing && ' compared'}
+                </span>
+                {pages.some(({ hasAllMarks }) => !hasAllMarks) && (
+                  <span className="error">Some marks are missing, because the database is unavailable.</span>
+                )}
+                <MarkLegend types={markTypes} />
+              </div>
+              <ValueTable
+                key={`${page.filter.environments} ${page.filter.differing}`}
+                {...{ projectId, rows, drafts, folders, hasEnvironments, readable, openDialog }}
+                filter={page.filter}
+                columns={page.environments}
+                targetIds={targets.map(({ id }) => id)}
+              />
+            </div>
           )
         }
       </QueryView>
-      <LoadMore {...list} />
-      {count !== undefined && !list.hasNextPage && <DeletedConfigs key={projectId} projectId={projectId} />}
-    </Screen>
+      {/* The key resets its visibility, which would otherwise load a second page before the first is laid out. */}
+      <LoadMore key={pages.length} {...list} isFetchingNextPage={list.isFetching} />
+    </>
+  );
+}
+
+function NoRows({ filter: { q, prefix }, total }: { filter: ValuesFilter; total: number }) {
+  if (total > 0)
+    return (
+      <Empty icon="check" title="No differences">
+        {q || prefix ? 'The matching configs have' : 'All configs have'} the same values in the selected environments.
+      </Empty>
+    );
+  return q || prefix ? (
+    <Empty icon="search" title="No matching configs">
+      Try different search terms, or a key prefix such as app.*
+    </Empty>
+  ) : (
+    <Empty icon="configs" title="No configs yet">
+      A config is a JSON value or a text, stored under a key. Create one or import your files, then promote them to your
+      environments.
+    </Empty>
   );
 }

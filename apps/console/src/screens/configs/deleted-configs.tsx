@@ -1,7 +1,8 @@
-import { Button, Stack, Title } from '@mantine/core';
+import { Modal, Stack } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { deletedConfigsQuery } from '../../api/deletion';
+import type { ProjectFamily } from '../../shell/project-family';
+import { EnvironmentBadge } from '../../ui/environment';
 import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
@@ -10,25 +11,28 @@ import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 
-interface DeletedConfigsProps {
-  readonly projectId: string;
-}
+/** Lists the deleted configs of each environment. Each links to its own screen, where it can be restored. */
+export const DeletedConfigsDialog = ({ family, onClose }: { family: ProjectFamily; onClose: () => void }) => (
+  <Modal opened onClose={onClose} size="lg" title="Deleted configs">
+    <Stack>
+      {family.accessible.map((project) => (
+        <Stack key={project.id} gap="xs" component="section">
+          {family.hasEnvironments && (
+            <div>
+              <EnvironmentBadge project={project} />
+            </div>
+          )}
+          <DeletedConfigs projectId={project.id} />
+        </Stack>
+      ))}
+    </Stack>
+  </Modal>
+);
 
-/** Lists deleted configs on demand, below the config list. Each links to its own screen, where it can be restored. */
-export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
-  const [isExpanded, setIsExpanded] = useState(false);
-  const list = useInfiniteQuery({ ...deletedConfigsQuery(projectId), enabled: isExpanded });
-  if (!isExpanded)
-    return (
-      <div>
-        <Button variant="subtle" color="gray" px="xs" onClick={() => setIsExpanded(true)}>
-          Deleted configs
-        </Button>
-      </div>
-    );
+function DeletedConfigs({ projectId }: { projectId: string }) {
+  const list = useInfiniteQuery({ ...deletedConfigsQuery(projectId), staleTime: 0 });
   return (
     <Stack gap="xs">
-      <Title order={2}>Deleted</Title>
       <QueryView query={list} height={80}>
         {(items) =>
           items.length === 0 ? (

@@ -1,4 +1,4 @@
-import { Button, Group, Stack, Title } from '@mantine/core';
+import { Button, Group, Paper, Stack, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -6,6 +6,7 @@ import type { ApiSchemas } from '../../api/client';
 import { changesetsQuery, projectPermissionsQuery } from '../../api/queries';
 import { useDrafts } from '../../document/drafts';
 import { undoTitle } from '../../publishing/undo-title';
+import { useProjectFamily } from '../../shell/project-family';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
@@ -21,11 +22,19 @@ import { UndoDialog } from './undo-dialog';
 /** Lists the unpublished drafts in this browser tab, and the project's published changesets. */
 export function DraftsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/changes' });
-  const drafts = useDrafts(projectId);
+  const family = useProjectFamily(projectId);
+  const drafts = useDrafts(...(family?.accessible.map(({ id }) => id) ?? [projectId]));
   const list = useInfiniteQuery(changesetsQuery(projectId));
   return (
     <Screen title="Drafts" subtitle="Publish drafts of several configs atomically, as one changeset.">
-      {drafts.length > 0 && <PublishDrafts key={drafts.length} projectId={projectId} drafts={drafts} />}
+      {family && drafts.length > 0 && (
+        <Paper withBorder p="md">
+          <Title order={2} mb="md">
+            Unpublished drafts
+          </Title>
+          <PublishDrafts family={family} drafts={drafts} />
+        </Paper>
+      )}
       <QueryView query={list}>
         {(items) =>
           items.length > 0 ? (

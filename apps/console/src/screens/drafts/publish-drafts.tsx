@@ -1,30 +1,35 @@
-import { Checkbox, Group, Paper, Stack, TextInput, Title } from '@mantine/core';
+import { Checkbox, Group, Stack, Text, TextInput } from '@mantine/core';
 import { useQueries } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
 import { useState } from 'react';
+import { projectProtectionQuery } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { configQuery, queryClient, revisionQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
-import type { Draft } from '../../document/drafts';
+import type { Draft, DraftKey } from '../../document/drafts';
 import { draftOf, deleteDraft } from '../../document/drafts';
 import { changesBetween } from '../../json/json-changes';
 import { patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
-import { DryRunWarnings } from '../../publishing/dry-run-warnings';
+import { DryRunWarnings, useDryRun } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
-import { useProjectFamily } from '../../shell/project-family';
+import { truncateTitle } from '../../publishing/request-notices';
+import { PublishTarget } from '../../shell/connected-instances';
+import type { ProjectFamily } from '../../shell/project-family';
 import { ChangeList } from '../../ui/change-list';
 import { ConfirmButton } from '../../ui/confirm-button';
+import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import '../config/config.css';
+import { RejectionReasons, wouldBeRejected } from '../promotion/config-preview';
 import { findNewerVersion } from './newer-version';
 
 interface PublishDraftsProps {
-  readonly projectId: string;
+  readonly family: ProjectFamily;
   readonly drafts: readonly Draft[];
 }
 
@@ -37,17 +42,30 @@ interface PublishInput {
 const deletePublishedDrafts = (submittedDrafts: readonly Draft[]): void =>
   submittedDrafts.filter((draft) => draftOf(draft)?.text === draft.text).forEach(deleteDraft);
 
-/** Shows each draft's changes, and publishes the selected drafts as one changeset. */
-export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
-  const [excludedKeys, setExcludedKeys] = useState<ReadonlySet<string>>(new Set());
+const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
+
+const describeDrafts = (drafts: readonly Draft[]): string =>
+  new Set(drafts.map(({ key }) => key)).size === 1 ? String(drafts[0]?.key) : `${drafts.length} configs`;
+
+const toItem = ({ projectId, key, baseVersion, text }: Draft) => ({
+  projectId,
+  key,
+  operation: 'update' as const,
+  expectedVersion: baseVersion,
+  content: new JsonText(text),
+});
+
+/** Shows the changes of each draft in any environment, and publishes the selected drafts as one changeset. */
+export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
+  const [excludedIds, setExcludedIds] = useState<ReadonlySet<string>>(new Set());
   const [title, setTitle] = useState('');
-  const family = useProjectFamily(projectId);
-  const isBase = family?.hasEnvironments === true && family.current.parentId === null;
   const [note, setNote] = useState('');
   const baseQueries = useQueries({
-    queries: drafts.map(({ key, baseVersion }) => revisionQuery(projectId, key, baseVersion)),
+    queries: drafts.map(({ projectId, key, baseVersion }) => revisionQuery(projectId, key, baseVersion)),
   });
-  const currentQueries = useQueries({ queries: drafts.map(({ key }) => configQuery(projectId, key)) });
+  const currentQueries = useQueries({
+    queries: drafts.map(({ projectId, key }) => ({ ...configQuery(projectId, key), staleTime: 0 })),
+  });
   /** For each draft, the version published since its base, if any. */
   const newerVersions = drafts.map(({ baseVersion }, index) =>
     findNewerVersion(baseVersion, baseQueries[index]?.data, currentQueries[index]?.data),
@@ -55,22 +73,32 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
   const isBaseGone = (index: number): boolean => hasCode(baseQueries[index]?.error, 'version-gone');
   const isReady = ({ text }: Draft, index: number): boolean =>
     !isBaseGone(index) && newerVersions[index] === undefined && parseJson(text).root !== undefined;
-  const selectedDrafts = drafts.filter((draft, index) => !excludedKeys.has(draft.key) && isReady(draft, index));
+  const selectedDrafts = drafts.filter((draft, index) => !excludedIds.has(idOf(draft)) && isReady(draft, index));
+  const projectsOf = (some: readonly Draft[]) =>
+    family.accessible.filter(({ id }) => some.some(({ projectId }) => projectId === id));
+  const locate = (some: readonly Draft[]): string =>
+    family.hasEnvironments ? ` in ${projectsOf(some).map(environmentNameOf).join(', ')}` : '';
+  const targets = projectsOf(selectedDrafts);
+  const approvals = useQueries({ queries: targets.map(({ id }) => projectProtectionQuery(id)) }).map(
+    ({ data }) => data?.approvals ?? 0,
+  );
+  const strictest = targets[approvals.lastIndexOf(Math.max(...approvals))] ?? family.current;
+  const previews = useDryRun(selectedDrafts.map(toItem));
+  const defaultTitle = truncateTitle(`Update ${describeDrafts(selectedDrafts)}${locate(selectedDrafts)}`);
   const buildChangeset = (submittedDrafts: readonly Draft[]) => ({
-    title,
+    title: title.trim() || defaultTitle,
     ...(note && { note }),
-    items: submittedDrafts.map(({ key, baseVersion, text }) => ({
-      projectId,
-      key,
-      operation: 'update' as const,
-      expectedVersion: baseVersion,
-      content: new JsonText(text),
-    })),
+    items: submittedDrafts.map(toItem),
   });
+  const finish = (submittedDrafts: readonly Draft[]): void => {
+    deletePublishedDrafts(submittedDrafts);
+    setTitle('');
+    setNote('');
+  };
   const buildRequest = async () => {
     const changeset = buildChangeset(selectedDrafts);
     const items = changeset.items.map(async (item) => {
-      const base = await queryClient.fetchQuery(revisionQuery(projectId, item.key, item.expectedVersion));
+      const base = await queryClient.fetchQuery(revisionQuery(item.projectId, item.key, item.expectedVersion));
       return { ...item, patch: [...patchBetween(base.content.text, item.content.text)] };
     });
     return { ...changeset, items: await Promise.all(items) };
@@ -81,45 +109,48 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
       return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
     },
     {
-      invalidates: [['project', projectId]],
-      successMessage: (_result, { submittedDrafts }) =>
-        (submittedDrafts.length === 1
-          ? `Published ${submittedDrafts[0]?.key}`
-          : `Published ${submittedDrafts.length} configs`) +
-        (isBase ? ' in base. Not promoted to any environment yet.' : '.'),
-      onDone: (_result, { submittedDrafts }) => deletePublishedDrafts(submittedDrafts),
+      invalidates: family.accessible.map(({ id }) => ['project', id]),
+      successMessage: (_result, { submittedDrafts }) => {
+        const isOnlyBase =
+          family.hasEnvironments && submittedDrafts.every(({ projectId }) => projectId === family.parent?.id);
+        return `Published ${describeDrafts(submittedDrafts)}${locate(submittedDrafts)}.${isOnlyBase ? ' Not promoted to any environment yet.' : ''}`;
+      },
+      onDone: (_result, { submittedDrafts }) => finish(submittedDrafts),
       showsErrorsInline: true,
     },
   );
-  const toggle = (key: string): void => {
-    const next = new Set(excludedKeys);
-    if (!next.delete(key)) next.add(key);
-    setExcludedKeys(next);
+  const toggle = (id: string): void => {
+    const next = new Set(excludedIds);
+    if (!next.delete(id)) next.add(id);
+    setExcludedIds(next);
     publish.reset();
   };
   return (
-    <Paper withBorder p="md" component="form" onSubmit={(event: FormEvent) => event.preventDefault()}>
+    <form onSubmit={(event: FormEvent) => event.preventDefault()}>
       <Stack>
-        <Title order={2}>Unpublished drafts</Title>
         {drafts.map((draft, index) => {
-          const { key, text } = draft;
+          const { projectId, key, text } = draft;
+          const [project] = projectsOf([draft]);
+          const rejected = previews.find((item) => idOf(item) === idOf(draft) && wouldBeRejected(item));
           const before = baseQueries[index]?.data && parseJson(baseQueries[index].data.content.text).root;
           const { root: after, syntaxErrors } = parseJson(text);
           return (
-            <Stack key={key} gap={4}>
+            <Stack key={idOf(draft)} gap={4}>
               <Group gap="sm">
                 <Checkbox
-                  aria-label={`Publish ${key}`}
+                  aria-label={`Publish ${key}${locate([draft])}`}
                   checked={selectedDrafts.includes(draft)}
                   disabled={!isReady(draft, index)}
-                  onChange={() => toggle(key)}
+                  onChange={() => toggle(idOf(draft))}
                 />
                 <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
                   <UserText isCode>{key}</UserText>
                 </TextLink>
+                {family.hasEnvironments && project && <EnvironmentBadge project={project} />}
                 <ConfirmButton
+                  ml="auto"
                   label="Discard"
-                  target={key}
+                  target={`${key}${locate([draft])}`}
                   message="Your unpublished edits will be lost."
                   onConfirm={() => deleteDraft(draft)}
                 />
@@ -140,14 +171,21 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
               ) : (
                 <span className="error">Invalid JSON: {syntaxErrors[0]?.message}</span>
               )}
+              {rejected && <RejectionReasons item={rejected} />}
             </Stack>
           );
         })}
+        {approvals.includes(0) && approvals.some(Boolean) && (
+          <Text c="dimmed">
+            <UserText>{environmentNameOf(strictest)}</UserText> is protected, so all selected drafts wait for approval
+            together. Deselect its drafts to publish the others now.
+          </Text>
+        )}
         <DryRunWarnings items={buildChangeset(selectedDrafts).items} />
         <Group align="flex-start">
           <TextInput
             label="Title"
-            placeholder="Summarize the change"
+            placeholder={selectedDrafts.length > 0 ? defaultTitle : undefined}
             className="grow"
             maxLength={200}
             value={title}
@@ -164,10 +202,10 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
         </Group>
         <PublishActions
           // A confirmation of the size guard must not carry over to other drafts.
-          key={[...excludedKeys].join()}
-          projectId={projectId}
+          key={`${drafts.length} ${[...excludedIds].join()}`}
+          projectId={strictest.id}
           label={`Publish ${selectedDrafts.length > 1 ? `all ${selectedDrafts.length}` : 'draft'}`}
-          canRollOut
+          canRollOut={targets.length <= 1}
           onPublish={(intent) => publish.mutate({ submittedDrafts: selectedDrafts, intent })}
           isPublishing={publish.isPending}
           error={
@@ -178,14 +216,18 @@ export function PublishDrafts({ projectId, drafts }: PublishDraftsProps) {
           disabledReason={
             selectedDrafts.length === 0
               ? 'Select at least one config'
-              : title.trim() === ''
-                ? 'Enter a title'
+              : previews.some(wouldBeRejected)
+                ? 'Fix or deselect the rejected drafts'
                 : undefined
           }
           buildRequest={buildRequest}
-          onRequested={() => deletePublishedDrafts(selectedDrafts)}
-        />
+          onRequested={() => finish(selectedDrafts)}
+        >
+          {targets.map(({ id }) => (
+            <PublishTarget key={id} projectId={id} />
+          ))}
+        </PublishActions>
       </Stack>
-    </Paper>
+    </form>
   );
 }

@@ -85,7 +85,7 @@ export function ItemChanges({ item, isSelected = true }: ItemChangesProps) {
  * Lists the rejection reasons as one line of text rather than an alert, because many configs may be rejected for the
  * same reason.
  */
-const RejectionReasons = ({ item }: { readonly item: Pick<Item, 'errors'> }) => (
+export const RejectionReasons = ({ item }: { readonly item: Pick<Item, 'errors'> }) => (
   <span className="error">
     {rejectionReasons(item).map((reason) => (
       <span key={reason}>

@@ -1,0 +1,64 @@
+import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
+import type { ApiSchemas } from './client';
+import { api, dataOf } from './client';
+
+export type ValueColumn = ApiSchemas['ValueColumnDto'];
+export type ValueRow = ApiSchemas['ValueRowDto'];
+export type ValueField = ApiSchemas['ValueFieldDto'];
+export type ValueFolder = ApiSchemas['ValueFolderDto'];
+export type ValueMark = ApiSchemas['ValueMarkDto'];
+
+export interface ValuesFilter {
+  readonly environments: string;
+  readonly q?: string | undefined;
+  readonly prefix?: string | undefined;
+  readonly differing?: boolean | undefined;
+}
+
+/** The size above which folders are collapsed, and the exceptions as comma-separated prefixes. */
+export interface Folding {
+  readonly collapseAbove?: number;
+  readonly collapsed?: string;
+  readonly expanded?: string;
+}
+
+const pollIntervalMs = 2_000;
+
+/**
+ * The readable environments and their revision. A watch stream for each would use up the browser's six connections per
+ * host, so this is polled. The key makes the current project's stream refresh it immediately.
+ */
+export const valuesRevisionQuery = (projectId: string) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'configs', 'revision'],
+    staleTime: 0,
+    refetchInterval: pollIntervalMs,
+    queryFn: ({ signal }) =>
+      dataOf(api.GET('/v1/projects/{projectId}/values/revision', { params: { path: { projectId } }, signal })),
+  });
+
+/** `folding` is not part of the key, so that collapsing a folder keeps the loaded pages and the scroll position. */
+export const valuesQuery = (projectId: string, filter: ValuesFilter, folding: Folding) =>
+  infiniteQueryOptions({
+    queryKey: ['project', projectId, 'values', filter],
+    staleTime: Infinity,
+    initialPageParam: undefined as string | undefined,
+    queryFn: async ({ pageParam: cursor, signal }) => {
+      const query = { ...filter, ...folding, cursor, limit: cursor === undefined ? 30 : 100 };
+      const page = await dataOf(
+        api.GET('/v1/projects/{projectId}/values', { params: { path: { projectId }, query }, signal }),
+      );
+      return { ...page, filter, folding };
+    },
+    getNextPageParam: ({ nextCursor }) => nextCursor ?? undefined,
+  });
+
+/** As many fields of a row as the API returns. The key includes the cells, so that it follows their versions and marks. */
+export const allFieldsQuery = (projectId: string, filter: ValuesFilter, { key, cells }: ValueRow) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'fields', key, filter, cells],
+    queryFn: ({ signal }) => {
+      const params = { path: { projectId }, query: { ...filter, key, fields: 500 } };
+      return dataOf(api.GET('/v1/projects/{projectId}/values', { params, signal }));
+    },
+  });

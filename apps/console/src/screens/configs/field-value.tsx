@@ -1,0 +1,149 @@
+import type { ValueSummary } from '@config-guardian/values';
+import { Link } from '@tanstack/react-router';
+import { useRef, useState } from 'react';
+import type { ValueField } from '../../api/values';
+import { Icon } from '../../ui/icons';
+import { notifyError } from '../../ui/notices';
+import { revealBidiControls } from '../../ui/user-text';
+import { labelOf } from './field-names';
+import type { CellAddress } from './table-context';
+import { parseIfValid } from './use-row-drafts';
+
+interface FieldValueProps extends CellAddress {
+  readonly field: ValueField;
+  /** The value in the draft, if it changes this field. */
+  readonly edited: ValueSummary | undefined;
+}
+
+/** Edits run in order, because each reads the draft that the previous one wrote. */
+let lastEdit = Promise.resolve();
+
+/** One value: a switch, a button that edits it in place, or a link to the editor if it does not fit in a line. */
+export function FieldValue({ edited, ...cell }: FieldValueProps) {
+  const { row, column, position, field } = cell;
+  const [isEditing, setIsEditing] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const [value, version] = [edited ?? field.values[position], row.cells[position]?.version];
+  if (!value || !version) return null;
+  const { kind, preview, isTruncated } = value;
+  const label = labelOf(cell);
+  const config = { projectId: column.id, key: row.key };
+  const save = (json: string): void =>
+    enqueue(async () => (await import('./field-edits')).editField(config, version, field.pointer, json));
+  if (kind === 'boolean')
+    return (
+      <button
+        type="button"
+        role="switch"
+        className="cell-switch"
+        aria-label={label}
+        aria-checked={preview === 'true'}
+        disabled={!column.canEdit}
+        onClick={() => save(String(preview !== 'true'))}
+      >
+        {preview === 'true' ? 'on' : 'off'}
+      </button>
+    );
+  const text = displayTextOf(value);
+  const props = { className: 'cell-value', 'data-kind': kind, title: revealBidiControls(preview) };
+  if (isTruncated || kind === 'text' || kind === 'secret')
+    return (
+      <Link to="/projects/$projectId/configs/$key" params={config} {...props}>
+        {kind === 'secret' && <Icon name="secret" size={13} />}
+        {text}
+      </Link>
+    );
+  if (!column.canEdit) return <span {...props}>{text}</span>;
+  return (
+    <>
+      <button
+        type="button"
+        ref={button}
+        {...props}
+        aria-label={`Edit ${label}: ${text}`}
+        onClick={() => setIsEditing(true)}
+      >
+        {text}
+      </button>
+      {isEditing && (
+        <ValueInput
+          label={label}
+          // A new value gets the type that the field has in other environments.
+          kind={kind === 'unset' ? (field.values.find((other) => other.kind !== 'unset')?.kind ?? kind) : kind}
+          initialText={preview}
+          onSave={save}
+          onClose={(returnsFocus) => {
+            setIsEditing(false);
+            if (returnsFocus) button.current?.focus();
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+function enqueue(edit: () => Promise<void>): void {
+  lastEdit = lastEdit.then(edit).catch(notifyError);
+}
+
+/** Quotes a string only if it could be mistaken for another type, or has invisible ends. */
+function displayTextOf({ kind, preview }: ValueSummary): string {
+  if (kind === 'unset') return 'not set';
+  const isAmbiguous =
+    kind === 'string' && /^(?:true|false|null|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|)$|^[\s"[{]|\s$/i.test(preview);
+  return revealBidiControls(isAmbiguous ? JSON.stringify(preview) : preview.replaceAll(/\s*\n\s*/g, ' ↵ '));
+}
+
+interface ValueInputProps {
+  readonly label: string;
+  readonly kind: ValueSummary['kind'];
+  readonly initialText: string;
+  readonly onSave: (json: string) => void;
+  readonly onClose: (returnsFocus: boolean) => void;
+}
+
+/** Saves on Enter and on blur. Invalid text stays in the input until it is fixed or cancelled with Escape. */
+function ValueInput({ label, kind, initialText, onSave, onClose }: ValueInputProps) {
+  const [text, setText] = useState(initialText);
+  const [error, setError] = useState<string>();
+  const isClosed = useRef(false);
+  const close = (returnsFocus: boolean): void => {
+    isClosed.current = true;
+    onClose(returnsFocus);
+  };
+  const commit = (returnsFocus: boolean): void => {
+    if (isClosed.current) return;
+    if (text === initialText) return close(returnsFocus);
+    const json = kind === 'string' ? JSON.stringify(text) : text.trim();
+    if (parseIfValid(json) === undefined || (kind === 'number' && !/^-?\d/.test(json)))
+      return setError(kind === 'number' ? 'Enter a number' : 'Enter valid JSON');
+    onSave(json);
+    close(returnsFocus);
+  };
+  return (
+    <span className="cell-input">
+      <input
+        aria-label={label}
+        aria-invalid={error !== undefined}
+        autoFocus
+        autoCapitalize="off"
+        spellCheck={false}
+        value={text}
+        onFocus={({ currentTarget }) => currentTarget.select()}
+        onChange={({ currentTarget }) => {
+          setText(currentTarget.value);
+          setError(undefined);
+        }}
+        onBlur={() => commit(false)}
+        onKeyDown={(event) => {
+          if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+          // Enter would otherwise also press the button that gets the focus.
+          event.preventDefault();
+          if (event.key === 'Enter') commit(true);
+          else close(true);
+        }}
+      />
+      {error && <span role="alert">{error}</span>}
+    </span>
+  );
+}

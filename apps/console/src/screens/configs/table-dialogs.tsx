@@ -1,0 +1,76 @@
+import { lazy, useEffect, useState } from 'react';
+import { queryClient } from '../../api/queries';
+import { valuesRevisionQuery } from '../../api/values';
+import type { ValueColumn } from '../../api/values';
+import type { ProjectFamily } from '../../shell/project-family';
+import { ReviewDraftsDialog } from '../drafts/review-drafts-dialog';
+import { PromoteDialog } from '../promotion/promote-dialog';
+import { CreateEnvironment } from '../settings/create-environment';
+import { ConfigDiffDialog } from './config-diff-dialog';
+import { DeletedConfigsDialog } from './deleted-configs';
+import { PromoteValueDialog } from './promote-value-dialog';
+import type { PromotedValue } from './promote-value-dialog';
+
+const ImportConfigsDialog = lazy(async () => ({
+  default: (await import('../../import/import-configs-dialog')).ImportConfigsDialog,
+}));
+const ExportConfigsDialog = lazy(async () => ({
+  default: (await import('../../import/export-configs-dialog')).ExportConfigsDialog,
+}));
+
+export type TableDialog =
+  | { readonly type: 'drafts' | 'deleted' | 'environment' | 'import' | 'export' }
+  | {
+      readonly type: 'promote';
+      readonly targetId: string;
+      readonly sourceId?: string;
+      readonly keys?: readonly string[];
+    }
+  | { readonly type: 'diff'; readonly key: string; readonly sides: readonly ValueColumn[] }
+  | { readonly type: 'promote-value'; readonly value: PromotedValue };
+
+interface TableDialogsProps {
+  readonly family: ProjectFamily;
+  readonly dialog: TableDialog;
+  readonly onClose: () => void;
+}
+
+/** Shows the table's open dialog. Closing it refreshes the table and returns the focus. */
+export function TableDialogs({ family, dialog, onClose }: TableDialogsProps) {
+  const { current, accessible } = family;
+  const [opener] = useState(() => document.activeElement);
+  useEffect(
+    () => () => {
+      void queryClient.invalidateQueries(valuesRevisionQuery(current.id));
+      const next = opener instanceof HTMLElement && opener.isConnected ? opener : document.getElementById('content');
+      next?.focus({ preventScroll: true });
+    },
+    [opener, current.id],
+  );
+  switch (dialog.type) {
+    case 'drafts':
+      return <ReviewDraftsDialog family={family} onClose={onClose} />;
+    case 'deleted':
+      return <DeletedConfigsDialog family={family} onClose={onClose} />;
+    case 'environment':
+      return <CreateEnvironment parentId={current.parentId ?? current.id} onClose={onClose} />;
+    case 'import':
+      return <ImportConfigsDialog projectId={current.id} onClose={onClose} />;
+    case 'export':
+      return <ExportConfigsDialog projectId={current.id} onClose={onClose} />;
+    case 'diff':
+      return <ConfigDiffDialog configKey={dialog.key} sides={dialog.sides} onClose={onClose} />;
+    case 'promote-value':
+      return <PromoteValueDialog value={dialog.value} onClose={onClose} />;
+    case 'promote':
+      return (
+        <PromoteDialog
+          family={family}
+          targets={accessible.filter(({ id }) => id === dialog.targetId)}
+          source={accessible.find(({ id }) => id === dialog.sourceId)}
+          keys={dialog.keys}
+          onClose={onClose}
+        />
+      );
+  }
+}

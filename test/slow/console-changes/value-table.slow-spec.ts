@@ -1,0 +1,179 @@
+import type { Browser, Page } from 'playwright-core';
+import { countClicks } from '../../support/console-clicks';
+import { ConsoleUser, field } from '../../support/console-page';
+import { describeConsole, setUpConsole } from '../../support/console-suite';
+import type { TestProject, World } from '../../support/world';
+
+describeConsole('the table of values by environment', () => {
+  let world: World;
+  let browser: Browser;
+  let user: ConsoleUser;
+  let page: Page;
+  let base: TestProject;
+  let staging: TestProject;
+  let production: TestProject;
+
+  const checkout = { host: '<b>db</b>', timeout: 5, express: false };
+  const pathOf = ({ id }: TestProject) => `/projects/${id}/configs/checkout`;
+  const read = (project: TestProject) => world.asAdmin('get', `/v1${pathOf(project)}`).expect(200);
+  const contents = () => Promise.all([base, staging, production].map(async (each) => (await read(each)).body.content));
+  const update = (project: TestProject, values: object) =>
+    world
+      .asAdmin('put', `/v1${pathOf(project)}`)
+      .send({ content: { ...checkout, ...values }, expectedVersion: 1 })
+      .expect(200);
+  const button = (name: string) => page.getByRole('button', { name, exact: true, disabled: false });
+  const express = (environment: string, checked: boolean) =>
+    page.getByRole('switch', { name: `checkout › express in ${environment}`, checked });
+  const openProject = () => page.getByRole('main').getByRole('link', { name: base.name, exact: true }).click();
+
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
+  beforeEach(async () => {
+    base = await world.aProject();
+    const schema = await world.aSchema({ properties: { timeout: { type: 'number', minimum: 1 } } });
+    for (const key of ['checkout', 'mail.part-19', 'mail.part-2']) await world.aConfig(base, schema, key, checkout);
+    const create = async (name: string): Promise<TestProject> => {
+      const { body } = await world.asAdmin('post', `/v1/projects/${base.id}/environments`).send({ name }).expect(201);
+      await world.asAdmin('post', `/v1/projects/${body.id}/promotions`).send({}).expect(200);
+      return body;
+    };
+    [staging, production] = [await create('staging'), await create('production')];
+  });
+
+  it('switches a flag on in staging, then in production with approval', async () => {
+    const account = await world.aMember(production, 'editor');
+    await world.asAdmin('put', `/v1/projects/${production.id}/protection`).send({ approvals: 1 }).expect(200);
+    await user.open(`/?q=${base.name}`);
+    const authorClicks = await countClicks(page, async () => {
+      await openProject();
+      await button('Fields of checkout').click();
+      await express('staging', false).click();
+      await button('Review drafts').click();
+      await button('Publish draft').click();
+      await page.getByText('Published checkout in staging.').waitFor();
+      await express('production', false).click();
+      await button('Review drafts').click();
+      await button('Request approval').click();
+      await page.getByRole('link', { name: 'Change request: Update checkout in production' }).nth(1).waitFor();
+    });
+    expect(await contents()).toMatchObject([{ express: false }, { express: true }, { express: false }]);
+    await page.getByRole('columnheader', { name: 'production Protected' }).waitFor();
+    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
+
+    const reviewer = await ConsoleUser.with(browser, world.url);
+    await reviewer.signIn(account);
+    const reviewerClicks = await countClicks(reviewer.page, async () => {
+      await reviewer.page.getByRole('link', { name: 'Update checkout in production' }).click();
+      await reviewer.page.getByRole('button', { name: /^Approve/ }).click();
+    });
+    await express('production', true).waitFor();
+    await reviewer.close();
+    expect([authorClicks, reviewerClicks]).toEqual([8, 2]);
+  });
+
+  it('shows which values differ between staging and production, also at the URLs of earlier releases', async () => {
+    await update(base, { host: 'next' });
+    await update(staging, { timeout: 30 });
+    const expectDifferences = async (): Promise<void> => {
+      await page.getByRole('rowheader', { name: 'timeout', exact: true }).waitFor();
+      expect(
+        await page
+          .getByRole('table')
+          .getByRole('button', { name: /^Edit / })
+          .allTextContents(),
+      ).toEqual(['30', '5']);
+    };
+    await user.open(`/?q=${base.name}`);
+    const clicks = await countClicks(page, async () => {
+      await openProject();
+      await button('staging vs production').click();
+      await expectDifferences();
+    });
+    expect(clicks).toBe(2);
+    await button('Actions for checkout in production').click();
+    await page.getByRole('menuitem', { name: 'Compare with staging' }).click();
+    await page.getByRole('dialog', { name: 'checkout: staging → production' }).getByText('timeout 30 → 5').waitFor();
+    for (const search of ['', `?left=${staging.id}&right=${production.id}`]) {
+      await user.navigate(`/projects/${base.id}/compare${search}`);
+      await expectDifferences();
+    }
+    await user.navigate(`/projects/${base.id}/environments`);
+    await button('All folders').click();
+    const parts = page.getByRole('link', { name: /^mail\.part/ });
+    await parts.first().waitFor({ state: 'detached' });
+    await button('Folder mail.*').click();
+    await parts.nth(1).waitFor();
+    expect(await parts.allTextContents()).toEqual(['mail.part-2', 'mail.part-19']);
+  });
+
+  it('promotes one value and nothing else, a whole config, and no temporary value', async () => {
+    await update(base, { host: 'next' });
+    await update(staging, { timeout: 30 });
+    const items = [
+      {
+        projectId: staging.id,
+        key: 'checkout',
+        operation: 'patch',
+        patch: [{ op: 'replace', path: '/express', value: true }],
+      },
+    ];
+    const until = new Date(Date.now() + 86_400_000).toISOString();
+    await world.asAdmin('post', '/v1/requests').send({ title: 'Sale', items, until }).expect(201);
+    const [inBase, inStaging] = await contents();
+    await user.open(`/projects/${base.id}/configs`);
+    await button('Fields of checkout').click();
+    const choose = async (cell: string, name: string): Promise<void> => {
+      await button(`Actions for ${cell}`).click();
+      await page.getByRole('menuitem', { name }).click();
+    };
+    const confirm = page.getByRole('dialog').getByRole('button', { name: 'Promote to production', disabled: false });
+    await choose('checkout › express in staging', 'Promote value to production');
+    await page.getByText('This value is temporary').waitFor();
+    await button('Close').click();
+    await choose('checkout › timeout in staging', 'Promote value to production');
+    await confirm.click();
+    await button('Edit checkout › timeout in production: 30').waitFor();
+    expect(await contents()).toEqual([inBase, inStaging, { ...checkout, timeout: 30 }]);
+    await choose('checkout in base', 'Promote config to production');
+    await confirm.click();
+    await button('Edit checkout › host in production: next').waitFor();
+    expect(await contents()).toEqual([inBase, inStaging, { ...checkout, timeout: 30, host: 'next' }]);
+  });
+
+  it("edits by keyboard, keeps others' changes, shares drafts with the editor, and publishes them together", async () => {
+    const { keyboard } = page;
+    const edit = async (text: string): Promise<void> => {
+      await keyboard.press('Enter');
+      await keyboard.type(`${text}\n`);
+    };
+    await user.open(`/projects/${base.id}/configs`);
+    await button('Fields of checkout').press('Enter');
+    await button('Edit checkout › host in staging: <b>db</b>').press('ArrowDown');
+    await edit('soon');
+    await page.getByText('Enter a number').waitFor();
+    await keyboard.press('Escape');
+    await edit('9223372036854775807');
+    await page.getByText('1 unpublished draft').waitFor();
+    await update(staging, { host: 'theirs' });
+    await button('Edit checkout › host in staging: theirs').waitFor();
+    await keyboard.press('ArrowDown');
+    await keyboard.press('Space');
+    await express('staging', true).waitFor();
+    await button('Edit checkout › timeout in production: 5').focus();
+    await edit('0');
+    await page.getByText('2 unpublished drafts').waitFor();
+    await button('Review drafts').press('Enter');
+    await page.getByText('Fix or deselect the rejected drafts').waitFor();
+
+    await user.navigate(pathOf(production));
+    expect(await field(page, 'timeout').inputValue()).toBe('0');
+    await field(page, 'timeout').fill('7');
+    await user.navigate(`/projects/${base.id}/configs`);
+    await button('Edit checkout › timeout in production: 7').waitFor();
+    await button('Review drafts').press('Enter');
+    await button('Publish all 2').press('Enter');
+    await page.getByText('Published checkout in staging, production.').waitFor();
+    expect((await read(staging)).text).toContain('{"host":"theirs","timeout":9223372036854775807,"express":true}');
+    expect((await read(production)).body.content).toEqual({ ...checkout, timeout: 7 });
+  });
+});
