@@ -20,8 +20,8 @@ const root = createRootRoute({ component: Page, notFoundComponent: NotFound });
 const projects = createRoute({
   getParentRoute: () => root,
   path: '/',
-  validateSearch: (search) => stringParams(search, 'q'),
-  component: lazyRouteComponent(() => import('./screens/projects/projects-screen'), 'ProjectsScreen'),
+  validateSearch: (search) => stringParams(search, 'q', 'setup'),
+  component: lazyRouteComponent(() => import('./screens/home/home-screen'), 'HomeScreen'),
 });
 
 const project = createRoute({ getParentRoute: () => root, path: 'projects/$projectId', component: ProjectFrame });

@@ -55,6 +55,8 @@ describeConsole('the console without a mouse', () => {
     const { email } = member;
     const [name, key] = [unique('by-keyboard'), unique('first')];
     await world.aSchema({ type: 'object', properties: { port: { type: 'integer', title: 'Port' } } }, `${name} rules`);
+    // An empty installation would show the setup checklist.
+    await world.aProject();
     await user.open('/');
     await typeInto('Email', world.admin.email);
     await typeInto('Password', world.admin.password);

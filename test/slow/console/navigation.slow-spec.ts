@@ -159,7 +159,7 @@ describeConsole('navigating the console', () => {
     const key = unique('latest');
     await world.aConfig(project, await world.aSchema(), key);
     await user.open(`/?q=${project.name}`);
-    await page.getByRole('row').filter({ hasText: project.name }).getByText(`${key} by you`).waitFor();
+    await page.getByRole('listitem').filter({ hasText: project.name }).getByText(`${key} by you`).waitFor();
     expect(user.browserErrors).toEqual([]);
   });
 

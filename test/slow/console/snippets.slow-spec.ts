@@ -1,9 +1,12 @@
-import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { CommandLine } from '../../support/command-line';
 import type { ConsoleUser } from '../../support/console-page';
 import { describeConsole, setUpConsole } from '../../support/console-suite';
+import { startSnippet } from '../../support/console-snippets';
+import { eventually } from '../../support/eventually';
+import { freePort } from '../../support/free-port';
 import type { World } from '../../support/world';
 
 describeConsole('the snippets that the console shows', () => {
@@ -18,8 +21,9 @@ describeConsole('the snippets that the console shows', () => {
 
   it('read a config from the node when run as shown', async () => {
     const project = await world.aProject();
-    await world.aConfig(project, await world.aSchema({ type: 'object' }), 'hello', {});
+    await world.aConfig(project, await world.aSchema({ type: 'object' }), 'application', { greeting: 'hello' });
     await user.navigate(`/projects/${project.id}/api-key`);
+    await page.getByRole('tab', { name: 'curl' }).click();
     const withVariable = await page.getByLabel('command', { exact: true }).innerText();
     await page.getByRole('button', { name: 'Rotate key' }).click();
     const dialog = page.getByRole('dialog');
@@ -27,10 +31,33 @@ describeConsole('the snippets that the console shows', () => {
     const dialogText = (label: string): Promise<string> => dialog.getByLabel(label, { exact: true }).innerText();
     const variables = { API_KEY: await dialogText('API key') };
 
-    mkdirSync(join(shell.folder, 'node_modules'));
-    symlinkSync(resolve('.'), join(shell.folder, 'node_modules/config-guardian'));
-    shell.write('service.mjs', `${await dialogText('code')}\nawait config.close();`);
-    for (const script of [withVariable, await dialogText('command'), `'${process.execPath}' service.mjs`])
+    const choose = async (name: string) => {
+      await dialog.getByRole('tab', { name }).click();
+      const panel = dialog.getByRole('tabpanel', { name });
+      await panel.waitFor();
+      return panel;
+    };
+    const service = await startSnippet(shell, await choose('Node.js'));
+    await eventually(() => service.output().includes('hello')).finally(service.stop);
+
+    const port = await freePort();
+    const agent = await startSnippet(shell, await choose('Agent'), port);
+    const readAgent = () =>
+      fetch(`http://127.0.0.1:${port}/configs`).then(
+        (response) => response.text(),
+        () => '',
+      );
+    await eventually(async () => (await readAgent()).includes('hello')).finally(agent.stop);
+
+    // This sends the request that Spring derives from the properties. The interop tests run Spring itself.
+    await choose('Spring');
+    const properties = await dialogText('code');
+    const property = (name: string) => new RegExp(`^spring.${name}=(?:configserver:)?(.*)$`, 'm').exec(properties)?.[1];
+    const credentials = `${property('cloud.config.username')}:${property('cloud.config.password')}`;
+    const spring = `curl -u "${credentials}" ${property('config.import')}/${property('application.name')}/default`;
+
+    await choose('curl');
+    for (const script of [withVariable, await dialogText('command'), spring])
       expect({ script, ...(await shell.bash(script, variables)) }).toMatchObject({
         code: 0,
         out: expect.stringContaining('hello') as string,
@@ -47,6 +74,6 @@ describeConsole('the snippets that the console shows', () => {
           .filter(([, label = '']) => !['API key', 'token', 'secret', 'draft'].includes(label))
           .map(([, label]) => `${dirname(path)} ${label}`),
       );
-    expect(snippets.sort()).toEqual(['screens/api-key command', 'ui code', 'ui command']);
+    expect(snippets.sort()).toEqual(['ui code', 'ui command']);
   });
 });

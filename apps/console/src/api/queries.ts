@@ -279,14 +279,3 @@ export const usersQuery = (q = '') =>
   filteredPagedQuery(['users', q], (cursor, signal) =>
     dataOf(api.GET('/v1/users', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
-
-/** The latest change in each of these projects and their environments. The node accepts at most 200 IDs. */
-export const lastChangesQuery = (projectIds: readonly string[]) =>
-  queryOptions({
-    queryKey: ['last changes', projectIds],
-    queryFn: ({ signal }) =>
-      withParamFallback({ environments: 'true' as const }, (newParams) => {
-        const query = { projectIds: projectIds.join(), ...newParams };
-        return dataOf(api.GET('/v1/configs/last-changes', { params: { query }, signal }));
-      }),
-  });

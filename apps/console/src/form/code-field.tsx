@@ -10,16 +10,11 @@ import type { FieldProps, TextProps } from './field-props';
 import { useForm } from './form-context';
 import { InsertPlaceholder, TemplateSwitch } from './template-controls';
 import { findTemplateProblems } from './template-problems';
+import { download } from '../ui/download';
 
 const PutSecret = lazy(async () => ({ default: (await import('../secrets/put-secret')).PutSecret }));
 
 const maxListedProblems = 5;
-
-function download(fileName: string, text: string): void {
-  const href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
-  Object.assign(document.createElement('a'), { href, download: fileName }).click();
-  URL.revokeObjectURL(href);
-}
 
 interface CodeFieldProps extends FieldProps, TextProps {
   readonly value: TextValue;

@@ -1,9 +1,8 @@
-import { Button, Group, Modal, Radio, Stack, Text } from '@mantine/core';
+import { Button, Group, Modal, Radio, Stack, Text, Title } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { nodeUrl } from '../../urls';
 import { api, dataOf } from '../../api/client';
 import { projectPermissionsQuery, projectQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
@@ -11,9 +10,10 @@ import { ApiKeyReveal } from '../../ui/api-key-reveal';
 import { PublishTarget } from '../../shell/connected-instances';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import { PublishButton } from '../../shell/publish-button';
-import { CopyableText } from '../../ui/copyable-text';
+import { ConnectSnippets } from '../../ui/connect-snippets';
 import { Screen } from '../../ui/screen';
 import { ClockTime } from '../../ui/relative-time';
+import { ConnectionStatus } from './connection-status';
 
 const gracePeriods = [
   {
@@ -56,7 +56,6 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
             The previous key works until <ClockTime time={previousExpiresAt} />.
           </Text>
         )}
-        <CopyableText label="command" text={`curl ${nodeUrl}/v1/read -H "X-API-Key: $API_KEY"`} />
         {access?.permissions.includes('api-key.regenerate') ? (
           <Group>
             <Button variant="default" onClick={rotateDialog.open}>
@@ -66,6 +65,11 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
         ) : (
           <Text c="dimmed">Only a project admin can rotate the key.</Text>
         )}
+        <Title order={2} mt="md">
+          Connect a service
+        </Title>
+        <ConnectSnippets />
+        <ConnectionStatus projectId={projectId} />
       </Stack>
       {isRotating && (
         <RotateKeyDialog projectId={projectId} onRotated={setPreviousExpiresAt} onClose={rotateDialog.close} />

@@ -9,22 +9,16 @@ import { queryClient } from '../../api/queries';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
 import { DialogForm } from '../../ui/form-dialog';
 
-interface CreateProjectProps {
-  readonly isOpen: boolean;
-  readonly onClose: () => void;
-}
-
-export function CreateProject({ isOpen, onClose }: CreateProjectProps) {
+export function CreateProject({ onClose }: { onClose: () => void }) {
   const [created, setCreated] = useState<ApiSchemas['CreatedProjectDto']>();
   const navigate = useNavigate();
   const close = (): void => {
-    setCreated(undefined);
     onClose();
     if (created) void navigate({ to: '/projects/$projectId/configs', params: { projectId: created.id } });
   };
   return (
     <Modal
-      opened={isOpen}
+      opened
       onClose={close}
       title={created ? 'API key for the new project' : 'Create project'}
       size="lg"
@@ -37,7 +31,7 @@ export function CreateProject({ isOpen, onClose }: CreateProjectProps) {
   );
 }
 
-function ProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedProjectDto']) => void }) {
+export function ProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedProjectDto']) => void }) {
   const [name, setName] = useState('');
   const [description, setDescription] = useState('');
   const create = useMutation({
@@ -47,6 +41,7 @@ function ProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedPr
       ),
     onSuccess: (project) => {
       void queryClient.invalidateQueries({ queryKey: ['projects'] });
+      void queryClient.invalidateQueries({ queryKey: ['me'] });
       onCreated(project);
     },
   });

@@ -1,0 +1,56 @@
+import { queryOptions } from '@tanstack/react-query';
+import { api, dataOf } from './client';
+import { withParamFallback } from './older-nodes';
+import { fetchAllPages, filteredPagedQuery } from './queries';
+
+export const homePollIntervalMs = 30_000;
+
+/** Each project carries the nodes that are missing from its connections. */
+export const overviewQuery = (q: string) => ({
+  ...filteredPagedQuery(['projects', 'overview', q], async (cursor, signal) => {
+    const query = { sort: 'name', limit: 50, cursor, ...(q && { q }) } as const;
+    const { items, nextCursor, unreachableNodes } = await dataOf(
+      api.GET('/v1/overview', { params: { query }, signal }),
+    );
+    return { items: items.map((item) => ({ ...item, unreachableNodes })), nextCursor };
+  }),
+  staleTime: 0,
+  refetchInterval: homePollIntervalMs,
+});
+
+/** The connections of one project or environment, polled quickly enough to watch a service start. */
+export const connectionsQuery = (projectId: string, parentId?: string | null) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'connections'],
+    refetchInterval: 2_000,
+    queryFn: async ({ signal }) => {
+      const query = { ids: parentId ? `${parentId},${projectId}` : projectId };
+      const { items, unreachableNodes } = await dataOf(api.GET('/v1/overview', { params: { query }, signal }));
+      const status = items.flatMap(({ environments }) => environments).find(({ id }) => id === projectId);
+      if (!status) throw new Error('This project was deleted, or you no longer have access to it.');
+      return { ...status.connections, unreachableNodes };
+    },
+  });
+
+/** Looks up at most 200 projects and environments. */
+export const projectsByIdQuery = (ids: readonly string[]) =>
+  queryOptions({
+    queryKey: ['projects', 'by id', ids],
+    enabled: ids.length > 0,
+    queryFn: ({ signal }) =>
+      fetchAllPages((cursor) => {
+        const query = { include: 'environments', ids: ids.join(), limit: 200, cursor } as const;
+        return dataOf(api.GET('/v1/projects', { params: { query }, signal }));
+      }),
+  });
+
+/** The latest change in each of these projects and their environments. The node accepts at most 200 IDs. */
+export const lastChangesQuery = (projectIds: readonly string[]) =>
+  queryOptions({
+    queryKey: ['last changes', projectIds],
+    queryFn: ({ signal }) =>
+      withParamFallback({ environments: 'true' as const }, (newParams) => {
+        const query = { projectIds: projectIds.join(), ...newParams };
+        return dataOf(api.GET('/v1/configs/last-changes', { params: { query }, signal }));
+      }),
+  });

@@ -1,0 +1,64 @@
+import { Button } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useSearch } from '@tanstack/react-router';
+import { lazy, Suspense } from 'react';
+import { deletedProjectsQuery } from '../../api/deletion';
+import { overviewQuery } from '../../api/overview';
+import { currentUserQuery } from '../../api/queries';
+import { Empty } from '../../ui/empty';
+import { Icon } from '../../ui/icons';
+import { Screen } from '../../ui/screen';
+import { PendingWork } from './pending-work';
+import { ProductionChanges } from './production-changes';
+import { ProjectList } from './project-list';
+import './home.css';
+
+const SetupChecklist = lazy(async () => ({ default: (await import('./setup-checklist')).SetupChecklist }));
+const CreateProject = lazy(async () => ({ default: (await import('../projects/create-project')).CreateProject }));
+const DeletedProjects = lazy(async () => ({ default: (await import('../projects/deleted-projects')).DeletedProjects }));
+
+export function HomeScreen() {
+  const { q = '', setup } = useSearch({ from: '/' });
+  const [isCreating, createDialog] = useDisclosure();
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const { data: projects } = useInfiniteQuery(overviewQuery(''));
+  const { data: deletedProjects = [] } = useInfiniteQuery(deletedProjectsQuery());
+  const isEmpty = projects?.length === 0;
+  const isSettingUp = setup !== undefined || (isEmpty && currentUser?.isAdmin === true);
+  return (
+    <Screen
+      title="Home"
+      subtitle={isSettingUp && 'Welcome to Config Guardian. Connect your first service in three steps.'}
+      actions={
+        currentUser?.isAdmin &&
+        projects &&
+        !isSettingUp && (
+          <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
+            Create project
+          </Button>
+        )
+      }
+    >
+      {isSettingUp ? (
+        <Suspense>
+          <SetupChecklist projectId={setup} />
+        </Suspense>
+      ) : isEmpty ? (
+        currentUser && (
+          <Empty icon="projects" title="No projects yet">
+            You are not a member of any project yet. Ask an administrator to add you.
+          </Empty>
+        )
+      ) : (
+        <div className="home-grid">
+          <PendingWork />
+          <ProjectList q={q} />
+          <ProductionChanges />
+        </div>
+      )}
+      <Suspense>{deletedProjects.length > 0 && <DeletedProjects />}</Suspense>
+      <Suspense>{isCreating && <CreateProject onClose={createDialog.close} />}</Suspense>
+    </Screen>
+  );
+}

@@ -1,0 +1,197 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { useState } from 'react';
+import type { ReactNode } from 'react';
+import { waitingChangeRequestsQuery } from '../../api/change-requests';
+import type { ChangeRequest } from '../../api/change-requests';
+import { api, dataOf } from '../../api/client';
+import { homePollIntervalMs, projectsByIdQuery } from '../../api/overview';
+import { hasCode } from '../../api/problem';
+import type { RolloutSummary } from '../../api/rollouts';
+import { ErrorAlert } from '../../ui/error-alert';
+import { Person } from '../../ui/people';
+import { RelativeTime } from '../../ui/relative-time';
+import { ScheduledTime } from '../../ui/scheduled-time';
+import { RequestStatus, RolloutStatus } from '../../ui/status-badge';
+import { UserText } from '../../ui/user-text';
+import { HomeSection, Scope } from './home-section';
+import { currentRollouts, upcomingEvents } from './work-items';
+
+const limit = 200;
+const maxCollapsedRows = 4;
+
+interface Row {
+  readonly requestId: string;
+  readonly projectIds: readonly string[];
+  readonly title: string;
+  readonly isRollout?: boolean;
+  readonly status: ReactNode;
+  readonly detail: ReactNode;
+  readonly reason: string | null;
+}
+
+const toRequestRow = (request: ChangeRequest): Row => ({
+  requestId: request.id,
+  projectIds: request.projectIds,
+  title: request.title,
+  status: <RequestStatus request={request} />,
+  detail: (
+    <>
+      <Person id={request.createdBy} name={request.createdByName} />, <RelativeTime time={request.createdAt} />
+    </>
+  ),
+  reason: request.emergency ?? (request.state === 'failed' || request.state === 'rejected' ? request.problem : null),
+});
+
+const toRolloutRow = (rollout: RolloutSummary): Row => ({
+  requestId: rollout.requestId,
+  projectIds: [rollout.projectId],
+  title: rollout.title,
+  isRollout: true,
+  status: <RolloutStatus rollout={rollout} />,
+  detail: (
+    <>
+      Stage {rollout.stage} of {rollout.stages.length}, {rollout.endedAt === null ? 'started' : 'halted'}{' '}
+      <RelativeTime time={rollout.endedAt ?? rollout.startedAt} />
+    </>
+  ),
+  reason: rollout.reason,
+});
+
+/** Emergencies, reviews, rollouts and schedules across all projects. */
+export function PendingWork() {
+  // Polling repeats a failed request, so show the failure immediately.
+  const polling = { staleTime: 0, retry: false, refetchInterval: homePollIntervalMs };
+  const waiting = useQuery({ ...waitingChangeRequestsQuery(), staleTime: 0 });
+  const active = useQuery({
+    ...polling,
+    queryKey: ['requests', 'home'],
+    queryFn: ({ signal }) => dataOf(api.GET('/v1/requests', { params: { query: { only: 'active', limit } }, signal })),
+  });
+  const unfinished = useQuery({
+    ...polling,
+    refetchInterval: 10_000,
+    queryKey: ['requests', 'rollouts', 'unfinished'],
+    queryFn: ({ signal }) =>
+      dataOf(api.GET('/v1/rollouts', { params: { query: { only: 'unfinished', limit } }, signal })),
+  });
+  const requests = active.data?.items ?? [];
+  const rollouts = currentRollouts(unfinished.data?.items ?? [], unfinished.dataUpdatedAt);
+  // A change request that has its approvals accepts more, but does not wait for them.
+  const reviews =
+    waiting.data?.filter(
+      ({ actions, approvals, approvalsNeeded }) => actions.includes('approve') && approvals.length < approvalsNeeded,
+    ) ?? [];
+  const own =
+    waiting.data?.filter(
+      ({ id, actions, isSeen }) =>
+        isSeen && !actions.includes('approve') && !rollouts.some(({ requestId }) => requestId === id),
+    ) ?? [];
+  const upcoming = upcomingEvents(requests).map(({ request, time, label }) => ({
+    ...toRequestRow(request),
+    detail: (
+      <>
+        {label} <ScheduledTime time={time} timeZone={null} />
+      </>
+    ),
+  }));
+  const isTruncated = Boolean(active.data?.nextCursor ?? unfinished.data?.nextCursor);
+  return (
+    <div className="home-work">
+      {Object.entries({ 'your reviews': waiting, 'emergencies and schedules': active, rollouts: unfinished }).map(
+        ([subject, { error, refetch }]) =>
+          // A cluster that does not support a feature yet has no such items.
+          error &&
+          !hasCode(error, 'cluster-upgrading') && (
+            <ErrorAlert
+              key={subject}
+              title={`Could not load ${subject}`}
+              error={error}
+              onRetry={() => void refetch()}
+            />
+          ),
+      )}
+      {isTruncated && (
+        <div role="status">
+          These lists cover only the newest items.{' '}
+          <Link to="/requests" className="link">
+            View all change requests
+          </Link>
+        </div>
+      )}
+      <WorkList title="Unacknowledged emergencies" rows={requests.filter(({ isSeen }) => !isSeen).map(toRequestRow)} />
+      <WorkList
+        title="Waiting for your review"
+        rows={reviews.map(toRequestRow)}
+        emptyText={waiting.isSuccess && !isTruncated && 'Nothing to review.'}
+      />
+      <WorkList title="Rollouts" rows={rollouts.map(toRolloutRow)} />
+      <WorkList title="Your changes that need action" rows={own.map(toRequestRow)} />
+      <WorkList title="Scheduled and expiring" rows={upcoming} />
+    </div>
+  );
+}
+
+interface WorkListProps {
+  readonly title: string;
+  readonly rows: readonly Row[];
+  /** Without it, an empty list is hidden. */
+  readonly emptyText?: string | false;
+}
+
+function WorkList({ title, rows, emptyText }: WorkListProps) {
+  const [isExpanded, setIsExpanded] = useState(false);
+  const shown = isExpanded ? rows : rows.slice(0, maxCollapsedRows);
+  const ids = [...new Set(shown.flatMap(({ projectIds }) => projectIds.slice(0, 1)))].sort();
+  const { data: projects = [] } = useQuery({ ...projectsByIdQuery(ids), placeholderData: keepPreviousData });
+  if (rows.length === 0 && !emptyText) return null;
+  const toggle = rows.length > maxCollapsedRows && (
+    <button type="button" className="link" aria-expanded={isExpanded} onClick={() => setIsExpanded(!isExpanded)}>
+      {isExpanded ? 'Show fewer' : 'Show all'}
+    </button>
+  );
+  return (
+    <HomeSection title={title} count={rows.length} link={toggle}>
+      <ul className="home-list">
+        {rows.length === 0 && <li className="home-meta">{emptyText}</li>}
+        {shown.map(({ requestId, projectIds, isRollout, status, detail, reason, ...row }) => {
+          const [projectId = ''] = projectIds;
+          const project = projects.find(({ id }) => id === projectId);
+          return (
+            <li key={requestId}>
+              <div className="home-line">
+                <Link
+                  className="home-link"
+                  to={
+                    isRollout
+                      ? '/projects/$projectId/requests/$requestId/rollout'
+                      : '/projects/$projectId/requests/$requestId'
+                  }
+                  params={{ projectId, requestId }}
+                >
+                  <UserText>{row.title}</UserText>
+                </Link>
+                {status}
+              </div>
+              {reason && (
+                <div>
+                  <UserText>{reason}</UserText>
+                </div>
+              )}
+              <div className="home-meta">
+                {project && (
+                  <Scope
+                    projectName={project.parentName ?? project.name}
+                    environment={project.environment}
+                    count={projectIds.length}
+                  />
+                )}
+                <span>{detail}</span>
+              </div>
+            </li>
+          );
+        })}
+      </ul>
+    </HomeSection>
+  );
+}

@@ -1,0 +1,150 @@
+import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
+import { Link, useNavigate } from '@tanstack/react-router';
+import type { ApiSchemas } from '../../api/client';
+import { lastChangesQuery, overviewQuery } from '../../api/overview';
+import { EnvironmentBadge, environmentNameOf, listedNameOf, stageOf } from '../../ui/environment';
+import { Filter } from '../../ui/filter';
+import { Icon } from '../../ui/icons';
+import { LoadMore } from '../../ui/load-more';
+import { Person } from '../../ui/people';
+import { QueryView } from '../../ui/query-view';
+import { RelativeTime } from '../../ui/relative-time';
+import { UserText } from '../../ui/user-text';
+import { HomeSection } from './home-section';
+
+type Status = ApiSchemas['ProjectStatusDto'];
+
+const maxUnfilteredProjects = 10;
+const rankOf = (status: Status): number => (status.environment === null ? 0 : stageOf(status) || 0.5);
+
+type LastChange = ApiSchemas['LastChangeDto'];
+const batchSize = 100;
+
+/** Loads the latest change in each project. The project list renders without waiting for the result. */
+function useLastChanges(projectIds: readonly string[]): ReadonlyMap<string, LastChange> {
+  const batches = Array.from({ length: Math.ceil(projectIds.length / batchSize) }, (_, batch) =>
+    projectIds.slice(batch * batchSize, (batch + 1) * batchSize),
+  );
+  return useQueries({
+    queries: batches.map(lastChangesQuery),
+    combine: (results) =>
+      new Map(results.flatMap(({ data }) => data?.items ?? []).map((change) => [change.projectId, change])),
+  });
+}
+
+export function ProjectList({ q }: { q: string }) {
+  const navigate = useNavigate();
+  const list = useInfiniteQuery(overviewQuery(q));
+  const lastChanges = useLastChanges(list.data?.map(({ id }) => id) ?? []);
+  const unreachableNodes = [...new Set(list.data?.flatMap((project) => project.unreachableNodes))];
+  return (
+    <HomeSection title="Projects" className="home-projects">
+      {(q !== '' || (list.data?.length ?? 0) > maxUnfilteredProjects) && (
+        <Filter
+          label="Filter projects"
+          placeholder="Filter by name or description"
+          value={q}
+          onChange={(text) => void navigate({ to: '/', search: { q: text }, replace: true })}
+        />
+      )}
+      {unreachableNodes.length > 0 && (
+        <div role="status">{unreachableNodes.join(', ')} did not respond, so connected services may be missing.</div>
+      )}
+      <QueryView query={list}>
+        {(projects) => (
+          <ul className="home-list">
+            {projects.length === 0 && <li className="home-meta">No matching projects</li>}
+            {projects.map((project) => (
+              <ProjectRow key={project.id} project={project} lastChange={lastChanges.get(project.id)} />
+            ))}
+          </ul>
+        )}
+      </QueryView>
+      <LoadMore {...list} />
+    </HomeSection>
+  );
+}
+
+function ProjectRow({
+  project,
+  lastChange,
+}: {
+  lastChange: LastChange | undefined;
+  project: ApiSchemas['ProjectOverviewDto'];
+}) {
+  const statuses = project.environments.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const used = statuses.filter(({ connections }) => connections.instanceCount > 0 || connections.apiKeyUsedAt !== null);
+  const badges = statuses.filter(
+    (status) => status.environment !== null || status.isProtected || status.requiresRollouts,
+  );
+  return (
+    <li>
+      <div className="home-line">
+        <Link className="home-link" to="/projects/$projectId/configs" params={{ projectId: project.id }}>
+          <UserText>{listedNameOf(project)}</UserText>
+        </Link>
+        {badges.map((status) => (
+          <span key={status.id} className="home-environment">
+            <EnvironmentBadge project={status} />
+            {status.isProtected && (
+              <span role="img" aria-label="Protected" title="Protected: changes need approval">
+                <Icon name="protection" size={14} />
+              </span>
+            )}
+            {status.requiresRollouts && (
+              <span role="img" aria-label="Rollouts required" title="Rollouts required">
+                <Icon name="rollouts" size={14} />
+              </span>
+            )}
+          </span>
+        ))}
+      </div>
+      {project.description && (
+        <div className="home-description clipped">
+          <UserText>{project.description}</UserText>
+        </div>
+      )}
+      {lastChange && (
+        <div className="home-description">
+          <UserText isCode>{lastChange.key}</UserText>
+          {lastChange.environment !== undefined && (
+            <>
+              {' '}
+              in <UserText>{lastChange.environment}</UserText>
+            </>
+          )}{' '}
+          by <Person id={lastChange.createdBy} name={lastChange.createdByName} />,{' '}
+          <RelativeTime time={lastChange.createdAt} />
+        </div>
+      )}
+      {used.map((status) => (
+        <Services key={status.id} status={status} showsEnvironment={statuses.length > 1} />
+      ))}
+    </li>
+  );
+}
+
+function Services({ status, showsEnvironment }: { status: Status; showsEnvironment: boolean }) {
+  const { instanceCount, apps, appCount, apiKeyUsedAt } = status.connections;
+  return (
+    <div className="home-services" data-connected={instanceCount > 0 || undefined}>
+      {showsEnvironment && (
+        <>
+          <UserText>{environmentNameOf(status)}</UserText>:{' '}
+        </>
+      )}
+      {instanceCount > 0 ? (
+        <>
+          {instanceCount} {instanceCount === 1 ? 'instance' : 'instances'} of <UserText>{apps.join(', ')}</UserText>
+          {appCount > apps.length && ` and ${appCount - apps.length} more`}
+        </>
+      ) : (
+        apiKeyUsedAt !== null && (
+          <>
+            API key used <RelativeTime time={apiKeyUsedAt} />
+          </>
+        )
+      )}
+    </div>
+  );
+}

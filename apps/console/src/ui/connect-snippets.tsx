@@ -1,0 +1,91 @@
+import { Stack, Tabs, Text } from '@mantine/core';
+import { nodeUrl } from '../urls';
+import { CopyableText } from './copyable-text';
+
+interface Snippet {
+  readonly client: string;
+  /** Backticks mark code. */
+  readonly instructions: string;
+  readonly code?: string;
+  readonly command: string;
+}
+
+/** `key` is a shell word: the API key itself, or a variable. */
+const snippetsFor = (key: string): readonly Snippet[] => [
+  {
+    client: 'Node.js',
+    instructions:
+      'Install the SDK from a release with `npm install ./config-guardian-client.tgz`, or from a checkout with `npm install CHECKOUT/dist/libs/client`. Save this as `service.mjs` and run it.',
+    code: `import { connect } from '@config-guardian/client';
+
+const config = await connect({
+  urls: '${nodeUrl}',
+  apiKey: process.env.API_KEY,
+  app: 'my-service',
+});
+// config.get always returns the latest value.
+setInterval(() => {
+  for (const key of config.keys()) console.log(key, config.get(key));
+}, 1000);`,
+    command: `API_KEY=${key} node service.mjs`,
+  },
+  {
+    client: 'Agent',
+    instructions:
+      'For any language. Install `cg` from a release with `npm install -g ./config-guardian-cli.tgz`, or from a checkout with `npm install -g ./dist/apps/cli`. Its agent serves live configs at `http://127.0.0.1:8016/configs`. Add `--write KEY=FILE` to keep a file up to date.',
+    command: `(umask 077; echo ${key} > api.key)
+cg agent --url ${nodeUrl} --api-key-file api.key \\
+  --app my-service --listen 127.0.0.1:8016`,
+  },
+  {
+    client: 'Spring',
+    instructions:
+      'Add `spring-cloud-starter-config`, and put this in `application.properties`. Spring reads the configs `application` and `my-service`.',
+    code: `spring.application.name=my-service
+spring.config.import=configserver:${nodeUrl}/spring
+spring.cloud.config.username=my-service
+spring.cloud.config.password=\${API_KEY}`,
+    command: `API_KEY=${key} ./mvnw spring-boot:run`,
+  },
+  {
+    client: 'curl',
+    instructions: 'Read all configs once, with nothing to install.',
+    command: `curl ${nodeUrl}/v1/read -H "X-API-Key: ${key}"`,
+  },
+];
+
+/** Shows how each kind of client reads a project's configs. */
+export function ConnectSnippets({ apiKey }: { apiKey?: string | undefined }) {
+  const snippets = snippetsFor(apiKey ?? '$API_KEY');
+  return (
+    <Tabs defaultValue="Node.js" keepMounted={false}>
+      <Tabs.List aria-label="Client">
+        {snippets.map(({ client }) => (
+          <Tabs.Tab key={client} value={client} px="sm">
+            {client}
+          </Tabs.Tab>
+        ))}
+      </Tabs.List>
+      {snippets.map(({ client, instructions, code, command }) => (
+        <Tabs.Panel key={client} value={client} pt="sm">
+          <Stack gap="xs">
+            <Text size="sm">
+              {instructions.split('`').map((part, index) =>
+                index % 2 === 0 ? (
+                  part
+                ) : (
+                  <code key={part} className="code user-text">
+                    {part}
+                  </code>
+                ),
+              )}
+              {apiKey === undefined && ' Set the variable API_KEY to your key first.'}
+            </Text>
+            {code !== undefined && <CopyableText label="code" text={code} />}
+            <CopyableText label="command" text={command} />
+          </Stack>
+        </Tabs.Panel>
+      ))}
+    </Tabs>
+  );
+}
