@@ -155,9 +155,7 @@ describe('webhooks for change requests', () => {
     expect(verifyDelivery(body.secret, received)).toEqual({ text });
 
     await world.asAdmin('post', `${path}/${body.id}/test`).expect(200);
-    const { body: test } = await receiver.waitFor('a test', (delivery) =>
-      delivery.body.includes('sent a test message'),
-    );
+    const { body: test } = await receiver.waitFor('a test', (delivery) => delivery.body.includes('tests whether'));
     expect(test).toContain(`/console/projects/${shop.id}/webhooks/${body.id}|`);
     await world.asAdmin('patch', `${path}/${body.id}`).send({ format: 'standard' }).expect(200);
     await requests.decide(id, 'reject', other);

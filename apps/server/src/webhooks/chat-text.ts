@@ -87,7 +87,7 @@ function describeEvent(
     case 'webhook.disabled':
       return `A webhook of ${projectsLabel} was disabled because its receiver failed`;
     case 'webhook.test':
-      return `${actorLabel} sent a test message for ${projectsLabel}`;
+      return `${actorLabel} tests whether messages about ${projectsLabel} come here`;
     default:
       return type satisfies never;
   }

@@ -27,7 +27,7 @@ function consolePathOf({ type, projectId, webhookId, changes = [], request, roll
   const [firstChange, secondChange] = changes;
   return firstChange && !secondChange
     ? `projects/${firstChange.projectId ?? projectId}/configs/${firstChange.key}`
-    : `${project}/activity`;
+    : `${project}/changes`;
 }
 
 /** Builds message bodies in each webhook's format. */
