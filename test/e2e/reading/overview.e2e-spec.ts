@@ -51,7 +51,12 @@ it('shows only the projects and environments that the caller can read', async ()
 it('counts instances until they disconnect', async () => {
   const rollouts = new Rollouts(world, project);
   await rollouts.connectMany(2);
-  expect(await connections()).toMatchObject({ instanceCount: 2, appCount: 1, apps: ['shop'] });
+  expect(await connections()).toMatchObject({
+    instanceCount: 2,
+    appCount: 1,
+    apps: ['shop'],
+    apiKeyUsedAt: expect.any(String),
+  });
   await rollouts.close();
   await eventually(async () => (await connections())?.instanceCount === 0);
 });

@@ -10,6 +10,7 @@ import { Rejected } from '../../common/problems/rejected';
 import { streamHeaders, WatchStreams } from '../watch/watch-streams';
 import { apiKeyCredential } from '../watch/watchers';
 import { keyListPattern } from '../read.dto';
+import { ApiKeyUsage } from '../api-key-usage';
 import { ReadLimit } from '../read-limit';
 import { findWatchTarget } from '../read-target.rules';
 import { SharedConfirmation, confirmationTimeoutMs } from './shared-confirmation';
@@ -56,6 +57,7 @@ export class FastWatches {
     private readonly streams: WatchStreams,
     private readonly logger: PinoLogger,
     private readonly limit: ReadLimit,
+    private readonly usage: ApiKeyUsage,
     @Inject(SETTINGS) settings: Settings,
   ) {
     this.#plainRequests = new PlainRequests(fastReadSettings(settings));
@@ -105,6 +107,7 @@ export class FastWatches {
       if (error instanceof Rejected) return this.#fallback(request, response);
       throw error;
     }
+    this.usage.record(projectId);
     (request as RoutedRequest).route = watch.route;
     closeOnSlowReader(response, this.#slowReaderTimeoutMs);
     this.#logEnd(request, response, { requestId, projectId, startedAt: watch.startedAt });
