@@ -33,6 +33,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
   const [pendingNumbers, setPendingNumbers] = useState<ReadonlySet<string>>(new Set());
   const { properties, required, description } = keywordsOf(subschema);
   const schemaFields = Object.keys(typeof properties === 'object' && properties !== null ? properties : {});
+  const schemaNames = new Set(schemaFields);
   const isRequired = (name: string): boolean => Array.isArray(required) && required.includes(name);
   const value = valueOf(json);
   const lastStep = path.at(-1);
@@ -46,7 +47,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
     ...schemaFields.filter((name) => fieldOf(json, name) ?? isPending(name)),
     ...fieldsOf(json)
       .map(({ name }) => name)
-      .filter((name) => !schemaFields.includes(name)),
+      .filter((name) => !schemaNames.has(name)),
   ];
   const rendered = new Set(renderedNames);
   const annotations = useAnnotations(path);

@@ -2,7 +2,7 @@ import { Anchor, Tabs, Text, Button, Group } from '@mantine/core';
 import { useDisclosure, useHotkeys } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { lazy, Suspense } from 'react';
+import { lazy, memo, Suspense } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
@@ -123,13 +123,7 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
               onImport={(file) => importInto(editSession.document, file, current.schemaId)}
             />
           )}
-          <PromoteConfig projectId={projectId} configKey={key} />
-          {access?.permissions.includes('config.change-schema') && (
-            <ChangeSchema current={current} editSession={editSession} />
-          )}
-          {access?.permissions.includes('config.delete') && (
-            <DeleteConfig current={current} editSession={editSession} />
-          )}
+          <ConfigActions current={current} editSession={editSession} />
         </>
       }
     >
@@ -210,7 +204,20 @@ export function ConfigEditor({ current, editSession, onGenerateSchema }: ConfigE
   );
 }
 
-function ConfigSummary({ current }: { current: ApiSchemas['ConfigDto'] }) {
+// The editor renders on every keystroke, and these parts do not depend on the draft.
+const ConfigActions = memo(function ConfigActions(props: Omit<ConfigEditorProps, 'onGenerateSchema'>) {
+  const { projectId, key } = props.current;
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  return (
+    <>
+      <PromoteConfig projectId={projectId} configKey={key} />
+      {access?.permissions.includes('config.change-schema') && <ChangeSchema {...props} />}
+      {access?.permissions.includes('config.delete') && <DeleteConfig {...props} />}
+    </>
+  );
+});
+
+const ConfigSummary = memo(function ConfigSummary({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { schemaId, schemaName, version, updatedAt, updatedBy, updatedByName } = current;
   const { approvals, safeguards } = useProtection(current.projectId);
   const requirements = [approvals > 0 && formatApprovals(approvals), safeguards?.stages && 'a rollout'].filter(Boolean);
@@ -229,4 +236,4 @@ function ConfigSummary({ current }: { current: ApiSchemas['ConfigDto'] }) {
       )}
     </>
   );
-}
+});

@@ -50,7 +50,10 @@ export function useDraftState(
     return locateErrors(root, errors);
     // oxlint-disable-next-line react/exhaustive-deps -- `errors` can be a new array on every render, so list its inputs.
   }, [root, syntaxErrors, validation, changes]);
-  useEffect(() => fieldErrors.set(byPointer), [fieldErrors, byPointer]);
+  useEffect(() => {
+    // Every field subscribes, so do not notify them on each keystroke of a valid draft.
+    if (byPointer.size > 0 || fieldErrors.get().size > 0) fieldErrors.set(byPointer);
+  }, [fieldErrors, byPointer]);
 
   /** Whether the errors are for the current text. */
   const isValidated = !root || changes?.length === 0 || validation?.text === view.text;
