@@ -72,6 +72,10 @@ describeConsole("the marks and columns of a config's editor", () => {
     await row('title').getByRole('link', { name: 'Requested' }).waitFor();
     await field(page, 'title').fill('c');
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
+    const reviewer = await world.aMember({ ...base, id: projectId }, 'editor');
+    await button('Review').click();
+    await page.getByText(`Requires 1 approval from ${reviewer.email}`).waitFor();
+    await button('Back').click();
     await button('Discard').click();
   });
 

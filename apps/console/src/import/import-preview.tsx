@@ -101,6 +101,7 @@ export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
               ? `${countConfigs(rejectedCount)} would be rejected`
               : undefined
         }
+        changes={items}
         buildRequest={buildRequests}
         onRequested={onClose}
         onBack={onBack}

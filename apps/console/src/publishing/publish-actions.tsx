@@ -13,13 +13,15 @@ import { fromPlan, toPlan, validatePlan } from '../rollouts/rollout-plan';
 import type { RolloutPlan } from '../rollouts/rollout-plan';
 import { isExplained, SafeguardNotices, StagesRequired, useSafeguardErrors } from '../rollouts/safeguard-notices';
 import { useStartRollout } from '../rollouts/start-rollout';
+import { Approvers } from '../screens/change-requests/approvers';
+import type { PlannedChange } from '../screens/change-requests/approvers';
 import { PublishTarget } from '../shell/connected-instances';
 import { PublishButton } from '../shell/publish-button';
 import { ChangeButton } from '../ui/change-button';
 import { ErrorAlert } from '../ui/error-alert';
 import { Icon } from '../ui/icons';
 import { useDeferredAction } from '../ui/use-deferred-action';
-import { formatApprovals, openRequests } from './request-notices';
+import { openRequests } from './request-notices';
 import type { RequestInputs } from './request-notices';
 import { PublishOnApproval, ScheduleFields, validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
 import type { ScheduleTimes, TimeName } from './schedule-fields';
@@ -47,6 +49,8 @@ interface PublishActionsProps {
   readonly error?: unknown;
   /** Builds a change request for the same change. */
   readonly buildRequest: () => RequestInputs | Promise<RequestInputs>;
+  /** The kinds of change, which decide who can approve. Defaults to an update in this project. */
+  readonly changes?: readonly PlannedChange[];
   /** Called after a change request is opened. */
   readonly onRequested: (request: ChangeRequestDetail) => void;
   /** `none` offers no times, and the name of a time requires that one. By default, the user can choose both. */
@@ -217,6 +221,7 @@ export function PublishActions({
           onChange={setTimes}
         />
       )}
+      {needsApproval && !isEmergency && <Approvers changes={props.changes ?? [{ projectId, operation: 'update' }]} />}
       {waitsOnlyForApproval && (
         <PublishOnApproval isStaged={isStaged} isChecked={publishOnApproval} onChange={setPublishOnApproval} />
       )}
@@ -244,12 +249,7 @@ export function PublishActions({
       )}
       {submitRequest.error && !isExplained(submitRequest.error) && <ErrorAlert error={submitRequest.error} />}
       <Group justify="flex-end" gap="sm" className="foot" ref={footer}>
-        <div className="audience">
-          {children}
-          {needsApproval && !isEmergency && (
-            <span className="hint">Requires {formatApprovals(Math.max(approvals, 1))}</span>
-          )}
-        </div>
+        <div className="audience">{children}</div>
         {mode === 'normal' && isRestricted && canMakeEmergency && (
           <Button
             className="alternative"

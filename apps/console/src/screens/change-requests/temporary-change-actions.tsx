@@ -166,6 +166,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
         isPublishing={keep.isPending}
         error={keep.error}
         disabled={items.length === 0}
+        changes={items.map(({ projectId }) => ({ projectId, operation: 'update' }))}
         buildRequest={buildChangeset}
         onRequested={(opened) => {
           if (opened.state === 'published') void checkResult();
@@ -176,6 +177,8 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
     </Stack>
   );
 }
+
+const undoOperations = { create: 'delete', delete: 'create', update: 'update', rollback: 'update' } as const;
 
 function Expire({ request, onClose }: DialogProps) {
   const { id: requestId, title, projectIds, items, events } = request;
@@ -223,6 +226,7 @@ function Expire({ request, onClose }: DialogProps) {
         onPublish={expire.mutate}
         isPublishing={expire.isPending}
         error={expire.error}
+        changes={items.map((item) => ({ ...item, operation: undoOperations[item.operation] }))}
         buildRequest={buildRequest}
         onRequested={onClose}
         onBack={onClose}

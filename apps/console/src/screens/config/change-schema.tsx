@@ -107,6 +107,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
           disabledReason={disabledReason}
           disabled={validation.data?.length !== 0}
           isValidated={isValidated}
+          changes={[{ projectId, operation: 'update', changesSchema: true }]}
           buildRequest={() =>
             buildPublishRequest(current, base.version, publication, `Change the schema of ${current.key}`)
           }

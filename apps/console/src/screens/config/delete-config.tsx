@@ -76,6 +76,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
                 isPublishing={remove.isPending}
                 error={remove.error}
                 disabled={!isConfirmed}
+                changes={items}
                 buildRequest={() => ({
                   title: truncateTitle(`Delete ${key}`),
                   items,

@@ -99,6 +99,7 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
         }
         disabledReason={generated.disabledReason}
         disabled={isConflict}
+        changes={[{ projectId, operation: 'update', changesSchema: true }]}
         buildRequest={async () =>
           buildPublishRequest(current, base.version, await preparePublication(), `Add a schema to ${key}`)
         }

@@ -114,6 +114,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
         isPublishing={publish.isPending}
         error={publish.error}
         disabled={isIdentical || access === undefined}
+        changes={[{ projectId, operation: 'update', changesSchema: schemaId !== null }]}
         buildRequest={() =>
           buildPublishRequest(
             current,

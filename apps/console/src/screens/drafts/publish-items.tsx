@@ -339,6 +339,7 @@ function ItemSelection({
               : undefined
         }
         disabled={selectedItems.length === 0}
+        changes={selectedItems}
         buildRequest={buildRequests}
         onRequested={onClose}
         onBack={onClose}

@@ -151,7 +151,7 @@ export function NewConfigScreen() {
           withAsterisk={false}
           autoFocus
           maxLength={255}
-          classNames={{ input: 'code' }}
+          styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace)' } }}
           error={/[^\w.-]/.test(key) && 'Use only letters a to z, digits, dots, dashes and underscores'}
           value={key}
           onChange={(event) => setKey(event.currentTarget.value)}
@@ -204,6 +204,7 @@ export function NewConfigScreen() {
             error={create.error}
             disabled={disabledReason !== undefined}
             isValidated={isValidated}
+            changes={[{ projectId, operation: 'create' }]}
             buildRequest={() => ({
               title: truncateTitle(`Create ${key}`),
               items: [{ projectId, operation: 'create', ...buildConfig() }],

@@ -252,6 +252,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           }
           disabledReason={items.length > 0 && selectedItems.length === 0 ? 'Select at least one config' : undefined}
           disabled={selectedItems.length === 0 || [...selectedItems, ...otherItems].some(wouldBeRejected)}
+          changes={[...selectedItems, ...otherItems]}
           buildRequest={() => ({
             title: truncateTitle(`Promote ${subject} to ${target?.environment}`),
             note: note || null,
