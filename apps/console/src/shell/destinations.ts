@@ -20,7 +20,8 @@ const destination = <To extends string>(icon: IconName, label: string, to: To, o
 });
 
 const projectScreens = [
-  destination('configs', 'Configs', '/projects/$projectId/configs', { keywords: 'compare promote flags' }),
+  destination('configs', 'Configs', '/projects/$projectId/configs', { keywords: 'promote flags' }),
+  destination('compare', 'Compare', '/projects/$projectId/compare'),
   destination('changes', 'Drafts', '/projects/$projectId/changes'),
   destination('requests', 'Change requests', '/projects/$projectId/requests'),
   destination('rollouts', 'Rollouts', '/projects/$projectId/requests/rollouts'),

@@ -37,7 +37,11 @@ export function Navigation() {
   const { data: node } = useQuery({ ...cluster(), staleTime: 60_000 });
   const { data: waiting = [] } = useQuery(waitingChangeRequestsQuery());
   const { status } = useSubject(health);
-  const waitingHere = waiting.filter(({ projectIds }) => !projectId || projectIds.includes(projectId)).length;
+  const family = useProjectFamily(projectId);
+  // The list of a base project includes the change requests of its environments.
+  const isListed = (id: string) =>
+    id === projectId || family?.accessible.some((project) => project.id === id && project.parentId === projectId);
+  const waitingHere = waiting.filter(({ projectIds }) => !projectId || projectIds.some(isListed)).length;
   const entries = { waiting: waitingHere, isInSettings: useCurrentDestination()?.scope !== undefined };
   return (
     <nav aria-label="Main">

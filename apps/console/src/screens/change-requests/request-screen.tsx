@@ -29,7 +29,7 @@ export function RequestScreen() {
   const { data, error, refetch } = useQuery(requestQuery(requestId));
   if (!data && hasCode(error, 'request-not-found'))
     return (
-      <Empty icon="requests" title="Change request not found">
+      <Empty isPage icon="requests" title="Change request not found">
         It may not exist, or you may not have access to its projects.
       </Empty>
     );

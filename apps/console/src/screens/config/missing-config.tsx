@@ -35,7 +35,7 @@ export function MissingConfig({ draftKey: { projectId, key }, children }: Missin
   });
   return (
     <>
-      <Empty icon="configs" title={deletion ? `${key} was deleted` : `Config ${key} not found`}>
+      <Empty isPage icon="configs" title={deletion ? `${key} was deleted` : `Config ${key} not found`}>
         <Stack align="center" gap="sm">
           {deletion && (
             <span>

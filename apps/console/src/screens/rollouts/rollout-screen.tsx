@@ -31,7 +31,7 @@ export function RolloutScreen() {
   const { data, error, refetch } = useQuery({ ...rolloutQuery(requestId), retry: false });
   if (!data && hasCode(error, 'rollout-not-found'))
     return (
-      <Empty icon="rollouts" title="Rollout not found">
+      <Empty isPage icon="rollouts" title="Rollout not found">
         It may not have been started, or you may not have access to its project.
       </Empty>
     );

@@ -50,7 +50,7 @@ function SchemaLoader({ schemaId }: { schemaId: string }) {
   if (data && editSession) return <Editor current={data} editSession={editSession} />;
   if (hasCode(error, 'schema-not-found'))
     return (
-      <Empty icon="schemas" title="Schema not found">
+      <Empty isPage icon="schemas" title="Schema not found">
         <TextLink to="/schemas">All schemas</TextLink>
         {orphanedDraft}
       </Empty>

@@ -30,7 +30,7 @@ export function WebhookScreen() {
   const query = useQuery(webhookQuery(projectId, webhookId));
   if (hasCode(query.error, 'webhook-not-found'))
     return (
-      <Empty icon="webhooks" title="Webhook not found">
+      <Empty isPage icon="webhooks" title="Webhook not found">
         <TextLink to="/projects/$projectId/webhooks" params={{ projectId }}>
           All webhooks
         </TextLink>
