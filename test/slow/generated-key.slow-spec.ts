@@ -9,6 +9,7 @@ import { secretsKeys } from '../support/secret-services';
 import { OperatorCommand } from '../support/operator-command';
 
 const standalone = { CLUSTER_SECRET: undefined };
+const peppers = { PASSWORD_PEPPERS: `old:${'p'.repeat(32)}` };
 let cluster: ClusterOfProcesses;
 let node: ClusterNode;
 let project: SecretProject;
@@ -18,7 +19,7 @@ beforeAll(async () => {
   cluster = await ClusterOfProcesses.create({ size: 1 });
   node = cluster.node('node-1');
   keyFile = join(node.dataDir, 'secrets-keys');
-  await node.start(standalone);
+  await node.start({ ...standalone, ...peppers });
   await cluster.admin.logIn();
 });
 afterAll(() => cluster.close());
@@ -30,7 +31,7 @@ describe('a single node without SECRETS_KEYS', () => {
     expect(await project.read(node)).toBe('first');
   });
 
-  it('restores on another machine with a warning, and serves its secrets once it has a copy of the key', async () => {
+  it('restores on another machine with warnings about the key and the pepper, and serves its secrets once it has a copy of the key', async () => {
     const backup = join(cluster.directory, 'backup.gz');
     writeFileSync(backup, (await takeBackup(cluster, node)).bytes);
     const otherCluster = await ClusterOfProcesses.create({ size: 1 });
@@ -39,7 +40,9 @@ describe('a single node without SECRETS_KEYS', () => {
       const variables = { ...(await restored.environment()), ...standalone };
       expect(await new OperatorCommand('restore', [backup], variables).ended).toEqual({
         code: 0,
-        output: expect.stringMatching(/Warning: Cannot decrypt 1 secret \(key "generated-.*DATA_DIR\/secrets-keys/),
+        output: expect.stringMatching(
+          /Warning: Cannot decrypt 1 secret \(key "generated-.*DATA_DIR\/secrets-keys.*\s+Warning: PASSWORD_PEPPERS lacks the key "old"/,
+        ),
       });
       await restored.start(standalone);
       expect(await untilKeyCheck(restored, 'Cannot decrypt 1 secret')).toBe(200);
@@ -53,7 +56,7 @@ describe('a single node without SECRETS_KEYS', () => {
 
   it('grows into a cluster, where a node without its key is unready until all use SECRETS_KEYS', async () => {
     await node.stop();
-    await node.start({ CLUSTER_SECRET: clusterSecret, SECRETS_KEYS: secretsKeys });
+    await node.start({ ...peppers, CLUSTER_SECRET: clusterSecret, SECRETS_KEYS: secretsKeys });
     await untilKeyCheck(node, 'Keys in use: "a".');
     const second = await cluster.join('node-2');
     await second.spawn();

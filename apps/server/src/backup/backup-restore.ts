@@ -1,4 +1,4 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import type { Request, Response } from 'express';
 import { PinoLogger } from 'nestjs-pino';
 import { Readable } from 'node:stream';
@@ -6,6 +6,8 @@ import { requestLogFields } from '../common/http/middleware/access-log.middlewar
 import type { ContextRequest } from '../common/http/request-context';
 import { sendContinue } from '../common/http/unreadable-requests';
 import { reject, Rejected } from '../common/problems/rejected';
+import { SETTINGS } from '../common/settings/settings';
+import type { Settings } from '../common/settings/settings';
 import { CommandRegistry } from '../consensus/command.registry';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { ConsensusService } from '../consensus/consensus.service';
@@ -32,6 +34,7 @@ export class BackupRestore {
     private readonly spool: Spool,
     private readonly keyring: Keyring,
     private readonly logger: PinoLogger,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'passwordPeppers'>,
   ) {}
 
   async restore(request: Request, response: Response): Promise<RestoreResult> {
@@ -49,7 +52,15 @@ export class BackupRestore {
       const { appliedIndex, sharesDatabase } = consensus;
       return await withBackup(
         body,
-        { spool, nodeId, registry, keyring, appliedIndex, sharesDatabase },
+        {
+          spool,
+          nodeId,
+          registry,
+          keyring,
+          peppers: this.settings.passwordPeppers ?? [],
+          appliedIndex,
+          sharesDatabase,
+        },
         (verifiedBackup) => this.#install(verifiedBackup, requestLogFields(request as ContextRequest)),
       );
     } catch (error) {

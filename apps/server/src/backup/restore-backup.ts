@@ -5,14 +5,18 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { DataSource } from 'typeorm';
 import { newestClusterVersion } from '../common/release';
+import type { NamedSecret } from '../common/settings/login-settings';
 import type { CommandRegistry } from '../consensus/command.registry';
 import type { NodeIdentity } from '../consensus/persister/meta';
 import { sharedOwner } from '../consensus/shared-database/shared-state';
 import { installSnapshot, InvalidSnapshotError } from '../consensus/snapshots/install-snapshot';
+import type { StateView } from '../consensus/state/state';
 import { firstEntry } from '../consensus/succession/first-entry';
 import type { BackupHeader } from './backup-format';
 import { describeUndecryptable, KeyInventory } from '../encryption/key-inventory';
 import type { Keyring } from '../encryption/keyring';
+import { missingPepperOf } from '../users/password';
+import { users } from '../users/users.table';
 import { InvalidBackupError } from './backup-format';
 import type { UnpackedBackup } from './unpack-backup';
 import { unpackBackup } from './unpack-backup';
@@ -45,6 +49,7 @@ export interface RestoringNode {
   readonly nodeId: string;
   readonly registry: CommandRegistry;
   readonly keyring: Keyring;
+  readonly peppers: readonly NamedSecret[];
   /** The index that this process has applied. Requests that are waiting for an index must never see a lower one. */
   readonly appliedIndex?: number;
   /** True if the tables belong to all replicas rather than to one node. */
@@ -57,7 +62,7 @@ export interface RestoringNode {
  */
 export async function withBackup<Result>(
   source: Readable,
-  { spool, nodeId, registry, keyring, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
+  { spool, nodeId, registry, keyring, peppers, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
   use: (verifiedBackup: VerifiedBackup) => Promise<Result>,
 ): Promise<Result> {
   await mkdir(spool, { recursive: true, mode: 0o700 });
@@ -75,10 +80,18 @@ export async function withBackup<Result>(
     }
     const owner = sharesDatabase ? sharedOwner(clusterId) : initialLog.identity;
     // oxlint-disable-next-line react/rules-of-hooks -- `use` is the caller's callback, not a React hook.
-    return await use(toVerifiedBackup(unpacked, initialLog, owner, directory, keyring));
+    return await use(toVerifiedBackup(unpacked, initialLog, owner, directory, { keyring, peppers }));
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
+}
+
+function describeMissingPeppers(state: StateView, peppers: readonly NamedSecret[]): readonly string[] {
+  const kids = [...state.of(users).all()].flatMap(({ passwordHash }) => missingPepperOf(passwordHash, peppers) ?? []);
+  return [...new Set(kids)].map(
+    (kid) =>
+      `PASSWORD_PEPPERS lacks the key "${kid}". Users whose passwords need it cannot log in until the node starts with it.`,
+  );
 }
 
 function toVerifiedBackup(
@@ -86,7 +99,7 @@ function toVerifiedBackup(
   { identity, configuration }: InitialLog,
   newOwner: NodeIdentity,
   directory: string,
-  keyring: Keyring,
+  { keyring, peppers }: Pick<RestoringNode, 'keyring' | 'peppers'>,
 ): VerifiedBackup {
   const { index, term } = snapshot;
   const succession = { clusterId: backup.clusterId, succession: 'restored', lastIndex: backup.index } as const;
@@ -103,7 +116,7 @@ function toVerifiedBackup(
       });
       const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).scan(machine.state);
       const warning = describeUndecryptable(undecryptable, keyring.keyIds);
-      const warnings = warning === undefined ? [] : [warning];
+      const warnings = [...(warning === undefined ? [] : [warning]), ...describeMissingPeppers(machine.state, peppers)];
       return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId, warnings };
     },
   };

@@ -31,7 +31,8 @@ async function restoreFrom(file: string): Promise<void> {
     const { dataDir } = settings;
     const spool = join(dataDir, 'spool');
     const keyring = new Keyring(settings);
-    await withBackup(createReadStream(file), { spool, nodeId, registry, keyring }, async (verifiedBackup) => {
+    const peppers = settings.passwordPeppers ?? [];
+    await withBackup(createReadStream(file), { spool, nodeId, registry, keyring, peppers }, async (verifiedBackup) => {
       const { machine } = await node.state();
       requireEmptyCluster(machine.state, node.membersOf(machine).length);
       printBackup(verifiedBackup);

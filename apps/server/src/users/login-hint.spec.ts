@@ -44,6 +44,15 @@ describe('LoginHint', () => {
     expect(await hintFor({})).toBe(`Root@example.com (the password in ${file} is incorrect; ${resetHint}`);
   });
 
+  it('names a missing pepper instead of blaming the password', async () => {
+    const peppered = aMachineWithUsers();
+    const [adminPassword, passwordPeppers] = ['the current password', [{ kid: 'old', secret: 'pepper' }]];
+    const passwordHash = await hashPassword(adminPassword, passwordPeppers);
+    peppered.run(updateUser, { userId: 'root', ifMatch: null, passwordHash }, asRoot);
+    expect(await hintFor({ adminPassword }, peppered)).toContain('add the key "old" to PASSWORD_PEPPERS');
+    expect(await hintFor({ adminPassword, passwordPeppers }, peppered)).toContain('with the password in');
+  });
+
   it("points a cluster node to the first leader's password file", async () => {
     expect(await hintFor({})).toBe(`Root@example.com (${resetHint}`);
     expect(await hintFor({ clusterJoin: ['node-1:7400'] } as object)).toBe(

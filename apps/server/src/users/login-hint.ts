@@ -7,6 +7,7 @@ import type { Settings } from '../common/settings/settings';
 import { linearizable } from '../common/http/request-context';
 import { ConsensusService } from '../consensus/consensus.service';
 import { passwordFile } from './first-admin';
+import { missingPepperOf } from './password';
 import { PasswordHasher } from './password-hasher';
 import { normalizeEmail } from './user.rules';
 import { users } from './users.table';
@@ -32,6 +33,9 @@ export class LoginHint {
     // There are no users yet: the cluster has no leader, or this node has only just started following it.
     if (userTable.size === 0) return `${adminEmail}, once the cluster has a leader`;
     if (!admin?.isAdmin) return `an administrator (${adminEmail} is not one); run ${command} to set a new password`;
+    const missingPepper = missingPepperOf(admin.passwordHash, this.settings.passwordPeppers ?? []);
+    if (missingPepper !== undefined)
+      return `${adminEmail} (first add the key "${missingPepper}" to PASSWORD_PEPPERS, or run ${command} to set a new password)`;
     const candidates = this.#candidatePasswords();
     for (const { password, source } of candidates)
       if (await this.hasher.matches(password, admin.passwordHash))

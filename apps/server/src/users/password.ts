@@ -35,6 +35,12 @@ export async function passwordMatches(
   return matches && isVerifiable;
 }
 
+/** Returns the key ID of the pepper that the hash needs, unless `peppers` has it. */
+export function missingPepperOf(passwordHash: string, peppers: readonly NamedSecret[]): string | undefined {
+  const { kid } = parseHash(passwordHash);
+  return kid === null || peppers.some((pepper) => pepper.kid === kid) ? undefined : kid;
+}
+
 /** Splits off the pepper's key ID. Neither a key ID nor a bcrypt hash contains a colon. */
 function parseHash(passwordHash: string): { readonly kid: string | null; readonly bcrypt: string } {
   const colon = passwordHash.indexOf(':');
