@@ -33516,6 +33516,10 @@ components:
           nullable: true
           example: null
           description: Null if the copy is a version.
+        returnsOnExpiry:
+          type: boolean
+          example: false
+          description: Whether this temporary change publishes the value again when it expires.
         commentId:
           type: integer
           example: 43
@@ -33528,6 +33532,7 @@ components:
         - version
         - isCurrent
         - requestId
+        - returnsOnExpiry
     ErasureDto:
       type: object
       properties:
@@ -33547,7 +33552,7 @@ components:
         isSearchComplete:
           type: boolean
           example: true
-          description: "False if there may be more copies: a content was already gone, there was no value to search for, or there were more than 100 values or 1,000 versions or change requests. With `find`, only the last limit applies."
+          description: "False if there may be more copies: a content was already gone, there was no value to search for, or there were more than 100 values or 1,000 versions or change requests. With `find`, false at the last limit, or if none of the versions contains the text."
         dryRun:
           type: boolean
           example: false

@@ -103,6 +103,44 @@ it('erase --find reports a short value that is still current, and does not store
   expect(await tablesContaining((text) => queryOnce(world.databaseUrl, text), absent)).toEqual([]);
 });
 
+it('erase --find does not report success for a mistyped value', async () => {
+  await write({ pin: 'a1' }, { pin: 'a1', n: 3 }, { n: 4 });
+  const find = (value: string, version: string) => shell.with({}, value, 'erase', 'menu', version, '--find', '--yes');
+  expect(await find('a1 ', '2')).toMatchObject({ code: 1, out: like(/incomplete.*typos/s) });
+  expect(await find('a1', '3')).toMatchObject({ code: 0 });
+});
+
+it('erase warns that an extended temporary change restores the value, and its advice removes the value', async () => {
+  const leaked = unique('leaked');
+  await write({ password: leaked });
+  for (const hours of [1, 2])
+    await menu.open([replace('/password', hours)], { until: new Date(Date.now() + hours * 3_600_000).toISOString() });
+  expect(await shell.cg('erase', 'menu', '2', '--yes')).toMatchObject({
+    code: 1,
+    out: like(/again when it expires.*without --until/s),
+  });
+  await write({ password: 'permanent' });
+  await erase(2);
+  expect(await tablesContaining((text) => queryOnce(world.databaseUrl, text), leaked)).toEqual([]);
+});
+
+it('rollback still warns about a temporary value after an erasure', async () => {
+  await menu.open([replace('/n', 2)], { until: new Date(Date.now() + 3_600_000).toISOString() });
+  await write({ n: 3 });
+  await erase(1);
+  const { err } = await shell.cg('rollback', 'menu', '2');
+  expect(err).toMatch(/may bring back a value of menu.*without its expiry/);
+  expect(err).not.toContain('cg undo');
+});
+
+it('requests shows no missing approval for a change that was published before the protection', async () => {
+  await menu.open([replace('/n', 2)], { until: new Date(Date.now() + 3_600_000).toISOString() });
+  expect(await shell.cg('protect', menu.project.name)).toMatchObject({ code: 0 });
+  expect((await shell.cg('requests', '-p', menu.project.name)).out).toMatch(
+    new RegExp(`running +${menu.project.name}`),
+  );
+});
+
 it('replace leaves no copy that erase cannot reach', async () => {
   const [leaked, next] = [unique('leaked'), unique('next')];
   await write({ password: leaked });

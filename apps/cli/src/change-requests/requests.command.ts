@@ -72,8 +72,11 @@ const withListAction = (command: Command): Command =>
             request.actions.includes('seen')
               ? 'emergency'
               : `${describeState(request)}${request.isBehind ? ', outdated' : ''}${request.isInvalid ? ', invalid' : ''}`,
-          APPROVALS: ({ approvals, approvalsNeeded, emergency }) =>
-            approvalsNeeded === 0 || emergency !== null ? null : `${approvals.length} of ${approvalsNeeded}`,
+          // A project may have been protected after the change was published.
+          APPROVALS: ({ state, approvals, approvalsNeeded, emergency }) =>
+            approvalsNeeded === 0 || emergency !== null || (state === 'published' && approvals.length < approvalsNeeded)
+              ? null
+              : `${approvals.length} of ${approvalsNeeded}`,
           PROJECT: ({ projectIds }) => projectIds.map((id) => projectLabels.get(id) ?? id).join(' '),
           TITLE: ({ title }) => title,
           BY: await loadUserNames(api, items, (item) => [item.createdBy, item.createdByName]),

@@ -84,6 +84,7 @@ const projectLabelOf = ({ projectId, projectName, environment }: Copy): string =
 function describeCopy(copy: Copy): string {
   const { version, requestId, commentId, isCurrent, match } = copy;
   const name = requestId === null ? `version ${version}` : `change request ${shortId({ id: requestId })}`;
+  if (copy.returnsOnExpiry) return `${projectLabelOf(copy)}: ${name} publishes one of the values again when it expires`;
   const kind = match === 'content' ? 'the same content' : 'one of the values';
   return `${projectLabelOf(copy)}: ${commentId ? `comment ${commentId} on ` : ''}${name} has ${kind}${isCurrent ? ', and services can still read it' : ''}`;
 }
@@ -107,7 +108,14 @@ function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: strin
     ...(copies.some(({ isCurrent }) => isCurrent)
       ? ['A current version cannot be erased. First write or promote a version without the value.']
       : []),
-    ...(copies.some(({ requestId, commentId }) => requestId !== null && !commentId) ? [requestAdvice] : []),
+    ...(copies.some(({ returnsOnExpiry }) => returnsOnExpiry)
+      ? [
+          'To keep an expiry from restoring the value, set a permanent one (cg set without --until), then run this erasure again.',
+        ]
+      : []),
+    ...(copies.some((copy) => copy.requestId !== null && !copy.commentId && !copy.returnsOnExpiry)
+      ? [requestAdvice]
+      : []),
     ...(commands.length > 0 ? hangingIndent(['To erase those versions too, run:', ...commands]) : []),
     ...(commentCommands.length > 0 ? hangingIndent(['To erase those comments, run:', ...commentCommands]) : []),
   ];
@@ -120,7 +128,7 @@ const describeSearchLimits = ({ remainingCopies, isSearchComplete }: Erasure, ha
     : [
         'The search for copies was incomplete, so check the other versions and the environments yourself.',
         hasValue
-          ? 'There were too many versions or change requests to search.'
+          ? 'Either none of these versions contains your value, so check it for typos and spaces, or there was too much to search.'
           : 'Either the value is still in the current version or too short to search for, a content was already gone, or there was too much to search.',
       ]),
   ...(isSearchComplete && remainingCopies.length === 0

@@ -24,7 +24,6 @@ const endsSql = `SELECT revision.version, revision.mod_index AS index, ended.id 
     SELECT published.id, published.title, published.index, true AS is_takeover
       FROM takeovers JOIN changesets AS published ON published.id = takeovers.request_id
       WHERE takeovers.index = revision.mod_index AND takeovers.project_id = $1 AND takeovers.key = $2
-        AND takeovers.content_removed IS NULL
     UNION ALL
     SELECT published.id, published.title, published.index, false
       FROM changesets AS undo JOIN changesets AS published ON published.index = undo.undoes_index
@@ -39,7 +38,8 @@ const endsSql = `SELECT revision.version, revision.mod_index AS index, ended.id 
 const sameContentSql = `SELECT version, mod_index AS index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version >= $3 AND content = $4 ORDER BY version DESC LIMIT 1`;
 const contentSql = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = $3';
-const takenSql = 'SELECT inverse FROM takeovers WHERE project_id = $1 AND key = $2 AND request_id = $3 AND index = $4';
+const takenSql = `SELECT inverse FROM takeovers
+  WHERE project_id = $1 AND key = $2 AND request_id = $3 AND index = $4 AND content_removed IS NULL`;
 
 interface Revision {
   readonly version: number;
@@ -121,8 +121,13 @@ export class ExpiryWarnings {
       const path = await this.worker.run('findRevivedPath', { end, temporary, before, after });
       if (path === null) continue;
       const until = this.consensus.state.of(changeRequests).get(requestId)?.until;
-      const canRegainExpiry = isTakeover && Date.parse(until ?? '') > this.consensus.now;
-      const message = `This brings back the value of ${describeValue(item, path)} from ${describeChange(requestId, title)}, without its expiry.`;
+      const canRegainExpiry = taken !== undefined && Date.parse(until ?? '') > this.consensus.now;
+      // An erasure clears the record of a takeover, so any value that the write replaced may have been the temporary one.
+      const effect =
+        isTakeover && !taken
+          ? `may bring back a value of ${item.key}`
+          : `brings back the value of ${describeValue(item, path)}`;
+      const message = `This ${effect} from ${describeChange(requestId, title)}, without its expiry.`;
       warnings.set(requestId, {
         requestId,
         kind: 'brings-back',

@@ -44,6 +44,9 @@ const valuesSql = String.raw`WITH lines AS (
   WHERE length(line) >= ${minValueLength} GROUP BY line HAVING NOT bool_or(is_current)
   LIMIT ${maxValues + 1}`;
 
+/** Selects a row if one of the versions contains the text, or may have contained it before it was removed. */
+const sourceOfTextSql = `SELECT FROM (${erasedContents}) AS erased WHERE content IS NULL OR strpos(content, $4) > 0 LIMIT 1`;
+
 const matchOf = (text: string): string => `CASE WHEN content IN (${erasedContents}) THEN 'content'
   WHEN EXISTS (SELECT FROM unnest($5::text[]) AS value WHERE strpos(${text}, value) > 0) THEN 'value' END AS match`;
 
@@ -109,7 +112,8 @@ export async function findCopies(
 ): Promise<ContentCopies> {
   const lines = await transaction.query<{ line: string }[]>(valuesSql, [projectId, key, versions]);
   const values = lines.slice(0, maxValues).map(({ line }) => line);
-  if (find !== undefined) values.push(JSON.stringify(find).slice(1, -1));
+  const text = find === undefined ? undefined : JSON.stringify(find).slice(1, -1);
+  if (text !== undefined) values.push(text);
   const parameters = [projectId, key, versions, projectIds, values];
   type Searched<Row> = (Row | { readonly match: null })[];
   const revisions = await transaction.query<Searched<Copy & { version: number }>>(versionsSql, parameters);
@@ -118,14 +122,17 @@ export async function findCopies(
     projectIds,
     values,
   ]);
+  // Without a value to search for, the leaked one is short, is not a string, or is still in the current version. A text
+  // that the versions lack is probably mistyped, so finding no copy of it proves nothing.
+  const hasValues =
+    text === undefined
+      ? lines.length > 0 && lines.length <= maxValues
+      : (await transaction.query<unknown[]>(sourceOfTextSql, [projectId, key, versions, text])).length > 0;
   return {
     versions: revisions.filter((row) => row.match !== null),
     items: items.filter((row) => row.match !== null).map((row) => ({ ...row, index: Number(row.index) })),
     comments: comments.map(({ index, ...row }) => ({ ...row, commentId: Number(index) })),
     values,
-    // Without a value to search for, the leaked one is short, is not a string, or is still in the current version.
-    isComplete:
-      (find !== undefined || (lines.length > 0 && lines.length <= maxValues)) &&
-      Math.max(revisions.length, items.length, comments.length) < maxRowsPerTable,
+    isComplete: hasValues && Math.max(revisions.length, items.length, comments.length) < maxRowsPerTable,
   };
 }

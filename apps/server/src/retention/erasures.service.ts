@@ -119,12 +119,16 @@ export class ErasuresService {
           version: copy.version,
           isCurrent: state.withDeleted(configs).get(copy.projectId, key)?.version === copy.version,
           requestId: null,
+          returnsOnExpiry: false,
         })),
       ...Array.from(requests.values(), (copy) => ({
         ...describe(copy),
         version: null,
         isCurrent: false,
         requestId: copy.requestId,
+        returnsOnExpiry: expiries.some(
+          ({ projectId, requestId }) => projectId === copy.projectId && requestId === copy.requestId,
+        ),
       })),
       ...copies.comments.map((copy) => ({
         ...describe({ projectId: copy.projectId, match: 'value' }),
@@ -132,6 +136,7 @@ export class ErasuresService {
         isCurrent: false,
         requestId: copy.requestId,
         commentId: copy.commentId,
+        returnsOnExpiry: false,
       })),
     ];
   }

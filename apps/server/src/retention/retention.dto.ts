@@ -114,6 +114,12 @@ export class RemainingCopyDto {
   @ApiProperty({ type: String, nullable: true, example: null, description: 'Null if the copy is a version.' })
   readonly requestId: string | null;
 
+  @ApiProperty({
+    example: false,
+    description: 'Whether this temporary change publishes the value again when it expires.',
+  })
+  readonly returnsOnExpiry: boolean;
+
   @ApiPropertyOptional({
     type: 'integer',
     example: 43,
@@ -137,7 +143,8 @@ export class ErasureDto {
     example: true,
     description:
       'False if there may be more copies: a content was already gone, there was no value to search for, or there ' +
-      'were more than 100 values or 1,000 versions or change requests. With `find`, only the last limit applies.',
+      'were more than 100 values or 1,000 versions or change requests. With `find`, false at the last limit, or ' +
+      'if none of the versions contains the text.',
   })
   readonly isSearchComplete: boolean;
 

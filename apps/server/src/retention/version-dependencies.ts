@@ -54,7 +54,10 @@ function requestDependency(state: StateView, { id, ...request }: ChangeRequestEn
   if (activeRolloutOf(state, id))
     return { version, kind: 'rollout', message: `is needed by the rollout ${id}; finish it, or halt and withdraw it` };
   if (request.state === 'published' && request.until !== null) return expiryDependency(version, id);
-  const remedy = request.state === 'published' ? 'acknowledge the emergency change' : 'update, publish or withdraw it';
+  const remedy =
+    request.state === 'published'
+      ? 'have an editor other than its author acknowledge the emergency change'
+      : 'publish or withdraw it, or update it if it is outdated';
   return { version, kind: 'request', message: `is needed by the change request ${id}; ${remedy}` };
 }
 
