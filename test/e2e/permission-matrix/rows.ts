@@ -50,7 +50,7 @@ const users: Readonly<Record<string, Row>> = {
     async ({ world }) => ({ parameters: { userId: (await world.aUser()).userId } }),
     204,
   ),
-  getDeletedUsers: row(may.anyUser, ({ viewer }) => ({ query: `?ids=${viewer.userId}` })),
+  getDeletedUsers: row(may.allowApiTokens(may.anyUser), ({ viewer }) => ({ query: `?ids=${viewer.userId}` })),
   eraseUser: row(
     may.systemAdmin,
     async ({ world }) => {
