@@ -111,7 +111,8 @@ function AroundFields({ search, onChange }: TimeFilterProps) {
           />
           <Select
             aria-label="Margin"
-            w={120}
+            w={124}
+            rightSectionWidth={24}
             allowDeselect={false}
             data={marginsInMinutes.map((minutes) => ({ value: String(minutes), label: `± ${minutes} min` }))}
             value={String(marginOf(search))}

@@ -5,6 +5,7 @@ import { environmentNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
+import { StatusBadge } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { ChangesetChanges } from '../audit/recorded-change';
 
@@ -16,6 +17,10 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
   const { title, note, places, items, configs, hasMore, changesetId, emergency } = change;
   const [isExpanded, expansion] = useDisclosure();
   const placeLabels = new Map(places.length > 1 ? places.map((place) => [place.projectId, placeNameOf(place)]) : []);
+  // A config whose values did not fit in the preview would look unchanged.
+  const shownItems = items.filter(
+    ({ changes, contentRemoved }, position) => position === 0 || !hasMore || changes.length > 0 || contentRemoved,
+  );
   return (
     <>
       {title !== null && (
@@ -26,7 +31,7 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
       {isExpanded && changesetId !== null ? (
         <ChangesetChanges changesetId={changesetId} placeLabels={placeLabels} />
       ) : (
-        items.map((item) => (
+        shownItems.map((item) => (
           <div key={`${item.projectId} ${item.key}`} className="feed-item">
             <span>
               <ConfigLink item={item} />{' '}
@@ -42,14 +47,14 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
       {hasMore && (
         <div className="hint">
           {changesetId === null ? (
-            configs > items.length ? (
-              `and ${configs - items.length} more`
+            configs > shownItems.length ? (
+              `and ${configs - shownItems.length} more`
             ) : (
               'and more changes'
             )
           ) : (
             <button type="button" className="link" aria-expanded={isExpanded} onClick={expansion.toggle}>
-              {isExpanded ? 'Show less' : `Show all ${configs > items.length ? `${configs} configs` : 'changes'}`}
+              {isExpanded ? 'Show less' : `Show all ${configs > shownItems.length ? `${configs} configs` : 'changes'}`}
             </button>
           )}
         </div>
@@ -61,10 +66,7 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
       )}
       {emergency && (
         <div>
-          <span className="tag" data-is="error">
-            Emergency
-          </span>{' '}
-          <UserText>{emergency.reason}</UserText>
+          <StatusBadge tone="red">Emergency</StatusBadge> <UserText>{emergency.reason}</UserText>
         </div>
       )}
     </>

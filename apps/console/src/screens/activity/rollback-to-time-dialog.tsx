@@ -1,4 +1,4 @@
-import { Modal, Select } from '@mantine/core';
+import { Modal, Select, Text } from '@mantine/core';
 import { useState } from 'react';
 import type { Activity } from '../../api/activity';
 import { api, dataOf } from '../../api/client';
@@ -66,7 +66,7 @@ function Rollback(props: RollbackProps) {
       submitLabel="Roll back"
       undoLabel="rollback"
       successMessage={(subject) => `Rolled back ${subject} to ${time}.`}
-      emptyMessage="There is nothing to roll back."
+      emptyMessage="There is nothing to roll back. The values are the same as they were then."
       intro={<p>Rolling back to {time}:</p>}
       isInitiallySelected
       onClose={onClose}
@@ -106,10 +106,10 @@ export function RollbackToChangeDialog({
   const projectId = (places.find((place) => place.projectId === chosenId) ?? places[0])?.projectId ?? '';
   return (
     <Modal opened onClose={onClose} size="xl" title="Roll back to here">
-      <p className="hint">
+      <Text c="dimmed" size="sm" mb="sm">
         This change stays. Later changes to {configKey ? <UserText isCode>{configKey}</UserText> : 'all configs'} in its
         environment are reversed.
-      </p>
+      </Text>
       {places.length > 1 && (
         <Select
           label="Environment to roll back"

@@ -13,6 +13,7 @@ import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { DeletedUser, EmailAddress } from '../../ui/people';
 import { Screen } from '../../ui/screen';
+import { StatusBadge } from '../../ui/status-badge';
 import { ErrorAlert } from '../../ui/error-alert';
 import { toTimeBounds } from '../../timeline/time-range';
 import { Timeline } from '../../timeline/timeline';
@@ -125,9 +126,7 @@ function RecordCells({ record, showsProject }: RecordCellsProps) {
       <td className="day-main">
         <RecordSummary record={record} />{' '}
         {record.outcome === 'rejected' && (
-          <span className="tag" data-is="error">
-            rejected: {record.code?.replaceAll('-', ' ')}
-          </span>
+          <StatusBadge tone="red">{`rejected: ${record.code?.replaceAll('-', ' ')}`}</StatusBadge>
         )}
         {canShowChanges(record) && (
           <button type="button" className="link" aria-expanded={isOpen} onClick={details.toggle}>
