@@ -271,7 +271,7 @@ describeConsole('navigating the console', () => {
     await record.getByRole('link', { name: project.name }).waitFor();
     await page.getByRole('combobox', { name: 'Category' }).click();
     await page.getByRole('option', { name: 'Changesets' }).click();
-    await page.getByRole('row', { name: /Apply changeset.* staging/ }).waitFor();
+    await page.getByRole('row', { name: /staging Apply changeset/ }).waitFor();
     await page.getByRole('combobox', { name: 'Category' }).click();
     await page.getByRole('option', { name: 'Configs' }).click();
     await page.getByLabel('Actor').fill(member.email);
