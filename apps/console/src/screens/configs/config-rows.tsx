@@ -80,17 +80,41 @@ interface CellProps extends CellAddress {
   readonly draft: DraftLookup | undefined;
 }
 
+/** Previews the first fields and the edited ones. Marks that none of them has get a line of their own. */
+function PreviewCell({ draft, ...address }: CellProps) {
+  const { row, column, position } = address;
+  const shown = row.fields.filter(({ pointer }, index) => index < previewFields || draft?.(pointer));
+  const shownMarks = shown.flatMap(({ values }) => values[position]?.marks ?? []);
+  const otherMarks = row.cells[position]?.marks.filter((_mark, index) => !shownMarks.includes(index)) ?? [];
+  const hasOtherEdits = draft !== undefined && !shown.some(({ pointer }) => draft(pointer));
+  return (
+    <td>
+      <div className="cell-content" data-multiline={row.fields.length > 1 || undefined}>
+        {shown.map((field) => (
+          <ValueLine key={field.pointer} {...address} field={field} draft={draft} showsName />
+        ))}
+        {(otherMarks.length > 0 || hasOtherEdits) && (
+          <div className="cell-others">
+            {shown.length < row.fieldCount ? 'other fields' : 'config'}
+            <ValueMarks projectId={column.id} marks={otherMarks} isDraft={hasOtherEdits} />
+          </div>
+        )}
+      </div>
+      <CellMenu {...address} />
+    </td>
+  );
+}
+
 function ConfigCell({ draft, isOpen, ...address }: CellProps & { readonly isOpen: boolean }) {
   const { row, column, position } = address;
   const { version = null, schemaName, marks = [] } = row.cells[position] ?? {};
-  const edited = draft ? row.fields.filter(({ pointer }) => draft(pointer)) : [];
-  const first = row.fields.slice(0, previewFields);
+  if (version !== null && !isOpen && row.fields.length > 0) return <PreviewCell {...address} draft={draft} />;
   return (
     <td>
       <div className="cell-content">
         {version === null ? (
           <span className="cell-note">missing</span>
-        ) : isOpen || row.fields.length === 0 ? (
+        ) : (
           <Link
             className="cell-note"
             to="/projects/$projectId/configs/$key"
@@ -99,15 +123,9 @@ function ConfigCell({ draft, isOpen, ...address }: CellProps & { readonly isOpen
             version {version}
             {row.schemaDiffers && <UserText> · {schemaName}</UserText>}
           </Link>
-        ) : (
-          [...new Set([...first, ...edited])].map((field) => (
-            <ValueLine key={field.pointer} {...address} field={field} draft={draft} showsName />
-          ))
         )}
       </div>
-      <span className="cell-marks">
-        <ValueMarks projectId={column.id} marks={marks} isDraft={draft !== undefined} />
-      </span>
+      <ValueMarks projectId={column.id} marks={marks} isDraft={draft !== undefined} />
       <CellMenu {...address} />
     </td>
   );
@@ -118,7 +136,8 @@ function ValueLine({
   showsName,
   ...address
 }: CellProps & { readonly field: ValueField; readonly showsName?: boolean }) {
-  const { row, field, position } = address;
+  const { row, column, field, position } = address;
+  const marks = row.cells[position]?.marks.filter((_mark, index) => field.values[position]?.marks.includes(index));
   const edited = draft?.(field.pointer);
   const reference = field.values[row.cells.findIndex(({ version }) => version !== null)];
   const name = fieldNameOf(field.pointer);
@@ -134,6 +153,9 @@ function ValueLine({
         </span>
       )}
       <FieldValue {...address} edited={edited} />
+      <span className="cell-marks">
+        <ValueMarks projectId={column.id} marks={marks ?? []} isDraft={edited !== undefined} />
+      </span>
     </div>
   );
 }
@@ -189,16 +211,13 @@ function FieldRows({ row: listed, drafts, loadsAll, onLoadAll }: FieldRowsProps)
 }
 
 function FieldCell({ draft, ...address }: CellProps & { readonly field: ValueField }) {
-  const { row, column, position, field } = address;
-  const cell = row.cells[position];
-  if (!cell?.version) return <td />;
-  const marks = cell.marks.filter((_mark, index) => field.values[position]?.marks.includes(index));
+  if (!address.row.cells[address.position]?.version) return <td />;
   return (
     <td>
       <div className="cell-content">
         <ValueLine {...address} draft={draft} />
       </div>
-      <ValueMarks projectId={column.id} marks={marks} isDraft={draft?.(field.pointer) !== undefined} />
+
       <CellMenu {...address} />
     </td>
   );
