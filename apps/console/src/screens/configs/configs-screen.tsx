@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useMediaQuery } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, Suspense, useDeferredValue, useEffect, useState } from 'react';
 import { currentUserQuery, environmentsQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import { valuesRevisionQuery } from '../../api/values';
 import type { ValueColumn, ValuesFilter } from '../../api/values';
@@ -114,14 +114,16 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
   const list = useValuePages(projectId, filter, folders.folding);
   const drafts = useDrafts(...readable.map(({ id }) => id));
   const targets = usePromotionTargets(useProjectFamily(projectId));
-  const pages = list.data?.pages ?? [];
+  // Later results render in the background, so that they do not delay typing in the filter.
+  const data = useDeferredValue(list.data) ?? list.data;
+  const pages = (list.data && data?.pages) ?? [];
   const [firstPage] = pages;
   const rows = pages.flatMap(({ items }) => items);
   const hasEnvironments = readable.some(({ environment }) => environment !== null);
   const markTypes = new Set(rows.flatMap(({ cells }) => cells.flatMap(({ marks }) => marks.map(({ type }) => type))));
   return (
     <>
-      {(firstPage?.total !== 0 || q || prefix || list.isPlaceholderData) && (
+      {(firstPage?.total !== 0 || q || prefix || firstPage.filter.q || firstPage.filter.prefix) && (
         <TableToolbar readable={readable} shown={shown} isDiffering={filter.differing} />
       )}
       {drafts.length > 0 && (
@@ -172,7 +174,7 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
         }
       </QueryView>
       {/* The key resets its visibility, which would otherwise load a second page before the first is laid out. */}
-      <LoadMore key={pages.length} {...list} isFetchingNextPage={list.isFetching} />
+      <LoadMore key={pages.length} {...list} isFetchingNextPage={list.isFetching || data !== list.data} />
     </>
   );
 }
