@@ -12,13 +12,7 @@ import { PublishItems } from '../drafts/publish-items';
 import type { Proposal } from '../drafts/publish-items';
 import { fetchLatest, withField } from './field-edits';
 import { subjectOf } from './field-names';
-
-export interface PromotedValue {
-  readonly key: string;
-  readonly pointer: string;
-  readonly source: ValueColumn;
-  readonly target: ValueColumn;
-}
+import type { PromotedValue } from './table-context';
 
 /**
  * Copies one published value to another environment. It is an ordinary update, because the promotions API would also

@@ -1,6 +1,5 @@
 import { createContext, use } from 'react';
 import type { ValueColumn, ValueField, ValueRow, ValuesFilter } from '../../api/values';
-import type { TableDialog } from './table-dialogs';
 
 /** A config in one environment, or one of its fields. */
 export interface CellAddress {
@@ -10,6 +9,24 @@ export interface CellAddress {
   readonly position: number;
   readonly field?: ValueField | undefined;
 }
+
+export interface PromotedValue {
+  readonly key: string;
+  readonly pointer: string;
+  readonly source: ValueColumn;
+  readonly target: ValueColumn;
+}
+
+export type TableDialog =
+  | { readonly type: 'drafts' | 'deleted' | 'environment' | 'import' | 'export' }
+  | {
+      readonly type: 'promote';
+      readonly targetId: string;
+      readonly sourceId?: string;
+      readonly keys?: readonly string[];
+    }
+  | { readonly type: 'diff'; readonly key: string; readonly sides: readonly ValueColumn[] }
+  | { readonly type: 'promote-value'; readonly value: PromotedValue };
 
 export interface TableScope {
   readonly projectId: string;

@@ -1,7 +1,6 @@
 import { lazy, useEffect, useState } from 'react';
 import { queryClient } from '../../api/queries';
 import { valuesRevisionQuery } from '../../api/values';
-import type { ValueColumn } from '../../api/values';
 import type { ProjectFamily } from '../../shell/project-family';
 import { ReviewDraftsDialog } from '../drafts/review-drafts-dialog';
 import { PromoteDialog } from '../promotion/promote-dialog';
@@ -9,7 +8,7 @@ import { CreateEnvironment } from '../settings/create-environment';
 import { ConfigDiffDialog } from './config-diff-dialog';
 import { DeletedConfigsDialog } from './deleted-configs';
 import { PromoteValueDialog } from './promote-value-dialog';
-import type { PromotedValue } from './promote-value-dialog';
+import type { TableDialog } from './table-context';
 
 const ImportConfigsDialog = lazy(async () => ({
   default: (await import('../../import/import-configs-dialog')).ImportConfigsDialog,
@@ -17,17 +16,6 @@ const ImportConfigsDialog = lazy(async () => ({
 const ExportConfigsDialog = lazy(async () => ({
   default: (await import('../../import/export-configs-dialog')).ExportConfigsDialog,
 }));
-
-export type TableDialog =
-  | { readonly type: 'drafts' | 'deleted' | 'environment' | 'import' | 'export' }
-  | {
-      readonly type: 'promote';
-      readonly targetId: string;
-      readonly sourceId?: string;
-      readonly keys?: readonly string[];
-    }
-  | { readonly type: 'diff'; readonly key: string; readonly sides: readonly ValueColumn[] }
-  | { readonly type: 'promote-value'; readonly value: PromotedValue };
 
 interface TableDialogsProps {
   readonly family: ProjectFamily;
