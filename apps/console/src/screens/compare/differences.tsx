@@ -69,7 +69,9 @@ export function Differences({ left: leftInfo, right: rightInfo, at }: Difference
               <thead>
                 <tr>
                   <th>
-                    {selectableKeys.length > 1 && (
+                    {selectableKeys.length <= 1 ? (
+                      'Config'
+                    ) : (
                       <Checkbox
                         label={`${keysToApply.length} of ${selectableKeys.length}${list.hasNextPage ? '+' : ''} selected`}
                         checked={isAllSelected || isSelectingAll}
