@@ -204,6 +204,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           // A confirmation of the size guard must not carry over to other drafts.
           key={`${drafts.length} ${[...excludedIds].join()}`}
           projectId={strictest.id}
+          changes={selectedDrafts.map(({ projectId }) => ({ projectId, operation: 'update' }))}
           label={`Publish ${selectedDrafts.length > 1 ? `all ${selectedDrafts.length}` : 'draft'}`}
           canRollOut={targets.length <= 1}
           onPublish={(intent) => publish.mutate({ submittedDrafts: selectedDrafts, intent })}
