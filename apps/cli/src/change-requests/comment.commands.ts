@@ -1,8 +1,10 @@
 import type { Command } from 'commander';
+import type { Api } from '../api/api';
 import type { ApiSchemas } from '../api/api-schemas';
 import { requireConfirmation } from '../auth/prompt';
 import { defineCommand, parsePositiveInteger, withContext } from '../command-line/command';
 import { hangingIndent } from '../command-line/terminal-text';
+import { loadUserNames } from '../users/user-names';
 import { shortId } from './change-request';
 import { findRequest } from './find-request';
 
@@ -11,13 +13,15 @@ export type Comment = ApiSchemas['CommentDto'];
 export const commentsPath = ({ id }: { readonly id: string }): string => `/v1/requests/${id}/comments`;
 
 /** Every line of a comment is quoted, so that it cannot pass for part of the diff or for another comment. */
-export const describeComments = (comments: readonly Comment[]): readonly string[] =>
-  comments.flatMap(({ id, text, createdAt, createdBy, createdByName }) =>
+export async function describeComments(api: Api, comments: readonly Comment[]): Promise<readonly string[]> {
+  const authorOf = await loadUserNames(api, comments, ({ createdBy, createdByName }) => [createdBy, createdByName]);
+  return comments.flatMap((comment) =>
     hangingIndent([
-      `Comment ${id} by ${createdByName ?? createdBy}, ${createdAt}${text === null ? ' (deleted)' : ''}`,
-      ...(text?.split(/\r?\n/).map((line) => `> ${line}`) ?? []),
+      `Comment ${comment.id} by ${authorOf(comment)}, ${comment.createdAt}`,
+      ...(comment.text?.split(/\r?\n/).map((line) => `> ${line}`) ?? ['This comment was deleted.']),
     ]),
   );
+}
 
 export const commentCommand = (): Command =>
   defineCommand('comment', 'Comment on a change request. Its approvals are not affected', [

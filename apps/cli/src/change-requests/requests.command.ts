@@ -96,7 +96,7 @@ const showCommand = (): Command =>
       withContext(async ({ api, out }, id: string) => {
         const request = await findRequest(api, id);
         const comments = request.commentCount ? await api.list<Comment>(commentsPath(request)) : [];
-        const lines = [...(await describeRequest(api, request)), ...describeComments(comments)];
+        const lines = [...(await describeRequest(api, request)), ...(await describeComments(api, comments))];
         out.differences({ ...request, ...(comments.length > 0 && { comments }) }, lines);
       }),
     );
