@@ -38,10 +38,10 @@ export function Navigation() {
   const { data: waiting = [] } = useQuery(waitingChangeRequestsQuery());
   const { status } = useSubject(health);
   const family = useProjectFamily(projectId);
-  // The list of a base project includes the change requests of its environments.
-  const isListed = (id: string) =>
-    id === projectId || family?.accessible.some((project) => project.id === id && project.parentId === projectId);
-  const waitingHere = waiting.filter(({ projectIds }) => !projectId || projectIds.some(isListed)).length;
+  // The list includes the change requests of the base project and all its environments.
+  const waitingHere = waiting.filter(
+    ({ projectIds }) => !projectId || family?.accessible.some(({ id }) => projectIds.includes(id)),
+  ).length;
   const entries = { waiting: waitingHere, isInSettings: useCurrentDestination()?.scope !== undefined };
   return (
     <nav aria-label="Main">
