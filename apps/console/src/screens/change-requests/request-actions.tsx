@@ -95,8 +95,12 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
   const buttonProps = { loading: isPending };
   // The server would apply an outdated patch as it is, replacing the other user's value. The editor merges instead.
   const hasPatchConflict = request.items.some((item) => item.patch && item.expectedVersion !== item.currentVersion);
+  // An approval starts a rollout only once, so it does not restart a halted one.
   const approvalPublishes =
-    request.publishOnApproval && request.publishAt === null && request.approvalsNeeded - request.approvals.length <= 1;
+    !request.rollout &&
+    request.publishOnApproval &&
+    request.publishAt === null &&
+    request.approvalsNeeded - request.approvals.length <= 1;
   if (hash !== request.hash)
     return (
       <div className="below">
@@ -141,7 +145,11 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
             </PublishButton>
           )}
           {can('approve') && !approvalPublishes && (
-            <ChangeButton {...buttonProps} onClick={handlerFor('approve')}>
+            <ChangeButton
+              {...buttonProps}
+              onClick={handlerFor('approve')}
+              variant={request.state === 'open' ? 'filled' : 'default'}
+            >
               Approve
             </ChangeButton>
           )}
