@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright-core';
+import { countClicks } from '../support/console-clicks';
 import { ConsoleUser, field } from '../support/console-page';
 import { describeConsole } from '../support/console-suite';
 import { launchChromium } from '../support/documentation-page';
@@ -266,7 +267,7 @@ describeConsole('rollouts in the console', () => {
     expect([await published(), (await rollouts.get(id)).state]).toEqual([{ port: 8081, hosts }, 'halted']);
   });
 
-  it('rolls out a promotion once it is approved', async () => {
+  it('rolls out a promotion once it is approved, and shows on a phone why it halted', async () => {
     const environments = `/v1/projects/${project.id}/environments`;
     const production = (await world.asAdmin('post', environments).send({ name: 'production' }).expect(201)).body;
     await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({});
@@ -285,6 +286,7 @@ describeConsole('rollouts in the console', () => {
     await see('Your change request is waiting for 1 approval');
 
     await user.close();
+    const baseId = project.id;
     project = production;
     const phone = await signInAsEditor(`/projects/${project.id}/requests`, 390);
     await phone.getByRole('link', { name: `Promote ${key} to production` }).click();
@@ -295,5 +297,22 @@ describeConsole('rollouts in the console', () => {
     // Editors may halt, but only admins may skip the required stages.
     await phone.getByRole('button', { name: 'Halt…' }).waitFor();
     expect(await phone.getByRole('button', { name: 'Finish now…' }).count()).toBe(0);
+
+    const id = await rolloutId();
+    await (await rollouts.holdersOf(id))[0]?.reject('No hosts are left.');
+    await rollouts.waitFor(id, { state: 'halted' });
+    await user.open(`/projects/${project.id}/requests`);
+    const reason = phone.getByRole('alert').getByText('No hosts are left.');
+    const clicks = await countClicks(phone, async () => {
+      await phone.getByRole('link', { name: 'Rollouts' }).click();
+      await phone.getByRole('heading', { name: 'Rollouts' }).waitFor();
+      await phone.getByRole('link', { name: `Promote ${key} to production` }).click();
+      await reason.waitFor();
+    });
+    expect(clicks).toBe(2);
+    expect((await reason.boundingBox())?.y).toBeLessThan(500);
+    const viewerOfBase = await world.aMember({ ...project, id: baseId }, 'viewer');
+    const hidden = await world.as(viewerOfBase, 'get', `/v1/rollouts?projectId=${baseId}&environments=true`);
+    expect(hidden.body.items).toEqual([]);
   });
 });

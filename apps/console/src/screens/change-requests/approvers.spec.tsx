@@ -1,0 +1,30 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { screen } from '@testing-library/react';
+import { mockApi, renderPage } from '../../../test/render-page';
+import { Approvers } from './approvers';
+
+afterEach(() => jest.restoreAllMocks());
+
+it('warns about a project with too few approvers, even if it is the last of many', async () => {
+  const ids = ['north', 'east', 'south', 'west'];
+  const projects = ids.map((projectId) => ({
+    projectId,
+    role: 'admin',
+    missing: projectId === 'west' ? 2 : 1,
+    members: [{ id: 'eve', name: 'eve@example.com' }],
+    memberCount: 1,
+    administratorCount: 0,
+    isSufficient: projectId !== 'west',
+  }));
+  mockApi({
+    'POST /v1/approvers': { projects },
+    ...Object.fromEntries(
+      ids.map((id) => [`GET /v1/projects/${id}`, { id, name: id, parentId: null, environment: null }]),
+    ),
+  });
+  renderPage(<Approvers changes={ids.map((projectId) => ({ projectId, operation: 'delete' }))} />);
+  await screen.findByText('west');
+  expect(screen.getByRole('status').textContent).toBe(
+    'west: Requires 2 approvals, but only eve@example.com can approve. An admin must give more users the admin role.',
+  );
+});
