@@ -54,7 +54,7 @@ interface ApproverListProps {
 }
 
 const maxCollapsedProjects = 3;
-const maxCollapsedMembers = 4;
+const maxCollapsedMembers = 3;
 
 function ApproverList({ query: { data, isError }, namesProjects }: ApproverListProps) {
   const [isExpanded, setIsExpanded] = useState(false);

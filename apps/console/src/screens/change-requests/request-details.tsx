@@ -27,6 +27,7 @@ export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
     <Alert
       py="xs"
       color={state === 'rejected' || state === 'failed' ? 'red' : needsAction ? 'orange' : 'gray'}
+      variant={needsAction ? 'light' : 'default'}
       icon={<Icon name={needsAction ? 'alert' : 'clock'} />}
       role="status"
     >

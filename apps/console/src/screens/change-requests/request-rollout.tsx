@@ -37,7 +37,10 @@ export function RequestRollout({ request }: { readonly request: ChangeRequestDet
       )}
       {rollout?.state === 'halted' && (
         <Alert color="red" icon={<Icon name="alert" />} role="status" title="Its last rollout was halted">
-          <UserText>{rollout.reason}</UserText> {link}
+          <div>
+            <UserText>{rollout.reason}</UserText>
+          </div>
+          {link}
         </Alert>
       )}
     </>

@@ -77,20 +77,20 @@ function Row({ request, projectId }: { readonly request: ChangeRequest; readonly
 }
 
 function NextStep({ request }: { readonly request: ChangeRequest }) {
-  const { state, isLive, publishAt, until, timeZone, rollout } = request;
+  const { state, isLive, publishAt, until, rollout } = request;
   if (rollout) return null;
   if (isLive && state === 'published' && until !== null)
     return (
       <>
         {' '}
-        · expires at <ScheduledTime time={until} timeZone={timeZone} />
+        · expires at <ScheduledTime time={until} timeZone={null} />
       </>
     );
   if ((state === 'open' || state === 'approved') && publishAt !== null)
     return (
       <>
         {' '}
-        · scheduled for <ScheduledTime time={publishAt} timeZone={timeZone} />
+        · scheduled for <ScheduledTime time={publishAt} timeZone={null} />
       </>
     );
   return isAwaitingPublication(request) && ' · not live yet';
