@@ -128,7 +128,13 @@ function RemainingCopies({ erasure, configKey }: { readonly erasure: Erasure; re
             <p>Erase each version in its own project. Replace a current version first.</p>
           )}
           {copies.some(({ commentId }) => commentId) && <p>Delete each comment on the page of its change request.</p>}
-          {copies.some(({ requestId, commentId }) => requestId !== null && !commentId) && (
+          {copies.some(({ returnsOnExpiry }) => returnsOnExpiry) && (
+            <p>
+              To keep an expiry from restoring the value,{' '}
+              {dryRun ? 'publish a permanent value before you erase' : 'publish a permanent value now'}.
+            </p>
+          )}
+          {copies.some((copy) => copy.requestId !== null && !copy.commentId && !copy.returnsOnExpiry) && (
             <p>
               {dryRun
                 ? 'Withdraw unpublished change requests before you erase. The erasure skips them, and cannot search for them later.'
@@ -185,7 +191,9 @@ function Copy({
           {copy.commentId !== undefined && 'a comment on '}change request {requestId.slice(0, 8)}
         </TextLink>
       )}{' '}
-      has {match === 'content' ? 'the same content' : 'one of the values'}
+      {copy.returnsOnExpiry
+        ? 'publishes one of the values again when it expires'
+        : `has ${match === 'content' ? 'the same content' : 'one of the values'}`}
       {isCurrent && ', and services can still read it'}
     </li>
   );
