@@ -47,7 +47,7 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
           submitLabel="Preview"
           canSubmit={files.length > 0 && !add.isPending && family !== undefined}
           mutation={preview}
-          onSubmit={() => family && preview.mutate((family.parent ?? family.current).name)}
+          onSubmit={() => family && preview.mutate(family.name)}
         >
           <EnvironmentSelect projectId={projectId} value={targetId} onChange={setTargetId} />
           <label className="import-drop">

@@ -6,34 +6,50 @@ import type { ChangeRequest } from '../api/change-requests';
 import { decideRequest, cacheRequest, waitingChangeRequestsQuery } from '../api/change-requests';
 import { useChange } from '../api/use-change';
 import { ChangeButton } from '../ui/change-button';
+import { environmentNameOf } from '../ui/environment';
 import { Icon } from '../ui/icons';
 import { TextLink } from '../ui/links';
 import { Person } from '../ui/people';
 import { RelativeTime } from '../ui/relative-time';
 import { UserText } from '../ui/user-text';
+import type { Project } from './project-family';
+import { useProjectFamily } from './project-family';
 
 const maxReasonLength = 160;
 
-/** Shows a banner for the project's emergency changes until another user acknowledges them. */
+/** Shows a banner for the emergency changes in any environment of the project, until another user acknowledges them. */
 export function Emergencies({ projectId }: { projectId: string }) {
   const { data: pendingRequests = [] } = useQuery(waitingChangeRequestsQuery());
+  const family = useProjectFamily(projectId);
+  const targetsOf = ({ projectIds }: ChangeRequest): readonly Project[] =>
+    family?.accessible.filter(({ id }) => projectIds.includes(id)) ?? [];
   // Skip the change request that the user is viewing, because its page has its own Acknowledge button.
   const { requestId } = useParams({ strict: false });
-  const [first, ...otherCount] = pendingRequests.filter(
-    ({ id, projectIds, actions }) => id !== requestId && projectIds.includes(projectId) && actions.includes('seen'),
+  const [first, ...others] = pendingRequests.filter(
+    (request) => request.id !== requestId && targetsOf(request).length > 0 && request.actions.includes('seen'),
   );
   if (!first) return null;
-  return <Emergency projectId={projectId} request={first} otherCount={otherCount.length} />;
+  const targets = targetsOf(first);
+  const heading = `Emergency change${family?.hasEnvironments ? ` in ${targets.map(environmentNameOf).join(', ')}` : ''}`;
+  return (
+    <Emergency
+      projectId={targets.at(-1)?.id ?? projectId}
+      heading={heading}
+      request={first}
+      otherCount={others.length}
+    />
+  );
 }
 
 interface EmergencyProps {
   readonly projectId: string;
+  readonly heading: string;
   readonly request: ChangeRequest;
   /** The number of other unacknowledged emergency changes. The banner only links to them, so that it stays small. */
   readonly otherCount: number;
 }
 
-function Emergency({ projectId, request, otherCount }: EmergencyProps) {
+function Emergency({ projectId, heading, request, otherCount }: EmergencyProps) {
   const { id: requestId, title, hash, emergency, createdBy, createdByName, createdAt } = request;
   const acknowledge = useChange(
     (_input: undefined, header) => decideRequest(requestId, { decision: 'seen', hash }, header),
@@ -43,7 +59,7 @@ function Emergency({ projectId, request, otherCount }: EmergencyProps) {
     },
   );
   return (
-    <Alert color="red" icon={<Icon name="alert" />} role="status" title="Emergency change" mb="md">
+    <Alert color="red" icon={<Icon name="alert" />} role="status" title={heading} mb="md">
       <Group justify="space-between" gap="sm">
         <span className="grow">
           <TextLink

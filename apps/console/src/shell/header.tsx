@@ -30,7 +30,7 @@ export function Header({ isMenuOpen, onToggleMenu }: HeaderProps) {
   const { projectId } = useParams({ strict: false });
   const family = useProjectFamily(projectId);
   const { data: waiting = [] } = useQuery(waitingChangeRequestsQuery());
-  const name = family && (family.parent ?? family.current).name;
+  const name = family?.name;
   return (
     <header>
       <button

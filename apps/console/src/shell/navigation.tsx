@@ -109,9 +109,7 @@ function ProjectEntries({ projectId, waiting, isInSettings }: EntriesProps & { r
   const params = { projectId };
   return (
     <>
-      <p className="entry-group clipped">
-        {family ? <UserText>{(family.parent ?? family.current).name}</UserText> : 'Project'}
-      </p>
+      <p className="entry-group clipped">{family ? <UserText>{family.name}</UserText> : 'Project'}</p>
       <NavigationLink icon="configs" to="/projects/$projectId/configs" params={params}>
         Configs
       </NavigationLink>

@@ -1,5 +1,6 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../api/client';
+import { projectsByIdQuery } from '../api/overview';
 import { byEnvironment, environmentsQuery, currentUserQuery, projectQuery } from '../api/queries';
 import { stageOf } from '../ui/environment';
 
@@ -7,6 +8,8 @@ export type Project = ApiSchemas['ProjectDto'];
 
 /** A base project and its environments, which the user can switch between. */
 export interface ProjectFamily {
+  /** The name of the base project, even if the user has no role in it. */
+  readonly name: string;
   readonly current: Project;
   readonly parent: Project | undefined;
   /** The projects in the family that the user can open, base project first. */
@@ -37,6 +40,8 @@ function useFamilyQueries(projectId: string | undefined) {
     ? []
     : (currentUser?.roles ?? []).filter((role) => role.parentId === parentId && parentId);
   const parentResult = useQuery({ ...projectQuery(parentId ?? ''), enabled: canReadParent });
+  // Only the project list names the base project to a user who cannot read it.
+  const { data: listed } = useQuery(projectsByIdQuery(current && currentUser && !canReadParent ? [current.id] : []));
   const listResult = useQuery({
     ...environmentsQuery(parentId ?? ''),
     enabled: canListEnvironments,
@@ -59,6 +64,7 @@ function useFamilyQueries(projectId: string | undefined) {
   const inaccessible = allEnvironments.filter((each) => !canOpen(each));
   const hasEnvironments = current.parentId !== null || accessible.length + inaccessible.length > 1;
   const family: ProjectFamily = {
+    name: parent?.name ?? listed?.[0]?.parentName ?? current.name,
     current,
     parent,
     accessible: accessible.length > 0 ? accessible : [current],

@@ -28,10 +28,7 @@ export function Screen({ title, isUserText = false, back, subtitle, actions, chi
   const family = useProjectFamily(projectId);
   // Include the environment and project in the document title, so that browser tabs for staging and production look
   // different.
-  const projectLabels = family && [
-    family.hasEnvironments && environmentNameOf(family.current),
-    (family.parent ?? family.current).name,
-  ];
+  const projectLabels = family && [family.hasEnvironments && environmentNameOf(family.current), family.name];
   useDocumentTitle([title, ...(projectLabels ?? []), 'Config Guardian'].filter(Boolean).join(' · '));
   return (
     <Stack gap="md" className="screen">

@@ -18,7 +18,14 @@ function open(responses: Record<string, unknown> = {}) {
     [`GET /v1/projects/${id}/group-roles`]: listOf({ group: '/ops', role: 'editor' }),
   });
   mockApi({ ...readsOf(base), ...readsOf(live), ...responses });
-  const family = { current: base, parent: base, accessible: [base, live], inaccessible: [], hasEnvironments: true };
+  const family = {
+    name: base.name,
+    current: base,
+    parent: base,
+    accessible: [base, live],
+    inaccessible: [],
+    hasEnvironments: true,
+  };
   const { user } = renderPage(
     <>
       <FamilyAccess family={family} />

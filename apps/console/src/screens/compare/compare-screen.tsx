@@ -133,7 +133,7 @@ interface ProjectSelectProps {
 }
 
 /** Lists this project's environments first, then other projects. */
-function ProjectSelect({ label, family: { current, parent, accessible }, value, onChange }: ProjectSelectProps) {
+function ProjectSelect({ label, family: { name: familyName, accessible }, value, onChange }: ProjectSelectProps) {
   const { data: allProjects = [] } = useInfiniteQuery(projectsQuery());
   const familyOptions = accessible.map(({ id, name, environment }) => ({
     value: id,
@@ -154,7 +154,7 @@ function ProjectSelect({ label, family: { current, parent, accessible }, value, 
       allowDeselect={false}
       nothingFoundMessage="No matching projects"
       data={[
-        { group: (parent ?? current).name, items: familyOptions },
+        { group: familyName, items: familyOptions },
         ...(otherOptions.length > 0 ? [{ group: 'Other projects', items: otherOptions }] : []),
       ]}
       value={value}
