@@ -22,7 +22,7 @@ const kilobytes = (bytes: number): string => `${Math.round(bytes / 1000)} kB`;
 function sizes(): readonly (readonly string[])[] {
   const { firstScreen, everything } = consoleBundleSize();
   return [
-    ['first screen', kilobytes(firstScreen), kilobytes(maxBundleSize.firstScreen)],
+    ['entry bundle', kilobytes(firstScreen), kilobytes(maxBundleSize.firstScreen)],
     ['everything', kilobytes(everything), kilobytes(maxBundleSize.everything)],
   ];
 }

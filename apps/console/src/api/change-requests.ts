@@ -36,7 +36,12 @@ export const waitingChangeRequestsQuery = () =>
     refetchInterval: listPollIntervalMs,
     queryFn: async ({ signal }) => {
       const query = { waitingFor: 'me' as const, limit: 200 };
-      return (await dataOf(api.GET('/v1/requests', { params: { query }, signal }))).items;
+      const { items } = await dataOf(api.GET('/v1/requests', { params: { query }, signal }));
+      // A change request that has its approvals accepts more, but does not wait for them.
+      return items.filter(
+        ({ actions, approvals, approvalsNeeded }) =>
+          !actions.includes('approve') || actions.includes('seen') || approvals.length < approvalsNeeded,
+      );
     },
   });
 

@@ -1,5 +1,5 @@
 import type { ApiSchemas } from '../api/client';
-import { formatPointer } from '../ui/change-list';
+import { formatPointer } from '../json/pointer-labels';
 import { describePattern } from './describe-pattern';
 
 const typeNames: Readonly<Record<string, string>> = {

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ChangeItem } from '../api/change-requests';
 import { api, dataOf } from '../api/client';
 import type { ApiSchemas } from '../api/client';
-import { formatPointer } from '../ui/change-list';
+import { formatPointer } from '../json/pointer-labels';
 import { Icon } from '../ui/icons';
 import { ScheduledTime } from '../ui/scheduled-time';
 import { UserText } from '../ui/user-text';

@@ -5,7 +5,7 @@ import { api, dataOf } from '../api/client';
 import { hasCode, messageOf } from '../api/problem';
 import { changesetQuery, queryClient } from '../api/queries';
 import { retryWrite } from '../api/retry-write';
-import { formatPointer } from '../ui/change-list';
+import { formatPointer } from '../json/pointer-labels';
 import { notifyError, notifySuccess, notifyWarning } from '../ui/notices';
 import { offerChangeRequest, truncateTitle } from './request-notices';
 import { undoTitle } from './undo-title';

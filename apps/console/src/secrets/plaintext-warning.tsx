@@ -1,7 +1,7 @@
 import { Alert } from '@mantine/core';
 import type { Change } from '../json/json-changes';
 import { findReplacedPlaintext } from '../json/secret-references';
-import { formatPointer } from '../ui/change-list';
+import { formatPointer } from '../json/pointer-labels';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
 

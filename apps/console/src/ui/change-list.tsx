@@ -10,8 +10,6 @@ import type { ShownHunk } from './line-diff';
 import { LineDiff, TextDiff } from './line-diff';
 import { UserText } from './user-text';
 
-export { formatChangePath, formatPointer } from '../json/pointer-labels';
-
 export interface DisplayChange extends ChangeLocation {
   /** The old and new values as JSON. `before` is undefined for an added value, and `after` for a removed one. */
   readonly before?: string | undefined;

@@ -2,7 +2,7 @@ import { truncate } from '@config-guardian/values';
 import type { PatchOperation } from '../../json/json-patches';
 import { formatSecretReferences } from '../../json/secret-references';
 import { summarizeText } from '../../json/text-values';
-import { formatPointer } from '../../ui/change-list';
+import { formatPointer } from '../../json/pointer-labels';
 import { UserText } from '../../ui/user-text';
 
 const wordings: Readonly<Record<PatchOperation['op'], readonly [verb: string, beforeValue: string]>> = {

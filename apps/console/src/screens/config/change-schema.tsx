@@ -12,7 +12,7 @@ import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
 import { useIsPlainData } from '../../secrets/plain-data-context';
 import { QueryView } from '../../ui/query-view';
-import { formatPointer } from '../../ui/change-list';
+import { formatPointer } from '../../json/pointer-labels';
 import { NoteInput } from '../../ui/note-input';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';

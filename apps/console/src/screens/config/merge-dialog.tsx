@@ -9,7 +9,8 @@ import { referenceSuffix } from '../../json/pointer-labels';
 import { formatSecretReferences } from '../../json/secret-references';
 import { textChangeOf } from '../../json/text-values';
 import { useIsPlainData } from '../../secrets/plain-data-context';
-import { ChangeList, formatChangePath, shortenSides } from '../../ui/change-list';
+import { formatChangePath } from '../../json/pointer-labels';
+import { ChangeList, shortenSides } from '../../ui/change-list';
 import { LineDiff, TextDiff } from '../../ui/line-diff';
 import { UserText } from '../../ui/user-text';
 

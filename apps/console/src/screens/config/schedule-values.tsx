@@ -6,7 +6,7 @@ import type { ApiSchemas } from '../../api/client';
 import { repeatPatch, schedulablePaths } from '../../json/json-patches';
 import { PublishActions } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
-import { formatPointer } from '../../ui/change-list';
+import { formatPointer } from '../../json/pointer-labels';
 import { NoteInput } from '../../ui/note-input';
 import { UserText } from '../../ui/user-text';
 

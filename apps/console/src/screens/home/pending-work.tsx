@@ -77,11 +77,7 @@ export function PendingWork() {
   });
   const requests = active.data?.items ?? [];
   const rollouts = currentRollouts(unfinished.data?.items ?? [], unfinished.dataUpdatedAt);
-  // A change request that has its approvals accepts more, but does not wait for them.
-  const reviews =
-    waiting.data?.filter(
-      ({ actions, approvals, approvalsNeeded }) => actions.includes('approve') && approvals.length < approvalsNeeded,
-    ) ?? [];
+  const reviews = waiting.data?.filter(({ actions }) => actions.includes('approve')) ?? [];
   const own =
     waiting.data?.filter(
       ({ id, actions, isSeen }) =>

@@ -3,7 +3,7 @@ import { Checkbox, Stack, Text } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
 import { formatSecretReferences } from '../../json/secret-references';
 import { summarizeText } from '../../json/text-values';
-import { formatPointer } from '../../ui/change-list';
+import { formatPointer } from '../../json/pointer-labels';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { describeUnlistedOverrides } from '../../ui/unlisted-overrides';
 import { UserText } from '../../ui/user-text';

@@ -4,7 +4,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { api, dataOf } from '../../api/client';
 import { JsonText } from '../../json/json-text';
-import { formatPointer } from '../../ui/change-list';
+import { formatPointer } from '../../json/pointer-labels';
 import { TextLink } from '../../ui/links';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';

@@ -1,4 +1,4 @@
-import { formatChangePath } from './change-list';
+import { formatChangePath } from './pointer-labels';
 
 describe('formatChangePath', () => {
   it.each([
