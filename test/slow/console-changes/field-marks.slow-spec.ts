@@ -69,6 +69,7 @@ describeConsole("the marks and columns of a config's editor", () => {
     await post('/requests', { title: 'Rename', items: items('/title', 'b') });
     await page.reload();
     await page.getByText('Changes need 1 approval').waitFor();
+    await page.getByRole('tabpanel').getByRole('img', { name: 'Protected' }).waitFor();
     await row('title').getByRole('link', { name: 'Requested' }).waitFor();
     await field(page, 'title').fill('c');
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);

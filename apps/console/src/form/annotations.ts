@@ -16,6 +16,7 @@ import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import { createContext, use } from 'react';
 import { applyEdits, removeValue, setValue } from '../json/json-edits';
 import type { Path } from '../json/json-tree';
+import { needsQuotes } from '../ui/user-text';
 
 /** The same config in another environment. */
 export interface OtherEnvironment {
@@ -96,12 +97,13 @@ export function annotatedNames(
 const maxDescriptionLength = 120;
 const countOf = ({ length }: readonly unknown[], noun: string): string => `${length} ${noun}${length === 1 ? '' : 's'}`;
 
-/** Describes a value on one line. Strings keep their quotes, so that `"5"` and `5` look different. */
+/** Describes a value on one line. */
 export function describeValue(value: MaybeJson, isPlainData: boolean): string {
   if (value === undefined) return 'not set';
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   if (isJsonArray(value)) return countOf(value, 'item');
   if (typeof value === 'string' && value.includes('\n')) return countOf(splitLines(value), 'line');
+  if (typeof value === 'string' && !needsQuotes(value)) return truncate(value, maxDescriptionLength);
   if (!isJsonObject(value)) return truncate(jsonText(value), maxDescriptionLength);
   const [secret, template] = [referencedSecretName(value), isPlainData ? undefined : templateText(value)];
   if (secret !== undefined) return `secret ${secret}`;

@@ -7,6 +7,10 @@ const bidiControls = /[\u202a-\u202e\u2066-\u2069]/g;
 export const revealBidiControls = (text: string): string =>
   text.replace(bidiControls, (character) => `⟨U+${character.charCodeAt(0).toString(16).toUpperCase()}⟩`);
 
+/** Whether a string value could be mistaken for another type, or has invisible ends. */
+export const needsQuotes = (text: string): boolean =>
+  /^(?:true|false|null|on|off|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|)$|^[\s"[{]|\s$/i.test(text);
+
 /**
  * User-provided text in any script. It has its own text direction, and wraps instead of pushing other elements aside.
  */

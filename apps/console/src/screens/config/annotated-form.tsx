@@ -1,6 +1,8 @@
+import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { memo } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
+import { projectProtectionQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { queryClient } from '../../api/queries';
 import { AnnotationsContext } from '../../form/annotations';
@@ -8,6 +10,7 @@ import type { OtherEnvironment } from '../../form/annotations';
 import { statusLabels } from '../../form/other-values';
 import { useProjectFamily } from '../../shell/project-family';
 import { EnvironmentBadge } from '../../ui/environment';
+import { Icon } from '../../ui/icons';
 import { useConfigAnnotations } from './use-config-annotations';
 
 /** With more environments, their values go below each field, as on a phone. */
@@ -54,6 +57,16 @@ export function AnnotatedForm({ current, publishedText, children }: AnnotatedFor
   );
 }
 
+function Shield({ projectId }: { readonly projectId: string }) {
+  const { data } = useQuery(projectProtectionQuery(projectId));
+  if (!data?.approvals) return null;
+  return (
+    <span className="column-shield" role="img" aria-label="Protected" title="Protected">
+      <Icon name="protection" size={14} />
+    </span>
+  );
+}
+
 interface ColumnHeadsProps extends Pick<AnnotatedFormProps, 'current'> {
   readonly environments: readonly OtherEnvironment[];
 }
@@ -67,7 +80,10 @@ const ColumnHeads = memo(function ColumnHeads({ current: { projectId, key }, env
   return (
     <div className="column-heads">
       <span className="in-columns">Field</span>
-      <span className="in-columns">{badgeOf(projectId)}</span>
+      <span className="in-columns">
+        {badgeOf(projectId)}
+        <Shield projectId={projectId} />
+      </span>
       <span className="in-rows">Showing differences from</span>
       <div>
         {environments.map(({ id, name, status }) => (
@@ -75,6 +91,7 @@ const ColumnHeads = memo(function ColumnHeads({ current: { projectId, key }, env
             <Link to="/projects/$projectId/configs/$key" params={{ projectId: id, key }} aria-label={`Open in ${name}`}>
               {badgeOf(id)}
             </Link>
+            <Shield projectId={id} />
             {status !== 'loaded' && <i className="in-rows"> {statusLabels[status]}</i>}
           </span>
         ))}

@@ -4,7 +4,7 @@ import { useRef, useState } from 'react';
 import type { ValueField } from '../../api/values';
 import { Icon } from '../../ui/icons';
 import { notifyError } from '../../ui/notices';
-import { revealBidiControls } from '../../ui/user-text';
+import { needsQuotes, revealBidiControls } from '../../ui/user-text';
 import { labelOf } from './field-names';
 import type { CellAddress } from './table-context';
 import { parseIfValid } from './use-row-drafts';
@@ -86,11 +86,9 @@ function enqueue(edit: () => Promise<void>): void {
   lastEdit = lastEdit.then(edit).catch(notifyError);
 }
 
-/** Quotes a string only if it could be mistaken for another type, or has invisible ends. */
 function displayTextOf({ kind, preview }: ValueSummary): string {
   if (kind === 'unset') return 'not set';
-  const isAmbiguous =
-    kind === 'string' && /^(?:true|false|null|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|)$|^[\s"[{]|\s$/i.test(preview);
+  const isAmbiguous = kind === 'string' && needsQuotes(preview);
   return revealBidiControls(isAmbiguous ? JSON.stringify(preview) : preview.replaceAll(/\s*\n\s*/g, ' ↵ '));
 }
 
