@@ -118,6 +118,13 @@ describe('PublishActions', () => {
     expect(onPublish).toHaveBeenCalledWith({ emergency: 'Checkout is down.' });
   });
 
+  it('publishes an emergency change on Enter, once it has a reason', async () => {
+    const { user, onPublish } = renderActions(1, { canMakeEmergency: true });
+    await user.click(await findButton('Emergency…'));
+    await user.type(screen.getByLabelText('Reason for bypassing approval'), '{Enter}Outage{Enter}');
+    expect(onPublish.mock.calls).toEqual([[{ emergency: 'Outage' }]]);
+  });
+
   it('schedules a rollout without starting it, and offers no expiry', async () => {
     const { user, onRequested } = renderActions(0);
     await user.click(await findButton('Roll out in stages'));

@@ -1,6 +1,6 @@
 import { Button, Group, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import type { ReactNode, Ref } from 'react';
+import type { KeyboardEvent, ReactNode, Ref } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { projectProtectionQuery } from '../api/change-requests';
 import type { ChangeRequestDetail, ChangeRequestInput } from '../api/change-requests';
@@ -159,7 +159,7 @@ export function PublishActions({
   const isRestricted = needsApproval || needsStages || safeguardErrors.rolloutConflicts.length > 0;
   const findInputError = (): string | undefined => {
     if (isEmergency) return reason.trim() === '' ? 'Enter a reason' : undefined;
-    if (isStaged && !hasPlan) return 'A rollout only updates existing configs of one project';
+    if (isStaged && !hasPlan) return 'A rollout only updates existing configs in one environment';
     if (isStaged && times.until !== '') return 'A rollout cannot expire';
     return (isStaged ? validatePlan(plan) : undefined) ?? (isScheduled ? validateSchedule(times) : undefined);
   };
@@ -188,6 +188,12 @@ export function PublishActions({
     setWantsStages(isChosen);
     switchMode('normal');
     setHasReturned(!isChosen);
+  };
+  /** Most dialogs are not forms. Clicking the button respects every reason for which it is disabled. */
+  const submitOnEnter = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || event.ctrlKey || event.metaKey || event.nativeEvent.isComposing) return;
+    event.preventDefault();
+    footer.current?.querySelector<HTMLButtonElement>('[type="submit"]')?.click();
   };
   const goBack =
     mode !== initialMode ? () => switchMode('normal') : wantsStages ? () => chooseStages(false) : undefined;
@@ -237,6 +243,7 @@ export function PublishActions({
           autoFocus
           value={reason}
           onChange={(event) => setReason(event.currentTarget.value)}
+          onKeyDown={submitOnEnter}
         />
       )}
       <SafeguardNotices state={safeguardErrors} />
