@@ -125,7 +125,9 @@ describeConsole('activity', () => {
     }
     await user.signIn(bob, '/activity');
     await rollBackTo('Leaked');
-    await dialog().getByText('version 2 of checkout was erased').waitFor();
+    await dialog()
+      .getByText(/filter by config first.*version 2 of checkout was erased/)
+      .waitFor();
     expect(user.browserErrors.splice(0)).toEqual([expect.stringContaining('410')]);
     await user.page.keyboard.press('Escape');
     await rollBackTo('Known good');

@@ -25,8 +25,8 @@ function fieldLabelOf(pointer: string): string {
 export function ErrorAlert({ error, onRetry, title }: { error: unknown; onRetry?: () => void; title?: string }) {
   const document = error instanceof Problem ? error.document : undefined;
   const lines = (document?.errors ?? []).slice(0, 5).map(({ pointer, parameter, header, message }) => {
-    // Omit the index into the request's `items` or `versions`, because the user never sees that list.
-    const path = pointer?.replace(/^\/(?:items|versions)\/\d+$/, '') ?? (parameter && `/${parameter}`);
+    // Omit the index into the request's `items`, `versions` or `include`, because the user never sees that list.
+    const path = pointer?.replace(/^\/(?:items|versions|include)\/\d+$/, '') ?? (parameter && `/${parameter}`);
     return [path ? fieldLabelOf(path) : header, message].filter(Boolean).join(' ');
   });
   const isGone = hasCode(error, 'version-gone');

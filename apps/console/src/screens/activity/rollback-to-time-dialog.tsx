@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { Activity } from '../../api/activity';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
+import { hasCode, Problem } from '../../api/problem';
 import { UserText } from '../../ui/user-text';
 import type { Proposal } from '../drafts/publish-items';
 import { PublishItems } from '../drafts/publish-items';
@@ -43,7 +44,11 @@ async function fetchParts({ projectId, at, index, keys }: RollbackProps): Promis
 }
 
 async function proposeRollback(props: RollbackProps): Promise<Proposal> {
-  const parts = await fetchParts(props);
+  const parts = await fetchParts(props).catch((error: unknown) => {
+    if (props.keys || !hasCode(error, 'version-gone')) throw error;
+    const advice = 'Not all configs can be rolled back. Undo single changes instead, or filter by config first.';
+    throw new Problem(error.code, `${advice} ${error.message}`, error.status);
+  });
   const batches = parts.map(({ items }) => items);
   const changedSecrets = [...new Set(parts.flatMap((part) => part.changedSecrets ?? []))];
   return {
