@@ -88,6 +88,7 @@ export const cssVariables: CSSVariablesResolver = () => ({
     '--mantine-color-placeholder': '#8b97a4',
     '--mantine-color-anchor': '#a5b8ff',
     '--mantine-color-error': '#ff9b9b',
+    '--mantine-color-red-light': 'var(--console-removed)',
     '--console-line': '#2c3139',
     '--console-edge': '#7d8793',
     '--console-side': '#101215',

@@ -1,4 +1,3 @@
-import { Alert, Group } from '@mantine/core';
 import { shorten } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
@@ -59,37 +58,37 @@ function Emergency({ projectId, heading, request, otherCount }: EmergencyProps) 
     },
   );
   return (
-    <Alert color="red" icon={<Icon name="alert" />} role="status" title={heading} mb="md">
-      <Group justify="space-between" gap="sm">
-        <span className="grow">
-          <TextLink
-            to="/projects/$projectId/requests/$requestId"
-            params={{ projectId, requestId }}
-            underline="always"
-            inherit
-          >
-            <UserText>{title}</UserText>
-          </TextLink>{' '}
-          by <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
-          <UserText>{shorten(emergency ?? '', maxReasonLength)}</UserText>
-          {otherCount > 0 && (
-            <>
-              {' '}
-              <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
-                {otherCount === 1 ? '1 more' : `${otherCount} more`}
-              </TextLink>
-            </>
-          )}
-        </span>
-        <ChangeButton
-          size="xs"
-          variant="default"
-          onClick={() => acknowledge.mutate(undefined)}
-          loading={acknowledge.isPending}
+    <div className="emergency-banner" role="status" aria-label={heading}>
+      <Icon name="alert" />
+      <span>
+        <strong>{heading}</strong>{' '}
+        <TextLink
+          to="/projects/$projectId/requests/$requestId"
+          params={{ projectId, requestId }}
+          underline="always"
+          inherit
         >
-          Acknowledge
-        </ChangeButton>
-      </Group>
-    </Alert>
+          <UserText>{title}</UserText>
+        </TextLink>{' '}
+        by <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
+        <UserText>{shorten(emergency ?? '', maxReasonLength)}</UserText>
+        {otherCount > 0 && (
+          <>
+            {' '}
+            <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
+              {otherCount === 1 ? '1 more' : `${otherCount} more`}
+            </TextLink>
+          </>
+        )}
+      </span>
+      <ChangeButton
+        size="xs"
+        variant="default"
+        onClick={() => acknowledge.mutate(undefined)}
+        loading={acknowledge.isPending}
+      >
+        Acknowledge
+      </ChangeButton>
+    </div>
   );
 }

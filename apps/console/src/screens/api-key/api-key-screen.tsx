@@ -8,7 +8,6 @@ import { projectPermissionsQuery, projectQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
 import { PublishTarget } from '../../shell/connected-instances';
-import { CurrentEnvironment } from '../../shell/current-environment';
 import { PublishButton } from '../../shell/publish-button';
 import { ConnectSnippets } from '../../ui/connect-snippets';
 import { Screen } from '../../ui/screen';
@@ -41,11 +40,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
    */
   const [previousExpiresAt, setPreviousExpiresAt] = useState<string | null>(null);
   return (
-    <Screen
-      title="API key"
-      subtitle="Services use this key to read configs. It does not allow changes."
-      actions={<CurrentEnvironment projectId={projectId} />}
-    >
+    <Screen title="API key" subtitle="Services use this key to read configs. It does not allow changes.">
       <Stack maw="46rem">
         <Text>
           The current key ends in <span className="code">{currentProject?.apiKeyHint ?? '…'}</span>. The full key was
