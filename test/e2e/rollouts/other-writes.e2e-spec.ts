@@ -248,6 +248,29 @@ describe('safeguards', () => {
   });
 });
 
+it('previews the diff and the need for approval of a change that the size guard rejects', async () => {
+  const { world, shop, rollouts, requests } = suite;
+  const schema = await world.aSchema({ type: 'object' });
+  await world.aConfig(shop, schema, 'access', { host: 'a', allowed: Array.from({ length: 10 }, (_, n) => n) });
+  await rollouts.setSafeguards({ sizeGuard: true }).expect(200);
+  await requests.protect(shop).expect(200);
+  const importWith = (name: string, query: string) =>
+    world.asAdmin('post', `/v1/projects/${shop.id}/import?onConflict=replace&${query}`).send({
+      format: 1,
+      schemas: { [name]: { type: 'object' } },
+      configs: { access: { schema: name, content: { host: 'b', allowed: [] } } },
+    });
+  for (const name of [schema.name, `${schema.name}-new`]) {
+    const { body } = await importWith(name, 'dryRun=true');
+    expect(body.valid).toBe(false);
+    const [{ changes, errors }] = body.changesets[0].items;
+    expect(changes).toContainEqual(expect.objectContaining({ pointer: '/host', after: 'b' }));
+    expect(errors).toMatchObject([{ keyword: 'suspicious-change' }, { keyword: 'approval-required' }]);
+  }
+  for (const query of ['request=true', 'emergency=Outage'])
+    expectProblem(await importWith(schema.name, query), 409, 'suspicious-change');
+});
+
 it('does not offer to publish a change request that the safeguards block', async () => {
   const { world, menu, rollouts } = suite;
   await world.asAdmin('put', `/v1/projects/${suite.shop.id}/protection`).send({ approvals: 1 }).expect(200);

@@ -149,6 +149,7 @@ export class ChangesetSeries {
       projectIds.add(item.projectId);
       try {
         const simulation = await this.#simulate(input, item, context);
+        if (simulation.sizeRejection) throw simulation.sizeRejection;
         if (simulation.rejection && !isChangeRequest) throw simulation.rejection;
         sizes.push(simulation.bytes);
       } catch (error) {

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { JsonText } from '@config-guardian/values';
-import { needsOnlyApproval, toChangesetFields, toCommandFields } from '../change-requests/core/change-intent';
+import { previewPolicy, toChangesetFields, toCommandFields } from '../change-requests/core/change-intent';
 import type { IntentInput } from '../change-requests/core/change-intent';
 import type { ChangeIntent } from '../change-requests/core/change-intent.rules';
 import type { RequestContext } from '../common/http/request-context';
@@ -190,10 +190,11 @@ export class ChangesetWriter {
         const validated = await this.validator.validate(item, this.validator.serializeContent(item), context, items);
         if (current !== state.of(configs).get(projectId, key) && item.operation === 'patch') reject('schema-changed');
         // The command runs the write policy, so the preview cannot disagree with the write.
-        const payload = Object.assign({}, validated, toCommandFields(state, intent, item));
-        const outcome = this.consensus.dryRun(commandByOperation[operation] as never, payload, context);
-        const rejection = outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : undefined;
-        if (rejection && !needsOnlyApproval(rejection, intent)) throw rejection;
+        const policy = previewPolicy(intent, (attempted) => {
+          const payload = Object.assign({}, validated, toCommandFields(state, attempted, item));
+          const outcome = this.consensus.dryRun(commandByOperation[operation] as never, payload, context);
+          return outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : undefined;
+        });
         const isNoOp = state.clusterVersion >= (applyChangesetV2.since ?? 1) && isNoOpItem(state, validated);
         const version = isNoOp && current ? current.version : lastVersionOf(state, item) + 1;
         const content = 'content' in validated ? validated.content : null;
@@ -204,7 +205,7 @@ export class ChangesetWriter {
           currentContent: current?.content ?? null,
           writtenPaths: validated.operation === 'update' ? validated.writtenPaths : undefined,
           bytes,
-          ...(rejection && !isNoOp && { rejection }),
+          ...(!isNoOp && policy),
         };
       } catch (error) {
         if (!(error instanceof Rejected) || error.code !== 'schema-changed' || attemptCount === maxAttempts)
@@ -234,9 +235,9 @@ export class ChangesetWriter {
     const metadata = { projectId, key, operation, previousVersion, ...baseVersionField(item), previousSchema, schema };
     try {
       const simulated = await (simulation ?? this.simulate(item, context));
-      const { content, version, currentContent, bytes, newSchema = schema, rejection } = simulated;
+      const { content, version, currentContent, bytes, newSchema = schema, sizeRejection, rejection } = simulated;
       const changes = await this.history.diffContents(currentContent, content, budget.remaining);
-      const errors = rejection ? errorsAt(pointer, rejection) : [];
+      const errors = [sizeRejection, rejection].flatMap((each) => (each ? errorsAt(pointer, each) : []));
       const warnings =
         version === previousVersion
           ? {}

@@ -1,5 +1,6 @@
 import type { JsonText } from '@config-guardian/values';
-import type { InputError, Rejected } from '../common/problems/rejected';
+import type { PolicyPreview } from '../change-requests/core/change-intent';
+import type { InputError } from '../common/problems/rejected';
 import type { ConfigEntity } from '../configs/config.entity';
 import type { StateView } from '../consensus/state/state';
 import type { NamedSchemaDto } from '../schemas/named-schema';
@@ -22,7 +23,7 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly partlyUndoes?: PartlyUndoneDto;
 }
 
-export interface SimulatedItem {
+export interface SimulatedItem extends PolicyPreview {
   /** The new content as canonical JSON, or null for a deletion. */
   readonly content: string | null;
   /** The version that the config would have. */
@@ -35,8 +36,6 @@ export interface SimulatedItem {
   readonly bytes: number;
   /** The schema used for validation, if it has not been stored yet. */
   readonly newSchema?: NamedSchemaDto;
-  /** Set if the change is valid but needs approval. */
-  readonly rejection?: Rejected;
 }
 
 export interface SizedDryRunItem {

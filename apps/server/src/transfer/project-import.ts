@@ -6,7 +6,7 @@ import {
   bypassesApproval,
   confirmationOf,
   intentOf,
-  needsOnlyApproval,
+  previewPolicy,
   toCommandFields,
 } from '../change-requests/core/change-intent';
 import type { ChangeIntent } from '../change-requests/core/change-intent.rules';
@@ -194,28 +194,19 @@ export class ProjectImport {
       const newSchema = { id: null, name: schema.name, version: 1 };
       const version = lastVersionOf(state, item) + 1;
       // The schema does not exist yet, so the command cannot be dry-run, and the write cannot be an undo.
-      const write = {
-        projectId,
-        key,
-        version,
-        before,
-        after: { schemaId: '', content },
-        ...toCommandFields(state, intent, item),
-      };
-      const decision = decideWrite(state, write, {
-        ...context,
-        atMs: this.consensus.now,
-        isEmergency: bypassesApproval(intent),
+      const write = { projectId, key, version, before, after: { schemaId: '', content } };
+      const circumstances = { ...context, atMs: this.consensus.now, isEmergency: bypassesApproval(intent) };
+      const policy = previewPolicy(intent, (attempted) => {
+        const decision = decideWrite(state, { ...write, ...toCommandFields(state, attempted, item) }, circumstances);
+        return decision instanceof Rejected ? decision : undefined;
       });
-      if (decision instanceof Rejected && !needsOnlyApproval(decision, intent)) throw decision;
-      const rejection = decision instanceof Rejected ? { rejection: decision } : {};
       return {
         content,
         version,
         currentContent: before?.content ?? null,
         bytes: itemSizeBytes(state, itemWithText),
         newSchema,
-        ...rejection,
+        ...policy,
       };
     };
     return simulate();

@@ -82,17 +82,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
   });
   // This preview lists all overrides of the source, including the selected ones.
   const plainPreview = useQuery(previewQuery(scope));
-  const suspiciousItems = (plainPreview.data?.changesets.filter(isDryRun) ?? [])
-    .flatMap((changeset) => changeset.items)
-    .filter(({ errors }) => errors.some(({ keyword }) => keyword === 'suspicious-change'));
-  const preview = useQuery(
-    previewQuery({
-      ...scope,
-      ...(included.length > 0 && { include: [...included] }),
-      // The server shows the diff of a suspicious change only with a confirmation.
-      ...(suspiciousItems.length > 0 && { confirm: true }),
-    }),
-  );
+  const preview = useQuery(previewQuery({ ...scope, ...(included.length > 0 && { include: [...included] }) }));
   const allItems = preview.data?.changesets.filter(isDryRun).flatMap((changeset) => changeset.items) ?? [];
   const items = allItems.filter(({ projectId }) => projectId === targetId);
   /** Including an override also changes the base project and the source. */
@@ -239,10 +229,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           onPublish={promotion.mutate}
           isPublishing={promotion.isPending}
           canRollOut={canRollOut([...selectedItems, ...otherItems])}
-          previewErrors={[
-            ...[...selectedItems, ...otherItems].flatMap(({ errors }) => errors),
-            ...suspiciousItems.filter(({ key }) => isKeySelected(key)).flatMap(({ errors }) => errors),
-          ]}
+          previewErrors={[...selectedItems, ...otherItems].flatMap(({ errors }) => errors)}
           error={
             isOutdated
               ? new Error(

@@ -62,6 +62,25 @@ export function enforceIntentLimits(
   for (const projectId of projectIds) enforceEmergencyLimit(consensus.state, context, projectId);
 }
 
-/** Returns whether a preview should still show the write, because a change request could make it. */
-export const needsOnlyApproval = ({ code }: Rejected, intent: IntentInput): boolean =>
+/** The rejections that a preview reports along with the diff, because the caller has a remedy for them. */
+export interface PolicyPreview {
+  /** Set if the change needs a confirmation of its size. */
+  readonly sizeRejection?: Rejected | undefined;
+  /** Set if only a change request could make the change. */
+  readonly rejection?: Rejected | undefined;
+}
+
+/** Throws any rejection without a remedy. The size guard rejects first, so the later rules are checked as if confirmed. */
+export function previewPolicy(
+  intent: IntentInput,
+  findRejection: (intent: IntentInput) => Rejected | undefined,
+): PolicyPreview {
+  const first = findRejection(intent);
+  const sizeRejection = first?.code === 'suspicious-change' ? first : undefined;
+  const rejection = sizeRejection ? findRejection({ ...intent, confirm: true }) : first;
+  if (rejection && !needsOnlyApproval(rejection, intent)) throw rejection;
+  return { sizeRejection, rejection };
+}
+
+const needsOnlyApproval = ({ code }: Rejected, intent: IntentInput): boolean =>
   ['approval-required', 'stages-required', 'rollout-running'].includes(code) && !bypassesApproval(intent);
