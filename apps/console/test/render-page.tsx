@@ -36,7 +36,8 @@ class ProblemResponse {
 }
 
 /** An error response for `mockApi`. Its message is its code. */
-export const problem = (status: number, code: string) => new ProblemResponse({ status, code, detail: code });
+export const problem = (status: number, code: string, fields: object = {}) =>
+  new ProblemResponse({ status, code, detail: code, ...fields });
 
 /**
  * Mocks the node: responds to each request by method and path, e.g. `GET /v1/projects`. A function is called for each

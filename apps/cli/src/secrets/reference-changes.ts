@@ -1,6 +1,5 @@
 import {
-  isJsonArray,
-  isJsonObject,
+  findPlainReplacements,
   referencedSecretName,
   findSecretReferences,
   templateText,
@@ -69,9 +68,7 @@ export async function warnAboutPlainReplacements(
 ): Promise<void> {
   const replaced = configs.flatMap(({ key, changes = [] }) =>
     changes.flatMap(({ pointer, before = null, after = null }) =>
-      [...findSecretReferences(before)]
-        .filter((site) => isPlainValue(valueAt(after, tokensOf(site.pointer) ?? [])))
-        .map((site) => ({ key, name: site.name, pointer: pointer + site.pointer })),
+      findPlainReplacements(before, after).map((site) => ({ key, name: site.name, pointer: pointer + site.pointer })),
     ),
   );
   const warnings = (await selectActiveReferences(api, project, replaced)).map(
@@ -81,9 +78,6 @@ export async function warnAboutPlainReplacements(
   );
   out.message([...new Set(warnings)]);
 }
-
-const isPlainValue = (value: JsonValue = null): boolean =>
-  value !== null && !isJsonObject(value) && !isJsonArray(value);
 
 /**
  * Fails if a plain string would replace a secret reference. A user who types a new password there most likely means to

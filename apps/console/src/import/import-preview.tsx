@@ -9,6 +9,7 @@ import { PublishActions } from '../publishing/publish-actions';
 import type { WriteIntent } from '../publishing/publish-actions';
 import { undoChangesets } from '../publishing/undo-changes';
 import { canRollOut, ConfigPreview, needsApproval, wouldBeRejected } from '../screens/promotion/config-preview';
+import { PlaintextWarning, toChangedConfig } from '../secrets/plaintext-warning';
 import { NoteInput } from '../ui/note-input';
 import { notifySuccess, notifyWarning } from '../ui/notices';
 import { UserText } from '../ui/user-text';
@@ -82,6 +83,7 @@ export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
       {batches.length > 1 && (
         <Text size="sm">These configs are published as {batches.length} changesets, one after another.</Text>
       )}
+      <PlaintextWarning configs={items.map(toChangedConfig)} />
       <AffectedRequestsWarning previews={items} />
       <ExpiryWarnings previews={items} />
       <NoteInput value={note} onChange={setNote} />

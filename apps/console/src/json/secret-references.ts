@@ -1,4 +1,4 @@
-import { pointerOf } from '@config-guardian/values';
+import { findPlainReplacements, parseStored, pointerOf } from '@config-guardian/values';
 import type { Change } from './json-changes';
 import type { Path, JsonNode } from './json-tree';
 import { itemsOf, fieldsOf, parseJson } from './json-tree';
@@ -83,6 +83,14 @@ export const findReplacedPlaintext = (changes: readonly Change[]): readonly stri
   changes.flatMap(({ pointer, before = '', after = '' }) =>
     /^"./.test(before) && before !== '""' && referencedSecret(parseJson(after).root ?? nullNode) !== undefined
       ? pointer
+      : [],
+  );
+
+/** The pointers at which a plain value replaces a reference, or a template that uses a secret. */
+export const findReplacedSecrets = (changes: readonly Change[]): readonly string[] =>
+  changes.flatMap(({ pointer, before = '', after = 'null' }) =>
+    mayUseSecrets(before)
+      ? findPlainReplacements(parseStored(before), parseStored(after)).map((site) => pointer + site.pointer)
       : [],
   );
 

@@ -60,8 +60,10 @@ it('suggests an unused name based on the path', () => {
 
 it('warns that a value replaced by a secret reference remains in the history', () => {
   const before = { pointer: '/db/password', before: '"hunter2"' };
-  const { container } = renderPage(<PlaintextWarning changes={[{ ...before, after: '"other"' }]} />);
+  const { container } = renderPage(
+    <PlaintextWarning configs={[{ key: 'app', changes: [{ ...before, after: '"other"' }] }]} />,
+  );
   expect(container.textContent).not.toContain('history');
-  renderPage(<PlaintextWarning changes={[{ ...before, after: '{"$secret":"db"}' }]} />);
+  renderPage(<PlaintextWarning configs={[{ key: 'app', changes: [{ ...before, after: '{"$secret":"db"}' }] }]} />);
   expect(screen.getByRole('alert').textContent).toMatch(/remains in the history.*db › password/);
 });

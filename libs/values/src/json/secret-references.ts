@@ -1,4 +1,4 @@
-import { appendToken } from './json-pointer';
+import { appendToken, tokensOf, valueAt } from './json-pointer';
 import type { JsonValue } from './json-value';
 import { isJsonArray, isJsonObject } from './json-value';
 import { parseTemplate, templateText } from './templates';
@@ -34,3 +34,10 @@ export function* findSecretReferences(value: JsonValue, pointer = ''): Generator
   else if (isJsonObject(value))
     for (const [field, inner] of Object.entries(value)) yield* findSecretReferences(inner, appendToken(pointer, field));
 }
+
+/** Finds the secret references in `before` that have a plain string, number or boolean in their place in `after`. */
+export const findPlainReplacements = (before: JsonValue, after: JsonValue): readonly SecretReferenceSite[] =>
+  [...findSecretReferences(before)].filter(({ pointer }) => {
+    const value = valueAt(after, tokensOf(pointer) ?? []) ?? null;
+    return value !== null && !isJsonObject(value) && !isJsonArray(value);
+  });

@@ -90,7 +90,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
           schemas={latestSchema && [currentSchema, { ...currentSchema, version: latestSchema.version }]}
         />
         <DiffView areChangesListed before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
-        <PlaintextWarning changes={changes} />
+        <PlaintextWarning configs={[{ key: current.key, changes }]} />
         <DryRunWarnings items={[item]} />
         <NoteInput value={note} onChange={setNote} autoFocus />
         {retryReason && <Text role="status">{retryReason} Retrying…</Text>}

@@ -17,6 +17,7 @@ import { DryRunWarnings, useDryRun } from '../../publishing/dry-run-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
+import { PlaintextWarning, toChangedConfig } from '../../secrets/plaintext-warning';
 import { PublishTarget } from '../../shell/connected-instances';
 import type { ProjectFamily } from '../../shell/project-family';
 import { ChangeList } from '../../ui/change-list';
@@ -181,6 +182,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
             together. Deselect its drafts to publish the others now.
           </Text>
         )}
+        <PlaintextWarning configs={previews.map(toChangedConfig)} />
         <DryRunWarnings items={buildChangeset(selectedDrafts).items} />
         <Group align="flex-start">
           <TextInput

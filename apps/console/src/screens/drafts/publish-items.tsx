@@ -18,6 +18,7 @@ import type { WriteIntent } from '../../publishing/publish-actions';
 import { truncateTitle } from '../../publishing/request-notices';
 import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../publishing/undo-changes';
 import type { LeftAlone, PastChange, UndoPlan } from '../../publishing/undo-changes';
+import { PlaintextWarning, toChangedConfig } from '../../secrets/plaintext-warning';
 import { PublishTarget } from '../../shell/connected-instances';
 import { isInProduction, QualifiedName, useProjectInfos } from '../../shell/project-info';
 import { Icon } from '../../ui/icons';
@@ -300,6 +301,7 @@ function ItemSelection({
           Show more
         </Button>
       )}
+      <PlaintextWarning configs={selectedItems.map(toChangedConfig)} />
       <DeletionWarning items={selectedItems} />
       <AffectedRequestsWarning previews={selectedItems} />
       <ExpiryWarnings previews={selectedItems} />

@@ -10,6 +10,7 @@ import { truncateTitle } from '../../publishing/request-notices';
 import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
 import { undoChangesets } from '../../publishing/undo-changes';
+import { PlaintextWarning, toChangedConfig } from '../../secrets/plaintext-warning';
 import type { ProjectFamily, Project } from '../../shell/project-family';
 import { environmentNameOf } from '../../ui/environment';
 import { NoteInput } from '../../ui/note-input';
@@ -220,6 +221,7 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           </div>
         ))}
         {hasDrafts && <Text>Your unpublished drafts are not included.</Text>}
+        <PlaintextWarning configs={[...selectedItems, ...otherItems].map(toChangedConfig)} />
         <DeletionWarning items={selectedItems} />
         {items.length > 0 && <NoteInput value={note} onChange={setNote} />}
         <PublishActions
