@@ -110,8 +110,8 @@ interface AuthorFilterProps extends ChoiceProps, Pick<ActivityFiltersProps, 'ent
 
 function AuthorFilter({ projectId, entries, ...props }: AuthorFilterProps) {
   const { data: members = [] } = useQuery({ ...allMembersQuery(projectId ?? ''), enabled: projectId !== undefined });
-  // The selected author may have no change that matches the other filters.
-  const labels = new Map<string, string>(props.value === null ? [] : [[props.value, 'One author']]);
+  // The selected user may have no change that matches the other filters.
+  const labels = new Map<string, string>(props.value === null ? [] : [[props.value, 'One user']]);
   for (const { actorId, actorName } of entries)
     if (actorId !== null && actorName !== null) labels.set(actorId, actorName);
   for (const { userId, email } of members) labels.set(userId, email);
@@ -119,13 +119,13 @@ function AuthorFilter({ projectId, entries, ...props }: AuthorFilterProps) {
   return (
     <Select
       {...props}
-      aria-label="Author"
+      aria-label="Published by"
       comboboxProps={{ width: 'max-content', position: 'bottom-start' }}
-      placeholder="Author"
+      placeholder="Published by"
       data={Array.from(labels, ([value, label]) => ({ value, label: nameOf(value) ?? label }))}
       searchable
       clearable
-      clearButtonProps={{ 'aria-label': 'Show all authors' }}
+      clearButtonProps={{ 'aria-label': 'Show changes by all users' }}
       nothingFoundMessage="No matching users"
     />
   );

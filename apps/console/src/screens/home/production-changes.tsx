@@ -66,7 +66,8 @@ function ChangeRow({ change }: { change: Activity }) {
       <div className="home-meta">
         {place && <Scope {...place} count={places.length} />}
         <span>
-          <UserText isCode={configs === 1}>{subject}</UserText> by <Person id={actorId} name={actorName} />
+          <UserText isCode={configs === 1}>{subject}</UserText> by{' '}
+          <Person {...(change.requestedBy ?? { id: actorId, name: actorName })} />
         </span>
       </div>
     </li>
