@@ -27,6 +27,7 @@ describe('the files of an import', () => {
   it.each([
     ['\ufeffformat: 1\r\nconfigs: {}', true],
     ['format: "1"\nconfigs: {}', true],
+    ['format: json\nconfigs: {}', false],
     ['format: 1\nport: 80', false],
   ])('recognize %j as an export: %s', async (text, isExport) =>
     expect(await inspect('a.yaml', text)).toMatchObject({ isExport }),

@@ -1,5 +1,5 @@
 // Converts the chosen files to one file in the export format, which the server validates and imports as a whole.
-import { isJsonObject, parseStored } from '@config-guardian/values';
+import { isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import { api, dataOf } from '../api/client';
 import { checkAgainstSchema } from '../api/content-check';
 import { configQuery, fetchAllPages, queryClient, schemaQuery } from '../api/queries';
@@ -33,8 +33,9 @@ export async function inspectFile(file: File): Promise<ChosenFile> {
   const content =
     format === 'json' || format === 'yaml' ? await readChosenFile({ file, format }).catch(() => undefined) : undefined;
   const root = parseStored(content?.json ?? 'null');
-  // The server checks the value of `format`, so that a damaged export is rejected instead of becoming one config.
-  const isExport = isJsonObject(root) && 'format' in root && isJsonObject(root['configs'] ?? null);
+  // Any numeric `format` counts, so that the server rejects a newer or damaged export instead of storing it as one config.
+  const isExport =
+    isJsonObject(root) && /^"?\d/.test(jsonText(root['format'] ?? null)) && isJsonObject(root['configs'] ?? null);
   return { file, key: suggestKey(file.name), format, isExport };
 }
 
