@@ -14,7 +14,7 @@ import {
 } from '@config-guardian/values';
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import { createContext, use } from 'react';
-import { applyEdits, removeValue, setValue } from '../json/json-edits';
+import { applyEdits, setOrRemove } from '../json/json-edits';
 import type { Path } from '../json/json-tree';
 import { needsQuotes } from '../ui/user-text';
 
@@ -64,9 +64,6 @@ export const isSameValue = (a: MaybeJson, b: MaybeJson): boolean =>
 
 export const isWithin = (pointer: string, parent: string): boolean =>
   pointer === parent || pointer.startsWith(`${parent}/`);
-
-export const setOrRemove = (source: string, path: Path, valueText: string | undefined) =>
-  valueText === undefined ? removeValue(source, path) : setValue(source, path, valueText);
 
 /** The value at a path without the given overrides, which are at or below it. */
 export function withoutOverrides(value: MaybeJson, path: Path, overrides: readonly FieldOverride[]): MaybeJson {

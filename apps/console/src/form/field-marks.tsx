@@ -4,19 +4,12 @@ import { Link } from '@tanstack/react-router';
 import type { MouseEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { exactValueOf } from '../json/json-changes';
+import { setOrRemove } from '../json/json-edits';
 import type { JsonNode, Path } from '../json/json-tree';
 import { useIsPlainData } from '../secrets/plain-data-context';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
-import {
-  describeValue,
-  isSameValue,
-  isWithin,
-  setOrRemove,
-  useAnnotations,
-  valueAtPath,
-  withoutOverrides,
-} from './annotations';
+import { describeValue, isSameValue, isWithin, useAnnotations, valueAtPath, withoutOverrides } from './annotations';
 import { useForm } from './form-context';
 
 export interface AnnotatedFieldProps {

@@ -2,7 +2,8 @@
 import { isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import { api, dataOf } from '../api/client';
 import { checkAgainstSchema } from '../api/content-check';
-import { configQuery, fetchAllPages, queryClient, schemaQuery } from '../api/queries';
+import { findConfig } from '../api/find-config';
+import { fetchAllPages, queryClient, schemaQuery } from '../api/queries';
 import { JsonText, writeJson } from '../json/json-text';
 import { parseTextValue } from '../json/text-values';
 import { impliedFormat, readChosenFile } from './file-formats';
@@ -45,12 +46,6 @@ export const findSchemaId = async (name: string): Promise<string | undefined> =>
       dataOf(api.GET('/v1/schemas', { params: { query: { q: name, limit: 200, cursor } } })),
     )
   ).find((schema) => schema.name === name)?.id;
-
-async function findConfig(projectId: string, key: string) {
-  const params = { path: { projectId }, query: { prefix: key, limit: 1 } };
-  const { items } = await dataOf(api.GET('/v1/projects/{projectId}/configs', { params }));
-  return items[0]?.key === key ? queryClient.fetchQuery({ ...configQuery(projectId, key), staleTime: 0 }) : undefined;
-}
 
 export const mentionsTemplate = (json: string): boolean => json.includes('{"$template":') && json.includes('{{secret');
 

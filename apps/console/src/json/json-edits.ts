@@ -197,3 +197,6 @@ function minimizeEdit(source: string, { from, to, insert }: TextEdit): TextEdit 
   while (end < maxSuffix && source[to - 1 - end] === insert[insert.length - 1 - end]) end++;
   return { from: from + start, to: to - end, insert: insert.slice(start, insert.length - end) };
 }
+
+export const setOrRemove = (source: string, path: Path, valueText: string | undefined): readonly TextEdit[] =>
+  valueText === undefined ? removeValue(source, path) : setValue(source, path, valueText);

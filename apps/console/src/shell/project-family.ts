@@ -2,7 +2,7 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../api/client';
 import { projectsByIdQuery } from '../api/overview';
 import { byEnvironment, environmentsQuery, currentUserQuery, projectQuery } from '../api/queries';
-import { stageOf } from '../ui/environment';
+import { byStage } from '../ui/environment';
 
 export type Project = ApiSchemas['ProjectDto'];
 
@@ -19,10 +19,6 @@ export interface ProjectFamily {
   /** Whether there are any environments. If not, no environment badge is needed. */
   readonly hasEnvironments: boolean;
 }
-
-const stageRank = (project: Project): number => (project.parentId === null ? 0 : stageOf(project) || 0.5);
-/** Base project first, then environments with no recognizable stage, then the stages up to production. */
-const byStage = (a: Project, b: Project): number => stageRank(a) - stageRank(b);
 
 /**
  * Loads the family of a project. Only admins of the base project can list all its environments; other users see only

@@ -26,6 +26,13 @@ const stageColours = ['indigo', 'teal', 'orange', 'red'];
 export const stageOf = (project: Pick<Project, 'environment'>): number =>
   stageColours.includes(colourOf(project)) ? stageColours.indexOf(colourOf(project)) : NaN;
 
+const stageRank = (project: Pick<Project, 'environment'>): number =>
+  project.environment === null ? 0 : stageOf(project) || 0.5;
+
+/** Base project first, then environments with no recognizable stage, then the stages up to production. */
+export const byStage = (a: Pick<Project, 'environment'>, b: Pick<Project, 'environment'>): number =>
+  stageRank(a) - stageRank(b);
+
 export const isProduction = (project: Pick<Project, 'environment'>): boolean => colourOf(project) === 'red';
 
 /** The environment's name, or `base` for the base project. */

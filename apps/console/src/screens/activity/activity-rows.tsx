@@ -1,8 +1,8 @@
 import { Button } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
+import { useQueries } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Activity } from '../../api/activity';
-import { currentUserQuery } from '../../api/queries';
+import { projectPermissionsQuery } from '../../api/queries';
 import { Timeline } from '../../timeline/timeline';
 import { EnvironmentBadge } from '../../ui/environment';
 import { Person } from '../../ui/people';
@@ -28,10 +28,10 @@ const describeActivity = ({ title, items, configs }: Activity): string =>
 export function ActivityRows({ entries, isStale, configKey, isSingleProject, hasEnvironments }: ActivityRowsProps) {
   const [changeToUndo, setChangeToUndo] = useState<Activity>();
   const [rollbackTarget, setRollbackTarget] = useState<Activity>();
-  const { data: user } = useQuery(currentUserQuery());
-  const canEdit = (place: Activity['places'][number]): boolean =>
-    user !== undefined &&
-    (user.isAdmin || user.roles.some(({ projectId, role }) => projectId === place.projectId && role !== 'viewer'));
+  const projectIds = [...new Set(entries.flatMap(({ places }) => places.map(({ projectId }) => projectId)))];
+  const access = useQueries({ queries: projectIds.map(projectPermissionsQuery) });
+  const canEdit = ({ projectId }: Activity['places'][number]): boolean =>
+    access[projectIds.indexOf(projectId)]?.data?.permissions.includes('config.update') === true;
   const showsPlaces = !isSingleProject || hasEnvironments;
   return (
     <>

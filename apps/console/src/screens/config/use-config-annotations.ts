@@ -5,6 +5,7 @@ import { activeChangeRequestsQuery } from '../../api/change-requests';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
+import { findConfig } from '../../api/find-config';
 import { isActive } from '../../api/rollouts';
 import type { Annotations, FieldRequest, OtherEnvironment } from '../../form/annotations';
 import { holdsPlainData } from '../../secrets/plain-data-context';
@@ -25,14 +26,8 @@ const contentQuery = (projectId: string, key: string) =>
     retry: false,
     refetchInterval: pollIntervalMs,
     queryFn: async ({ signal }) => {
-      // A missing config is normal here, but browsers log every 404 as an error.
-      const params = { path: { projectId }, query: { prefix: key, limit: 1 } };
-      const { items } = await dataOf(api.GET('/v1/projects/{projectId}/configs', { params, signal }));
-      if (items[0]?.key !== key) return null;
-      const config = await dataOf(
-        api.GET('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key } }, signal }),
-      );
-      return { text: config.content.text, isPlainData: holdsPlainData(config) };
+      const config = await findConfig(projectId, key, signal);
+      return config ? { text: config.content.text, isPlainData: holdsPlainData(config) } : null;
     },
   });
 

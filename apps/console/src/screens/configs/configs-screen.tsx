@@ -9,7 +9,7 @@ import type { ValueColumn, ValuesFilter } from '../../api/values';
 import { useDrafts } from '../../document/drafts';
 import { useProjectFamily } from '../../shell/project-family';
 import { Empty } from '../../ui/empty';
-import { EnvironmentBadge, stageOf } from '../../ui/environment';
+import { byStage, EnvironmentBadge } from '../../ui/environment';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { ButtonLink } from '../../ui/links';
@@ -35,9 +35,8 @@ export function ConfigsScreen() {
   return <ProjectConfigs key={projectId} projectId={projectId} />;
 }
 
-const rankOf = (column: ValueColumn): number => (column.environment === null ? 0 : stageOf(column) || 0.5);
 const inPromotionOrder = ({ environments }: { readonly environments: readonly ValueColumn[] }) =>
-  environments.toSorted((a, b) => rankOf(a) - rankOf(b));
+  environments.toSorted(byStage);
 
 function ProjectConfigs({ projectId }: { projectId: string }) {
   const family = useProjectFamily(projectId);

@@ -2,7 +2,7 @@ import { isJsonObject, jsonText, mergeDocuments, parseStored, tokensOf, valueAt 
 import { configQuery, queryClient, revisionQuery } from '../../api/queries';
 import { deleteDraft, draftOf, saveDraft } from '../../document/drafts';
 import type { DraftKey } from '../../document/drafts';
-import { applyEdits, removeValue, setValue } from '../../json/json-edits';
+import { applyEdits, setOrRemove } from '../../json/json-edits';
 import { compact, parseJson, pretty } from '../../json/json-tree';
 import { fieldNameOf } from './field-names';
 
@@ -13,7 +13,7 @@ export function withField(text: string, pointer: string, json: string | undefine
   const parents = path.map((_name, depth) => valueAt(content, path.slice(0, depth)));
   if (parents.some((parent) => parent !== undefined && !isJsonObject(parent)))
     throw new Error(`Cannot set ${fieldNameOf(pointer)}, because its parent is not an object. Use the editor instead.`);
-  return applyEdits(text, json === undefined ? removeValue(text, path) : setValue(text, path, json));
+  return applyEdits(text, setOrRemove(text, path, json));
 }
 
 export const fetchLatest = ({ projectId, key }: DraftKey) =>

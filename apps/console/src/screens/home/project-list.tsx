@@ -2,7 +2,7 @@ import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { lastChangesQuery, overviewQuery } from '../../api/overview';
-import { EnvironmentBadge, environmentNameOf, listedNameOf, stageOf } from '../../ui/environment';
+import { byStage, EnvironmentBadge, environmentNameOf, listedNameOf } from '../../ui/environment';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
 import { LoadMore } from '../../ui/load-more';
@@ -15,7 +15,6 @@ import { HomeSection } from './home-section';
 type Status = ApiSchemas['ProjectStatusDto'];
 
 const maxUnfilteredProjects = 10;
-const rankOf = (status: Status): number => (status.environment === null ? 0 : stageOf(status) || 0.5);
 
 type LastChange = ApiSchemas['LastChangeDto'];
 const batchSize = 100;
@@ -72,7 +71,7 @@ function ProjectRow({
   lastChange: LastChange | undefined;
   project: ApiSchemas['ProjectOverviewDto'];
 }) {
-  const statuses = project.environments.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const statuses = project.environments.toSorted(byStage);
   const used = statuses.filter(({ connections }) => connections.instanceCount > 0 || connections.apiKeyUsedAt !== null);
   const badges = statuses.filter(
     (status) => status.environment !== null || status.isProtected || status.requiresRollouts,

@@ -15,7 +15,7 @@ import { Icon } from '../../ui/icons';
 import { ButtonLink, TextLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from '../api-key/connection-status';
-import { ProjectForm } from '../projects/create-project';
+import { NewProjectForm } from '../projects/create-project';
 import './setup-checklist.css';
 
 const ImportConfigsDialog = lazy(async () => ({
@@ -60,7 +60,7 @@ export function SetupChecklist({ projectId = '' }: { projectId: string | undefin
           </Text>
         )}
         {projectId === '' && (
-          <ProjectForm
+          <NewProjectForm
             onCreated={(result) => {
               setCreated(result);
               void navigate({ to: '/', search: { setup: result.id }, replace: true });

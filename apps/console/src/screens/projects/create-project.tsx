@@ -26,12 +26,12 @@ export function CreateProject({ onClose }: { onClose: () => void }) {
       closeOnClickOutside={!created}
       closeOnEscape={!created}
     >
-      {created ? <ApiKeyReveal apiKey={created.apiKey} onDone={close} /> : <ProjectForm onCreated={setCreated} />}
+      {created ? <ApiKeyReveal apiKey={created.apiKey} onDone={close} /> : <NewProjectForm onCreated={setCreated} />}
     </Modal>
   );
 }
 
-export function ProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedProjectDto']) => void }) {
+export function NewProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedProjectDto']) => void }) {
   const [name, setName] = useState('');
   const [description, setDescription] = useState('');
   const create = useMutation({
