@@ -32449,6 +32449,10 @@ components:
           type: array
           items:
             type: string
+        changeRequests:
+          type: integer
+          example: 1
+          description: For a schema, the number of open or scheduled change requests that need it. Absent if there are none.
         restorableUntil:
           type: string
           format: date-time

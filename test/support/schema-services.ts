@@ -45,7 +45,7 @@ export function createServices(
     const impact = new SchemaImpact(consensus, checks, validator, secrets.values, {} as ConfigVersions);
     return {
       schemas: new SchemasService(consensus, {} as History, checks, settings),
-      changes: new SchemaChangesService(consensus, checks, impact, schemaLocks),
+      changes: new SchemaChangesService(consensus, checks, impact, schemaLocks, {} as History),
       configs: new ConfigsService(
         consensus,
         new ChangeValidator(consensus, checks, history, secrets.validation),

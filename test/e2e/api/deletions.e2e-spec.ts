@@ -60,6 +60,25 @@ describe('a deletion dry run', () => {
     await world.asAdmin('get', `/v1/projects/${shop.id}/configs/${key}`).expect(200);
   });
 
+  it('counts the open change requests that need a schema', async () => {
+    const [project, needed, unused] = [await world.aProject(), await world.aSchema({}), await world.aSchema()];
+    const items = ['a', 'b'].map((key) => ({
+      projectId: project.id,
+      key,
+      operation: 'create',
+      schemaId: needed.id,
+      content: {},
+    }));
+    const { body } = await world
+      .asAdmin('post', '/v1/requests')
+      .send({ title: 'Add', items, publishAt: '2090-01-01T00:00:00Z' })
+      .expect(201);
+    expect(await previewOf(`/v1/schemas/${needed.id}`)).toMatchObject({ changeRequests: 1 });
+    expect(await previewOf(`/v1/schemas/${unused.id}`)).not.toHaveProperty('changeRequests');
+    await world.asAdmin('post', `/v1/requests/${body.id}/withdraw`).send({}).expect(200);
+    expect(await previewOf(`/v1/schemas/${needed.id}`)).not.toHaveProperty('changeRequests');
+  });
+
   it('fails in the same cases as the deletion', async () => {
     const unused = await world.aSchema();
     const user = await world.aUser();

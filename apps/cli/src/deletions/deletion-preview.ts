@@ -27,6 +27,8 @@ export type ResourceKind = 'project' | 'config' | 'other';
 
 /** Describes what else is deleted with a resource, and how many instances use it. */
 export function describeUsage(preview: DeletionPreview | undefined, kind: ResourceKind): readonly string[] {
+  if (preview?.changeRequests)
+    return [`${formatCount(preview.changeRequests, 'open change request')} cannot be published without it.`];
   if (kind === 'other') return [];
   if (!preview) return ['This server cannot report usage.'];
   const { configs, environments, unreachableNodes = [] } = preview;

@@ -50,7 +50,7 @@ export function DeletionDialog({ path, name, children, onClose, ...props }: Dele
 type ConfirmationProps = Omit<DeletionDialogProps, 'path' | 'name'> & { readonly preview: DeletionPreview };
 
 function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: ConfirmationProps) {
-  const { name } = preview;
+  const { name, changeRequests } = preview;
   const [typedName, setTypedName] = useState('');
   const requiresName = touchesProduction(kind, preview);
   const isConfirmed = !requiresName || typedName.trim() === name;
@@ -68,6 +68,11 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
         {kind === 'project' && <ProjectImpact {...preview} />}
         {kind === 'config' && <ConfigImpact {...preview} />}
         {children}
+        {changeRequests !== undefined && (
+          <p className="error">
+            {changeRequests} open change {changeRequests === 1 ? 'request' : 'requests'} cannot be published without it.
+          </p>
+        )}
         <RestoreNote {...preview} />
         {requiresName && (
           <TextInput

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { changeRequests } from '../change-requests/core/change-request.table';
 import type { DeletionPreviewDto } from '../common/http/deletion-preview';
 import { unusedPreview } from '../common/http/deletion-preview';
 import { requirePrecondition, withEtagInRejection } from '../common/http/precondition';
@@ -9,6 +10,7 @@ import { reject } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import { noteOf, commandFor } from '../consensus/command-note';
 import { requireRestorable, projectedRestoreDeadline } from '../consensus/deletions/deletion.rules';
+import { History } from '../consensus/history';
 import { validateAndPropose } from '../schemas/validate-and-propose';
 import { preconditionFrom } from '../schemas/expected-version';
 import type { DeletionOptions, ExpectedVersionQuery } from '../schemas/expected-version';
@@ -64,6 +66,7 @@ export class SchemaChangesService {
     private readonly checks: SchemaChecks,
     private readonly impacts: SchemaImpact,
     private readonly writePauses: SchemaHolds,
+    private readonly history: History,
   ) {}
 
   async impact(
@@ -135,12 +138,24 @@ export class SchemaChangesService {
   }
 
   /** Rejects in the same cases as the deletion itself. */
-  previewDeletion(schemaId: string, context: RequestContext): DeletionPreviewDto {
+  async previewDeletion(schemaId: string, context: RequestContext): Promise<DeletionPreviewDto> {
     const { state } = this.consensus;
     const { name } = requireSchema(state, schemaId);
     requireUnused(state, schemaId, context);
     requireUnreferenced(state, schemaId);
-    return unusedPreview(name, projectedRestoreDeadline(state, deleteSchema, this.consensus.now));
+    const preview = unusedPreview(name, projectedRestoreDeadline(state, deleteSchema, this.consensus.now));
+    const count = await this.#countOpenRequests(schemaId, context);
+    return count === 0 ? preview : { ...preview, changeRequests: count };
+  }
+
+  async #countOpenRequests(schemaId: string, { deadline }: RequestContext): Promise<number> {
+    const open = [...this.consensus.state.of(changeRequests).all()].filter(({ state }) => state === 'open');
+    if (open.length === 0) return 0;
+    const sql = 'SELECT DISTINCT index FROM request_items WHERE index = ANY ($1) AND schema_id = $2';
+    const rows = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<unknown[]>(sql, [open.map(({ contentIndex }) => contentIndex), schemaId]),
+    );
+    return rows.length;
   }
 
   async delete(

@@ -8,6 +8,7 @@ import type { ConfigVersions } from '../configs/config-versions';
 import { SchemaChangesService } from '../configs/schema-changes.service';
 import { SchemaImpact } from '../configs/schema-impact';
 import type { ConsensusService } from '../consensus/consensus.service';
+import type { History } from '../consensus/history';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { SchemaHolds } from '../schemas/schema-holds';
 import type { FutureUsage } from './future-usage';
@@ -63,6 +64,7 @@ function schemaChangesWithOtherKey(machine: ReturnType<typeof aConfigMachine>): 
     checks,
     new SchemaImpact(consensus, checks, validator, values, {} as ConfigVersions),
     writePauses,
+    {} as History,
   );
 }
 

@@ -65,6 +65,14 @@ export class DeletionPreviewDto {
   })
   readonly unreachableNodes?: readonly string[];
 
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 1,
+    description:
+      'For a schema, the number of open or scheduled change requests that need it. Absent if there are none.',
+  })
+  readonly changeRequests?: number;
+
   @ApiProperty({
     type: String,
     format: 'date-time',
