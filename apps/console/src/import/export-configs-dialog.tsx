@@ -2,16 +2,21 @@ import { Group, Radio, Text, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf, openStream } from '../api/client';
-import { useProjectFamily } from '../shell/project-family';
 import { download } from '../ui/download';
 import { FormDialog } from '../ui/form-dialog';
 import { EnvironmentSelect } from './environment-select';
+
+/** Uses the project list, which names the base project even to a user who has no role in it. */
+async function fileNameOf(projectId: string): Promise<string> {
+  const query = { ids: projectId, include: 'environments' } as const;
+  const [project] = (await dataOf(api.GET('/v1/projects', { params: { query } }))).items;
+  return [project?.parentName, project?.name ?? 'configs'].filter(Boolean).join('-');
+}
 
 export function ExportConfigsDialog({ projectId, onClose }: { projectId: string; onClose: () => void }) {
   const [sourceId, setSourceId] = useState(projectId);
   const [format, setFormat] = useState('yaml');
   const [prefix, setPrefix] = useState('');
-  const family = useProjectFamily(sourceId);
   const save = useMutation({
     mutationFn: async () => {
       const filter = prefix === '' ? undefined : { prefix };
@@ -21,8 +26,7 @@ export function ExportConfigsDialog({ projectId, onClose }: { projectId: string;
         throw new Error(filter ? `No key starts with “${prefix}”.` : 'There are no configs to export.');
       const query = new URLSearchParams({ format, ...filter }).toString();
       const response = await openStream(`/v1/projects/${sourceId}/export?${query}`, new AbortController().signal);
-      const name = [family?.parent?.name, family?.current.environment].filter(Boolean).join('-');
-      download(`${name}.${format}`, await response.blob());
+      download(`${await fileNameOf(sourceId)}.${format}`, await response.blob());
     },
     onSuccess: onClose,
   });
@@ -30,7 +34,6 @@ export function ExportConfigsDialog({ projectId, onClose }: { projectId: string;
     <FormDialog
       title="Export configs"
       submitLabel="Download"
-      canSubmit={family !== undefined}
       mutation={save}
       onSubmit={() => save.mutate()}
       onClose={onClose}
