@@ -67,7 +67,7 @@ describeConsole('publishing from the console', () => {
     await visitor.close();
   });
 
-  it('keeps the draft when a version is undone, and flags a draft of an older version', async () => {
+  it('keeps the draft when a version is undone, and flags a draft that conflicts with a newer version', async () => {
     const integer = { type: 'integer' };
     const jsonSchema = { type: 'object', properties: { port: integer, size: integer } };
     const { key: name } = await world.aConfig(project, await world.aSchema(jsonSchema), 'sized', { port: 1, size: 10 });
@@ -82,10 +82,10 @@ describeConsole('publishing from the console', () => {
     expect([await field(page, 'port').inputValue(), await field(page, 'size').inputValue()]).toEqual(['1', '11']);
     expect(await page.getByText('was published').count()).toBe(0);
 
-    const change = { content: { port: 3, size: 10 }, expectedVersion: 3 };
+    const change = { content: { port: 3, size: 12 }, expectedVersion: 3 };
     await world.asAdmin('put', `/v1${sizedPath}`).send(change).expect(200);
     await page.getByRole('navigation').getByRole('link', { name: 'Drafts' }).click();
-    await page.getByText('Version 4 has been published since').waitFor();
+    await page.getByText('Version 4 of sized conflicts with your draft').waitFor();
     await page.getByText('Select at least one config').waitFor();
     await page.getByRole('button', { name: `Discard ${name}` }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Discard' }).click();

@@ -140,6 +140,39 @@ describeConsole('the table of values by environment', () => {
     expect(await contents()).toEqual([inBase, inStaging, { ...checkout, timeout: 30, host: 'next' }]);
   });
 
+  it('shows a conflict with a draft, and merges the drafts that have none', async () => {
+    await user.open(`/projects/${base.id}/configs`);
+    for (const environment of ['staging', 'production']) {
+      await button(`Edit checkout › timeout in ${environment}: 5`).click();
+      await page.keyboard.type('7\n');
+    }
+    await page.getByText('2 unpublished drafts').waitFor();
+    await update(staging, { host: 'theirs' });
+    await update(production, { timeout: 60 });
+    await page.getByRole('link', { name: 'Conflict: now 60' }).waitFor();
+    await button('Review drafts').click();
+    await page.getByText('Version 2 of checkout conflicts with your draft').waitFor();
+    await button('Publish 1 of 2').click();
+    await page.getByText('Published checkout in staging.').waitFor();
+    expect(await contents()).toMatchObject([checkout, { host: 'theirs', timeout: 7 }, { timeout: 60 }]);
+  });
+
+  it('names nested fields in full, opens the editor for a missing secret, and calls a removal a removal', async () => {
+    await world
+      .asAdmin('put', `/v1/projects/${production.id}/secrets/db`)
+      .send({ value: 'hunter2', expectedVersion: 0 });
+    await update(production, { db: { password: { $secret: 'db' } } });
+    await update(staging, { db: { port: 1 } });
+    await user.open(`/projects/${base.id}/configs`);
+    await page.getByRole('cell').getByText('db › password').first().waitFor();
+    expect(await page.getByRole('link', { name: 'not set' }).count()).toBe(2);
+    await button('Fields of checkout').click();
+    await button('Actions for checkout › db › password in staging').click();
+    await page.getByRole('menuitem', { name: 'Remove from production' }).click();
+    await button('Remove from production').click();
+    await page.getByText('checkout › db › password removed from production.').waitFor();
+  });
+
   it("edits by keyboard, keeps others' changes, shares drafts with the editor, and publishes them together", async () => {
     const { keyboard } = page;
     const edit = async (text: string): Promise<void> => {

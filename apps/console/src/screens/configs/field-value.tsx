@@ -8,11 +8,12 @@ import { needsQuotes, revealBidiControls } from '../../ui/user-text';
 import { labelOf } from './field-names';
 import type { CellAddress } from './table-context';
 import { parseIfValid } from './use-row-drafts';
+import type { DraftValue } from './use-row-drafts';
 
 interface FieldValueProps extends CellAddress {
   readonly field: ValueField;
   /** The value in the draft, if it changes this field. */
-  readonly edited: ValueSummary | undefined;
+  readonly edited: DraftValue | undefined;
 }
 
 /** Edits run in order, because each reads the draft that the previous one wrote. */
@@ -46,7 +47,8 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
     );
   const text = displayTextOf(value);
   const props = { className: 'cell-value', 'data-kind': kind, title: revealBidiControls(preview) };
-  if (isTruncated || kind === 'text' || kind === 'secret')
+  const inputKind = kind === 'unset' ? inheritedKindOf(field) : kind;
+  if (isTruncated || inputKind === 'text' || inputKind === 'secret')
     return (
       <Link to="/projects/$projectId/configs/$key" params={config} {...props}>
         {kind === 'secret' && <Icon name="secret" size={13} />}
@@ -68,8 +70,7 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
       {isEditing && (
         <ValueInput
           label={label}
-          // A new value gets the type that the field has in other environments.
-          kind={kind === 'unset' ? (field.values.find((other) => other.kind !== 'unset')?.kind ?? kind) : kind}
+          kind={inputKind}
           initialText={preview}
           onSave={save}
           onClose={(returnsFocus) => {
@@ -80,6 +81,25 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
       )}
     </>
   );
+}
+
+/** Shows the published value that a draft would hide, if it has changed since the draft began. */
+export function DraftConflict({ row, column, position, field, edited }: FieldValueProps) {
+  const [published, version] = [field.values[position], row.cells[position]?.version];
+  if (!edited || !published || !version || version <= edited.base.version) return null;
+  if ([edited, edited.base].some(({ kind, preview }) => kind === published.kind && preview === published.preview))
+    return null;
+  return (
+    <Link className="cell-note" to="/projects/$projectId/configs/$key" params={{ projectId: column.id, key: row.key }}>
+      <span className="error">Conflict: now {displayTextOf(published)}</span>
+    </Link>
+  );
+}
+
+/** A new value gets the type that the field has in other environments. It is a secret if it is one in any of them. */
+function inheritedKindOf({ values }: ValueField): ValueSummary['kind'] {
+  const kinds = values.map(({ kind }) => kind).filter((kind) => kind !== 'unset');
+  return kinds.includes('secret') ? 'secret' : (kinds[0] ?? 'unset');
 }
 
 function enqueue(edit: () => Promise<void>): void {

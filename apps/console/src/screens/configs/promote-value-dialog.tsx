@@ -24,7 +24,23 @@ export function PromoteValueDialog({ value, onClose }: { value: PromotedValue; o
     environmentNameOf(value.source),
     environmentNameOf(value.target),
   ];
-  const title = `Promote ${subject} to ${to}`;
+  const { title, intro, success, ...labels } = value.isRemoval
+    ? {
+        title: `Remove ${subject} from ${to}`,
+        intro: `This field is not set in ${from}. Removes only this field from ${to}. Drafts are not included.`,
+        success: `${subject} removed from ${to}.`,
+        emptyMessage: `Nothing to remove. This field is not set in ${to} either.`,
+        submitLabel: `Remove from ${to}`,
+        undoLabel: 'removal',
+      }
+    : {
+        title: `Promote ${subject} to ${to}`,
+        intro: `Copies only this published value from ${from}. If it differs from the base version that ${to} has, it becomes an override. Drafts are not included.`,
+        success: `${subject} promoted to ${to}.`,
+        emptyMessage: `Nothing to promote. ${to} already has the value that is published in ${from}.`,
+        submitLabel: `Promote to ${to}`,
+        undoLabel: 'promotion',
+      };
   return (
     <Modal opened onClose={onClose} size="xl" title={<UserText>{title}</UserText>}>
       <PublishItems
@@ -33,13 +49,11 @@ export function PromoteValueDialog({ value, onClose }: { value: PromotedValue; o
         title={title}
         intro={
           <Text c="dimmed">
-            <UserText>{`Copies only this published value from ${from}. If it differs from the base version that ${to} has, it becomes an override. Drafts are not included.`}</UserText>
+            <UserText>{intro}</UserText>
           </Text>
         }
-        emptyMessage={`Nothing to promote. ${to} already has the value that is published in ${from}.`}
-        submitLabel={`Promote to ${to}`}
-        undoLabel="promotion"
-        successMessage={() => `${subject} promoted to ${to}.`}
+        {...labels}
+        successMessage={() => success}
         isInitiallySelected
         onClose={onClose}
       />

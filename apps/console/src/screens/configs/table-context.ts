@@ -15,6 +15,8 @@ export interface PromotedValue {
   readonly pointer: string;
   readonly source: ValueColumn;
   readonly target: ValueColumn;
+  /** Whether the field is not set in the source, so that the target loses it. */
+  readonly isRemoval: boolean;
 }
 
 export type TableDialog =

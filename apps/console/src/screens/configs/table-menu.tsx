@@ -65,6 +65,7 @@ function CellItems({ row, column, position, field }: CellAddress) {
       ? columns.filter((_other, index) => index !== position && row.cells[index]?.version)
       : [];
   const pointer = (field ?? row.fields.find((each) => each.pointer === ''))?.pointer;
+  const isRemoval = field?.values[position]?.kind === 'unset';
   return (
     <>
       {pointer !== undefined &&
@@ -73,9 +74,13 @@ function CellItems({ row, column, position, field }: CellAddress) {
           .map((target) => (
             <MenuItem
               key={target.id}
-              onClick={() => openDialog({ type: 'promote-value', value: { key, pointer, source: column, target } })}
+              onClick={() =>
+                openDialog({ type: 'promote-value', value: { key, pointer, source: column, target, isRemoval } })
+              }
             >
-              <UserText>Promote value to {environmentNameOf(target)}</UserText>
+              <UserText>
+                {isRemoval ? 'Remove from' : 'Promote value to'} {environmentNameOf(target)}
+              </UserText>
             </MenuItem>
           ))}
       {!field &&

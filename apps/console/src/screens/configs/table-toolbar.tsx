@@ -4,6 +4,7 @@ import { environmentNameOf } from '../../ui/environment';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
+import { lastStagesOf } from './column-choices';
 
 /** `app.*` matches keys that start with `app.`. Any other text is searched for in keys and values. */
 const parseFilter = (text: string) =>
@@ -23,7 +24,8 @@ export function TableToolbar({ readable, shown, isDiffering }: TableToolbarProps
   const navigate = useNavigate({ from: '/projects/$projectId/configs' });
   const update = (next: typeof search): void =>
     void navigate({ search: (previous) => ({ ...previous, ...next }), replace: true });
-  const lastStages = readable.slice(-2);
+  const lastStages = lastStagesOf(readable);
+  const [earlier, ...later] = lastStages.map(environmentNameOf);
   const comparesLastStages = isDiffering && idsOf(shown) === idsOf(lastStages);
   return (
     <div className="values-toolbar">
@@ -57,7 +59,7 @@ export function TableToolbar({ readable, shown, isDiffering }: TableToolbarProps
                   )
                 }
               >
-                <UserText>{lastStages.map(environmentNameOf).join(' vs ')}</UserText>
+                <UserText>{`${earlier} vs ${later.length > 1 ? 'production' : later[0]}`}</UserText>
               </button>
             )}
           </div>

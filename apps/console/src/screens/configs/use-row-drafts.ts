@@ -5,8 +5,13 @@ import { useMemo } from 'react';
 import { revisionQuery } from '../../api/queries';
 import type { Draft } from '../../document/drafts';
 
+export interface DraftValue extends ValueSummary {
+  /** The version that the draft is based on, and the field's value in it. */
+  readonly base: ValueSummary & { readonly version: number };
+}
+
 /** Returns a field's value in the draft, or undefined if the draft does not change it. */
-export type DraftLookup = (pointer: string) => ValueSummary | undefined;
+export type DraftLookup = (pointer: string) => DraftValue | undefined;
 
 /** The drafts of one config by project ID. */
 export type RowDrafts = ReadonlyMap<string, DraftLookup>;
@@ -21,19 +26,19 @@ export function useRowDrafts(drafts: readonly Draft[]): RowDrafts {
     combine: textsOf,
   });
   return useMemo(
-    () => new Map(drafts.map(({ projectId, text }, position) => [projectId, toLookup(bases[position], text)])),
+    () => new Map(drafts.map((draft, position) => [draft.projectId, toLookup(bases[position], draft)])),
     [drafts, bases],
   );
 }
 
-function toLookup(baseText: string | undefined, draftText: string): DraftLookup {
-  const [base, edited] = [baseText, draftText].map(parseIfValid);
+function toLookup(baseText: string | undefined, { text, baseVersion }: Draft): DraftLookup {
+  const [base, edited] = [baseText, text].map(parseIfValid);
   return (pointer) => {
     if (base === undefined || edited === undefined) return undefined;
     const [before, after] = [base, edited].map((content) => valueAt(content, tokensOf(pointer) ?? []));
     const isSame =
       before === undefined || after === undefined ? before === after : jsonText(before) === jsonText(after);
-    return isSame ? undefined : summarizeValue(after);
+    return isSame ? undefined : { ...summarizeValue(after), base: { ...summarizeValue(before), version: baseVersion } };
   };
 }
 

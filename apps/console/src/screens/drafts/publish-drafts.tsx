@@ -1,14 +1,15 @@
 import { Checkbox, Group, Stack, Text, TextInput } from '@mantine/core';
-import { useQueries } from '@tanstack/react-query';
+import { useMutation, useQueries } from '@tanstack/react-query';
 import type { FormEvent } from 'react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
-import { hasCode } from '../../api/problem';
+import { hasCode, messageOf } from '../../api/problem';
 import { configQuery, queryClient, revisionQuery } from '../../api/queries';
 import { useChange } from '../../api/use-change';
 import type { Draft, DraftKey } from '../../document/drafts';
 import { draftOf, deleteDraft } from '../../document/drafts';
+import { rebaseDraft } from '../../document/rebase-draft';
 import { changesBetween } from '../../json/json-changes';
 import { patchBetween } from '../../json/json-patches';
 import { JsonText } from '../../json/json-text';
@@ -163,9 +164,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
                 </span>
               )}
               {!isBaseGone(index) && newerVersions[index] !== undefined && (
-                <span className="error">
-                  Version {newerVersions[index]} has been published since. Open the config to merge it.
-                </span>
+                <NewerVersionMerge draft={draft} version={newerVersions[index]} />
               )}
               {after ? (
                 before && <ChangeList changes={changesBetween(before, after)} />
@@ -207,7 +206,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           key={`${drafts.length} ${[...excludedIds].join()}`}
           projectId={strictest.id}
           changes={selectedDrafts.map(({ projectId }) => ({ projectId, operation: 'update' }))}
-          label={`Publish ${selectedDrafts.length > 1 ? `all ${selectedDrafts.length}` : 'draft'}`}
+          label={publishLabel(selectedDrafts.length, drafts.length)}
           canRollOut={targets.length <= 1}
           onPublish={(intent) => publish.mutate({ submittedDrafts: selectedDrafts, intent })}
           isPublishing={publish.isPending}
@@ -232,5 +231,21 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
         </PublishActions>
       </Stack>
     </form>
+  );
+}
+
+function publishLabel(selectedCount: number, draftCount: number): string {
+  if (draftCount <= 1) return 'Publish draft';
+  return selectedCount === draftCount ? `Publish all ${draftCount}` : `Publish ${selectedCount} of ${draftCount}`;
+}
+
+/** Merges a newer version into a draft, or explains why it cannot. */
+function NewerVersionMerge({ draft: { projectId, key }, version }: { draft: DraftKey; version: number }) {
+  const { mutate, error } = useMutation({ mutationFn: (newer: number) => rebaseDraft({ projectId, key }, newer) });
+  useEffect(() => mutate(version), [mutate, version]);
+  return error ? (
+    <span className="error">{messageOf(error)}</span>
+  ) : (
+    <span className="hint">Merging version {version}…</span>
   );
 }
