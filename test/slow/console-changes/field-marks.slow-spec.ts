@@ -80,6 +80,22 @@ describeConsole("the marks and columns of a config's editor", () => {
     await button('Discard').click();
   });
 
+  it('leave room for seven values in a window of 900 px', async () => {
+    const base = await world.aProject();
+    const values = { host: 'a', port: 1, sale: false, title: 'b', timeout: 5, region: 'eu', retries: 3 };
+    const properties = Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [name, { type: typeof value, description: `The ${name}.` }]),
+    );
+    await world.aConfig(base, await world.aSchema({ type: 'object', properties }), 'app', values);
+    await post(`/projects/${base.id}/environments`, { name: 'production' });
+    await page.setViewportSize({ width: 1280, height: 900 });
+    await user.navigate(`/projects/${base.id}/configs/app`);
+    await row('retries').getByText('config missing').waitFor();
+    const box = await row('retries').boundingBox();
+    const bar = await page.locator('.edit-bar').boundingBox();
+    expect(box && box.y + box.height).toBeLessThanOrEqual(900 - (bar?.height ?? 0));
+  });
+
   it('show plain $template data as data in the history of a config that no longer has it', async () => {
     const project = await world.aProject();
     await world.aConfig(project, await world.aSchema({ type: 'object' }), 'mail', { body: { $template: 'Hi' } });
