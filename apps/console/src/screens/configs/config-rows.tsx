@@ -8,7 +8,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 import { fieldNameOf } from './field-names';
-import { FieldValue } from './field-value';
+import { DraftConflict, FieldValue } from './field-value';
 import { useTable } from './table-context';
 import type { CellAddress } from './table-context';
 import { CellMenu } from './table-menu';
@@ -83,7 +83,9 @@ interface CellProps extends CellAddress {
 /** Previews the first fields and the edited ones. Marks that none of them has get a line of their own. */
 function PreviewCell({ draft, ...address }: CellProps) {
   const { row, column, position } = address;
-  const shown = row.fields.filter(({ pointer }, index) => index < previewFields || draft?.(pointer));
+  const shown = row.fields
+    .filter(({ pointer }, index) => index < previewFields || draft?.(pointer))
+    .toSorted((a, b) => a.position - b.position);
   const shownMarks = shown.flatMap(({ values }) => values[position]?.marks ?? []);
   const otherMarks = row.cells[position]?.marks.filter((_mark, index) => !shownMarks.includes(index)) ?? [];
   const hasOtherEdits = draft !== undefined && !shown.some(({ pointer }) => draft(pointer));
@@ -142,21 +144,24 @@ function ValueLine({
   const reference = field.values[row.cells.findIndex(({ version }) => version !== null)];
   const name = fieldNameOf(field.pointer);
   return (
-    <div
-      className="cell-line"
-      data-edited={edited && true}
-      data-differs={field.values[position]?.variant !== reference?.variant || undefined}
-    >
-      {showsName && name !== '' && (
-        <span className="cell-name" title={name}>
-          <UserText>{fieldNameOf(field.pointer.slice(field.pointer.lastIndexOf('/')))}</UserText>
+    <>
+      <div
+        className="cell-line"
+        data-edited={edited && true}
+        data-differs={field.values[position]?.variant !== reference?.variant || undefined}
+      >
+        {showsName && name !== '' && (
+          <span className="cell-name" title={name}>
+            <UserText>{name}</UserText>
+          </span>
+        )}
+        <FieldValue {...address} edited={edited} />
+        <span className="cell-marks">
+          <ValueMarks projectId={column.id} marks={marks ?? []} isDraft={edited !== undefined} />
         </span>
-      )}
-      <FieldValue {...address} edited={edited} />
-      <span className="cell-marks">
-        <ValueMarks projectId={column.id} marks={marks ?? []} isDraft={edited !== undefined} />
-      </span>
-    </div>
+      </div>
+      <DraftConflict {...address} edited={edited} />
+    </>
   );
 }
 

@@ -18,6 +18,7 @@ import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
+import { defaultColumns } from './column-choices';
 import type { TableDialog, TableScope } from './table-context';
 import { ProjectMenu } from './table-menu';
 import { idsOf, TableToolbar } from './table-toolbar';
@@ -99,9 +100,7 @@ function ProjectConfigs({ projectId }: { projectId: string }) {
 function useShownColumns(projectId: string, readable: readonly ValueColumn[], ids = ''): readonly ValueColumn[] {
   const isPhone = useMediaQuery('(max-width: 48em)', undefined, { getInitialValueInEffect: false });
   const requested = readable.filter(({ id }) => ids.split(',').includes(id));
-  if (requested.length > 0) return requested;
-  const others = readable.filter(({ id }) => id !== projectId).slice(isPhone ? -1 : -4);
-  return readable.filter((column) => column.id === projectId || others.includes(column));
+  return requested.length > 0 ? requested : defaultColumns(readable, projectId, isPhone ? 1 : 4);
 }
 
 function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'projectId' | 'readable' | 'openDialog'>) {
