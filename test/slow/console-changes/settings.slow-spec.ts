@@ -35,8 +35,11 @@ describeConsole('settings in the console', () => {
       await link('Secrets').waitFor();
       await link('Settings').click();
       await link('Access').click();
-      await page.getByLabel('Add a member').fill(email);
-      await page.getByLabel('Initial password').fill(password);
+      await page.getByLabel('Add a member').waitFor();
+      await page.keyboard.type(email);
+      await page.getByLabel('Initial password').waitFor();
+      await page.keyboard.press('Tab');
+      await page.keyboard.type(password);
       await page.getByRole('radio', { name: 'editor' }).check();
       await button('Create account and add').click();
       await page.getByText(`${email} now has the editor role in base, staging, and production.`).waitFor();

@@ -89,6 +89,8 @@ export function AddMember({ access }: { access: Access }) {
           placeholder={isGroup ? `Group name in ${provider?.name}` : 'Email address'}
           required
           withAsterisk={false}
+          // On a phone, the keyboard would cover the list of members.
+          autoFocus={matchMedia('(pointer: fine)').matches}
           autoComplete="off"
           spellCheck={false}
           className="grow"
