@@ -11,7 +11,7 @@ import { printTable } from './load-run';
 
 /**
  * Measures the console's gzipped size, the editor with a config of many fields, and the table with many configs in four
- * environments. Needs Chromium.
+ * environments. Fails if a result exceeds its budget. Needs Chromium.
  *
  * npm run bench -- console            FIELDS=500 CONFIGS=5000
  */
@@ -134,7 +134,7 @@ async function measureTable(user: ConsoleUser): Promise<readonly (readonly strin
   return [
     [`first rows of ${configCount} configs, from page load`, `${(firstRowsMs / 1000).toFixed(2)} s`, '1.00 s'],
     ['one keystroke in their filter', await typeFilter(120), '50 ms'],
-    ['the same, with new results for every key', await typeFilter(700), ''],
+    ['the same, with new results for every key', await typeFilter(700), '50 ms'],
   ];
 }
 
@@ -158,15 +158,18 @@ async function main(): Promise<void> {
     const afterOpening = await cpuSeconds(session);
     await page.getByLabel('field 0', { exact: true }).pressSequentially('ten digits');
     const afterTyping = await cpuSeconds(session);
-    printTable(
-      ['', 'measured', 'budget'],
-      [
-        ...sizes(),
-        [`open a form with ${fieldCount} fields`, `${(afterOpening - before).toFixed(2)} s`, '0.70 s'],
-        ['one keystroke in it', `${((afterTyping - afterOpening) * 100).toFixed(0)} ms`, ''],
-        ...(await measureTable(user)),
-      ],
-    );
+    const rows = [
+      ...sizes(),
+      [`open a form with ${fieldCount} fields`, `${(afterOpening - before).toFixed(2)} s`, '0.70 s'],
+      ['one keystroke in it', `${((afterTyping - afterOpening) * 100).toFixed(0)} ms`, ''],
+      ...(await measureTable(user)),
+    ];
+    printTable(['', 'measured', 'budget'], rows);
+    for (const [name, measured = '', budget] of rows)
+      if (budget && !(parseFloat(measured) <= parseFloat(budget))) {
+        console.error(`Over budget: ${name}`);
+        process.exitCode = 1;
+      }
   } finally {
     await browser.close();
     await node.stop();
