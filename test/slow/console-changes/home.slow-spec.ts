@@ -141,6 +141,7 @@ describeConsole('the home page, imports and exports', () => {
 
     await openDialog(project, /^Export/);
     const [download] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
+    expect(download.suggestedFilename()).toContain(project.name);
     const copy = await world.aProject();
     await openDialog(copy, /^Import/);
     await preview({ [download.suggestedFilename()]: readFileSync(await download.path(), 'utf8') });
