@@ -106,6 +106,23 @@ describeConsole('the table of values by environment', () => {
     expect(await parts.allTextContents()).toEqual(['mail.part-2', 'mail.part-19']);
   });
 
+  it('names the environment whose drafts need their own rollout', async () => {
+    const stages = [10, 100].map((percent) => ({ percent, seconds: 60 }));
+    await world.asAdmin('put', `/v1/projects/${staging.id}/safeguards`).send({ stages }).expect(200);
+    await user.open(`/projects/${base.id}/configs`);
+    await button('Fields of checkout').click();
+    for (const environment of ['staging', 'production']) await express(environment, false).click();
+    await button('Review drafts').click();
+    await page.getByText('staging requires its own rollout').waitFor();
+    await page.getByRole('button', { name: 'Start rollout', disabled: true }).waitFor();
+    await button('Emergency…').click();
+    await page.getByLabel('Reason for the emergency').fill('Outage');
+    await button('Publish all 2 immediately').waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByText('Published checkout in staging, production.').waitFor();
+    expect(await contents()).toMatchObject([{ express: false }, { express: true }, { express: true }]);
+  });
+
   it('promotes one value and nothing else, a whole config, and no temporary value', async () => {
     await update(base, { host: 'next' });
     await update(staging, { timeout: 30 });

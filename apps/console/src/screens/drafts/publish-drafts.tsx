@@ -84,8 +84,14 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
   const approvals = useQueries({ queries: targets.map(({ id }) => projectProtectionQuery(id)) }).map(
     ({ data }) => data?.approvals ?? 0,
   );
-  const strictest = targets[approvals.lastIndexOf(Math.max(...approvals))] ?? family.current;
   const previews = useDryRun(selectedDrafts.map(toItem));
+  const stageErrorsIn = (projectId: string) =>
+    previews
+      .flatMap((item) => (item.projectId === projectId ? item.errors : []))
+      .filter(({ keyword }) => keyword === 'stages-required');
+  /** An environment that requires a rollout, and so cannot share a changeset with the other selected ones. */
+  const separateTarget = targets.length > 1 ? targets.findLast(({ id }) => stageErrorsIn(id).length > 0) : undefined;
+  const strictest = separateTarget ?? targets[approvals.lastIndexOf(Math.max(...approvals))] ?? family.current;
   const defaultTitle = truncateTitle(`Update ${describeDrafts(selectedDrafts)}${locate(selectedDrafts)}`);
   const buildChangeset = (submittedDrafts: readonly Draft[]) => ({
     title: title.trim() || defaultTitle,
@@ -175,7 +181,13 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
             </Stack>
           );
         })}
-        {approvals.includes(0) && approvals.some(Boolean) && (
+        {separateTarget && (
+          <Text>
+            <UserText>{environmentNameOf(separateTarget)}</UserText> requires its own rollout. Select only its drafts,
+            or deselect them to publish the others.
+          </Text>
+        )}
+        {!separateTarget && approvals.includes(0) && approvals.some(Boolean) && (
           <Text c="dimmed">
             <UserText>{environmentNameOf(strictest)}</UserText> is protected, so all selected drafts wait for approval
             together. Deselect its drafts to publish the others now.
@@ -208,6 +220,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           changes={selectedDrafts.map(({ projectId }) => ({ projectId, operation: 'update' }))}
           label={publishLabel(selectedDrafts.length, drafts.length)}
           canRollOut={targets.length <= 1}
+          {...(separateTarget && { previewErrors: stageErrorsIn(separateTarget.id) })}
           onPublish={(intent) => publish.mutate({ submittedDrafts: selectedDrafts, intent })}
           isPublishing={publish.isPending}
           error={
