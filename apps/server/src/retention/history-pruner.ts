@@ -26,7 +26,7 @@ const dayMs = 24 * 60 * 60_000;
 const keysPerStep = 200;
 /** The limits of one command. Each node clears these contents in the transaction that history reads wait for. */
 const maxVersions = 100;
-const maxBytes = 2 * 1024 ** 2;
+const maxBytes = 256 * 1024;
 const maxItems = 100;
 
 /** Selects the keys whose given version was replaced at or before a time. */
