@@ -225,5 +225,9 @@ describeConsole('the table of values by environment', () => {
     await page.getByText('Published checkout in staging, production.').waitFor();
     expect((await read(staging)).text).toContain('{"host":"theirs","timeout":9223372036854775807,"express":true}');
     expect((await read(production)).body.content).toEqual({ ...checkout, timeout: 7 });
+
+    await button('Undo').press('Enter');
+    await page.getByText('Undid the change to checkout in staging, production.').waitFor();
+    expect(await contents()).toEqual([checkout, { ...checkout, host: 'theirs' }, checkout]);
   });
 });

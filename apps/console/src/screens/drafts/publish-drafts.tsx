@@ -25,6 +25,8 @@ import { ChangeList } from '../../ui/change-list';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
+import { undoChangesets } from '../../publishing/undo-changes';
+import { notifySuccess } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
 import '../config/config.css';
 import { RejectionReasons, wouldBeRejected } from '../promotion/config-preview';
@@ -111,19 +113,25 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
     });
     return { ...changeset, items: await Promise.all(items) };
   };
+  const queryKeys = family.accessible.map(({ id }) => ['project', id]);
   const publish = useChange(
     ({ submittedDrafts, intent }: PublishInput, header) => {
       const body = { ...buildChangeset(submittedDrafts), ...intent };
       return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
     },
     {
-      invalidates: family.accessible.map(({ id }) => ['project', id]),
-      successMessage: (_result, { submittedDrafts }) => {
+      invalidates: queryKeys,
+      onDone: (result, { submittedDrafts }) => {
+        finish(submittedDrafts);
         const isOnlyBase =
           family.hasEnvironments && submittedDrafts.every(({ projectId }) => projectId === family.parent?.id);
-        return `Published ${describeDrafts(submittedDrafts)}${locate(submittedDrafts)}.${isOnlyBase ? ' Not promoted to any environment yet.' : ''}`;
+        const subject = `${describeDrafts(submittedDrafts)}${locate(submittedDrafts)}`;
+        const ids = 'valid' in result ? [] : [result.id];
+        notifySuccess(`Published ${subject}.${isOnlyBase ? ' Not promoted to any environment yet.' : ''}`, {
+          label: 'Undo',
+          run: () => void undoChangesets(ids, { queryKeys, successMessage: `Undid the change to ${subject}.` }),
+        });
       },
-      onDone: (_result, { submittedDrafts }) => finish(submittedDrafts),
       showsErrorsInline: true,
     },
   );
