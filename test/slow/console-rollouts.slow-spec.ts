@@ -267,6 +267,20 @@ describeConsole('rollouts in the console', () => {
     expect([await published(), (await rollouts.get(id)).state]).toEqual([{ port: 8081, hosts }, 'halted']);
   });
 
+  it('warns a reviewer whose approval cannot start the rollout', async () => {
+    await world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1 }).expect(200);
+    const items = [
+      { projectId: project.id, key, operation: 'update', expectedVersion: 1, content: { port: 8081, hosts } },
+    ];
+    const request = { title: 'Change the port', items, stages: longStages, publishOnApproval: true };
+    const { body } = await world.asAdmin('post', '/v1/requests').send(request).expect(201);
+    const page = await signInAsEditor(`/requests/${body.id}`);
+    await press('Approve and start rollout');
+    await see('Approved, but');
+    await page.getByText('Failed', { exact: true }).first().waitFor();
+    expect(await published()).toEqual({ port: 8080, hosts });
+  });
+
   it('rolls out a promotion once it is approved, and shows on a phone why it halted', async () => {
     const environments = `/v1/projects/${project.id}/environments`;
     const production = (await world.asAdmin('post', environments).send({ name: 'production' }).expect(201)).body;

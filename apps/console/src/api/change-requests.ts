@@ -18,8 +18,13 @@ type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
 /** There is no push notification when others open or approve a change request, so poll while the page is visible. */
 const listPollIntervalMs = 30_000;
 const detailPollIntervalMs = 15_000;
+const overduePollIntervalMs = 2_000;
 const andEnvironments = { environments: 'true' } as const;
 export const closedStates: readonly (ChangeRequestState | undefined)[] = ['published', 'ended', 'withdrawn'];
+
+/** Whether the last approval should have published the change or started its rollout. The leader retries, or records why it failed. */
+export const isPublicationOverdue = ({ state, publishAt, publishOnApproval, rollout }: ChangeRequest): boolean =>
+  state === 'approved' && publishOnApproval === true && publishAt === null && !rollout;
 
 /** The project's protection settings, which determine whether changes need approval. */
 export const projectProtectionQuery = (projectId: string) =>
@@ -82,7 +87,11 @@ export const changeRequestQuery = (requestId: string) =>
   queryOptions({
     queryKey: ['request', requestId],
     refetchInterval: ({ state: { data } }: { readonly state: { readonly data: ChangeRequestDetail | undefined } }) =>
-      closedStates.includes(data?.state) && !data?.isLive ? false : detailPollIntervalMs,
+      closedStates.includes(data?.state) && !data?.isLive
+        ? false
+        : data && isPublicationOverdue(data)
+          ? overduePollIntervalMs
+          : detailPollIntervalMs,
     queryFn: ({ signal }) => dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } }, signal })),
   });
 

@@ -6,7 +6,12 @@ import { useEffect, useState } from 'react';
 import { hasCode } from '../../api/problem';
 import { changesetQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
-import { decideRequest, changeRequestQuery as requestQuery, cacheRequest } from '../../api/change-requests';
+import {
+  decideRequest,
+  isPublicationOverdue,
+  changeRequestQuery as requestQuery,
+  cacheRequest,
+} from '../../api/change-requests';
 import { useChange } from '../../api/use-change';
 import { WriteErrorAlert } from '../../rollouts/safeguard-notices';
 import { StartButton } from '../../rollouts/start-rollout';
@@ -36,6 +41,7 @@ function reportDecision(decision: Decision, request: ChangeRequestDetail): void 
   if (request.rollout?.state === 'running') return notifySuccess('Change request approved. Its rollout has started.');
   if (request.state === 'failed')
     return notifyWarning(`Approved, but publishing failed. ${blockingReasonOf(request) ?? ''}`);
+  if (isPublicationOverdue(request)) return notifyWarning('Approved, but the change could not go live yet.');
   notifySuccess(isAwaitingPublication(request) ? 'Approved, not live yet.' : successMessages.approve);
 }
 
