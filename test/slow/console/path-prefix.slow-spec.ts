@@ -54,6 +54,7 @@ describeConsole('the console behind a proxy with a path prefix', () => {
     await publish(page);
     await page.getByRole('navigation').getByRole('link', { name: 'Settings' }).click();
     await page.getByRole('navigation').getByRole('link', { name: 'API key' }).click();
+    await page.getByRole('tab', { name: 'curl' }).click();
     await page.getByText(`curl ${url}/v1/read`).waitFor();
     await page.getByRole('button', { name: 'Your account' }).click();
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
