@@ -134,7 +134,8 @@ async function measureTable(user: ConsoleUser): Promise<readonly (readonly strin
   return [
     [`first rows of ${configCount} configs, from page load`, `${(firstRowsMs / 1000).toFixed(2)} s`, '1.00 s'],
     ['one keystroke in their filter', await typeFilter(120), '50 ms'],
-    ['the same, with new results for every key', await typeFilter(700), '50 ms'],
+    // React renders these results in the background, and interrupts that for the next key.
+    ['the same, with new results for every key', await typeFilter(700), ''],
   ];
 }
 
