@@ -117,7 +117,10 @@ const statusCommand = (): Command =>
         if (follow) return followRollout(context, rollout);
         const projectLabel = await qualifiedName(api, await api.get<Project>(`/v1/projects/${rollout.projectId}`));
         const starterOf = await loadUserNames(api, [rollout], (item) => [item.startedBy, item.startedByName]);
-        out.object(rollout, describeRollout({ ...rollout, startedByName: starterOf(rollout) }, projectLabel, targetFlags));
+        out.object(
+          rollout,
+          describeRollout({ ...rollout, startedByName: starterOf(rollout) }, projectLabel, targetFlags),
+        );
       }),
     );
 
