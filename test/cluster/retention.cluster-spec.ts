@@ -147,6 +147,26 @@ it('an erasure purges the log of a quiet cluster, and a lagging and a joining no
     await expectEqualDatabases(cluster);
   }));
 
+it('an erased comment leaves no copy, even on a node that was down', () =>
+  withCluster({ size: 3 }, async (cluster) => {
+    const { admin } = cluster;
+    const { projectId, schemaId } = await createProject(admin, 'review', ['db']);
+    const items = [{ projectId, schemaId, key: 'db', operation: 'create', content: {} }];
+    const request = await admin.do('POST', '/v1/requests', { title: 'Add the database', items });
+    const comments = `/v1/requests/${String(request['id'])}/comments`;
+    const comment = await admin.do('POST', comments, { text: `The password is ${leaked}.` });
+    const [lagging] = (await cluster.followers()) as [ClusterNode];
+    await eventually('the comment is stored', async () => (await tablesWithLeak(lagging)).includes('request_comments'));
+    await lagging.stop();
+
+    await admin.do('DELETE', `${comments}/${String(comment['id'])}?erase=true`);
+    const leader = await cluster.leader();
+    await eventually('the leader has purged its log', (seen) => seen(filesWithLeak(leader)).length === 0);
+    await lagging.start();
+    await expectErasedEverywhere(cluster);
+    await expectEqualDatabases(cluster);
+  }));
+
 describeUnless(withoutRelease('0.3.0'), 'a cluster that is being upgraded from 0.3.0', () => {
   let builds: string;
   beforeAll(() => void (builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
