@@ -68,6 +68,8 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   getRevision: plain,
   diffRevisions: queries('from=1&to=2'),
   listOverrides: (state) => [{ at: inEnvironment(state) }],
+  listValues: queries('limit=200&fields=500', 'differing=true&q=2'),
+  getValuesRevision: plain,
   compareConfigs: ({ projectId, environmentId, earlierTime }) => [
     { query: `left=${projectId}&right=${environmentId}` },
     { query: `left=${environmentId}&right=${projectId}@${earlierTime}&differing=true` },
