@@ -41,7 +41,10 @@ describeConsole('environments in the console', () => {
     await page.getByRole('button', { name: `Project: ${project.name}. Switch` }).click();
     await page.getByRole('menuitem', { name: 'All projects' }).click();
     await page.getByRole('button', { name: 'Projects: switch' }).waitFor();
-    await page.getByRole('row').filter({ hasText: project.name }).getByText(`${key} by you`).waitFor();
+    // The shared node may have more projects than fit on the first page.
+    await user.navigate(`/?q=${project.name}`);
+    await page.getByRole('listitem').getByText(`${key} by you`).waitFor();
+    await user.navigate(`/?q=${other.name}`);
     await page.getByRole('main').getByRole('link', { name: other.name, exact: true }).click();
     await page.getByText('No configs yet').waitFor();
     // A project without environments has no environment switcher.
