@@ -43,7 +43,7 @@ describeConsole('environments in the console', () => {
     await page.getByRole('button', { name: 'Projects: switch' }).waitFor();
     // The shared node may have more projects than fit on the first page.
     await user.navigate(`/?q=${project.name}`);
-    await page.getByRole('listitem').getByText(`${key} by you`).waitFor();
+    await page.getByRole('listitem').getByText(`${key} in staging by you`).waitFor();
     await user.navigate(`/?q=${other.name}`);
     await page.getByRole('main').getByRole('link', { name: other.name, exact: true }).click();
     await page.getByText('No configs yet').waitFor();
