@@ -17,7 +17,8 @@ import { Keyring } from './keyring';
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 const typo = (kid: string): string => `${key(kid)}x`;
 const [a, b] = [key('a'), key('b')];
-const clusterSecret = { CLUSTER_SECRET: 'a cluster secret of the test' };
+/** The default data directory may hold a key that `npm start` has generated. */
+const variables = { CLUSTER_SECRET: 'a cluster secret of the test', DATA_DIR: '/nonexistent' };
 
 /** A node's SECRETS_KEYS. The special values `down` and `old` (release 0.3.0) mean that the node does not respond. */
 type MemberKeys = string;
@@ -31,7 +32,7 @@ function aCluster(voters = 3) {
   let count = 0;
 
   function startNode(nodeId: string, keys: MemberKeys, members: readonly object[]) {
-    const settings = parseSettings({ ...clusterSecret, ...(keys !== '' && { SECRETS_KEYS: keys }) });
+    const settings = parseSettings({ ...variables, ...(keys !== '' && { SECRETS_KEYS: keys }) });
     const node = { isStarted: true, barrier: { wasConfirmed: true }, log: { status: () => ({ members }) } };
     const network = {
       hasPeers: true,
@@ -213,7 +214,7 @@ describe('the first key of a cluster', () => {
   });
 
   it('is not used before the first comparison', () => {
-    const keyring = new Keyring(parseSettings({ ...clusterSecret, SECRETS_KEYS: a }));
+    const keyring = new Keyring(parseSettings({ ...variables, SECRETS_KEYS: a }));
     expect(() => keyring.encrypt('value', 'test')).toThrow(keyMissingError('has not compared'));
   });
 });
@@ -242,7 +243,7 @@ describe('during a rolling upgrade from a release that does not report its keys'
 });
 
 describe('SSO refresh tokens', () => {
-  const fallback = new StringCipher(sharedSecrets(parseSettings(clusterSecret)));
+  const fallback = new StringCipher(sharedSecrets(parseSettings(variables)));
 
   it('are checked like secrets, unless they are encrypted with the fallback key', async () => {
     const cluster = aCluster();
