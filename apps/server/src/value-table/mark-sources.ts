@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
 import type { ChangeRequestEntity } from '../change-requests/core/change-request.entity';
 import { changeRequestsOf } from '../change-requests/core/change-request.rules';
 import { changeRequests, temporaryChanges } from '../change-requests/core/change-request.table';
 import { temporaryValuesOf } from '../change-requests/core/temporary-values.rules';
 import { beforeDeadline, Deadline } from '../common/deadline';
-import { reject } from '../common/problems/rejected';
+import { reject, Rejected } from '../common/problems/rejected';
 import { baseVersionOf } from '../configs/config-base.rules';
 import type { ConfigEntity } from '../configs/config.entity';
 import { hasSameContentAs } from '../configs/config.rules';
@@ -12,6 +13,7 @@ import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import type { StateView } from '../consensus/state/state';
+import { describeDatabaseFailure } from '../database/database-fault';
 import { sourceVersionOf } from '../environments/promotion-plan';
 import { activeRolloutOf } from '../rollouts/core/rollout.rules';
 import type { MarkScope, MarkSource } from './compare-fields';
@@ -96,6 +98,7 @@ export class MarkSources {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
+    private readonly logger: PinoLogger,
   ) {}
 
   async load(cells: readonly CellState[], parentId: string | undefined, usesHistory: boolean): Promise<LoadedMarks> {
@@ -141,13 +144,17 @@ export class MarkSources {
     };
   }
 
-  /** Returns undefined if the database is unavailable. */
+  /** Returns undefined if the database is slow or unavailable. Any other failure fails the request. */
   #query<Row>(sql: string, parameters: unknown[]): Promise<readonly Row[] | undefined> {
     const deadline = Deadline.after(historyTimeoutMs);
     const rows = this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
       transaction.query<Row[]>(sql, parameters),
     );
-    return beforeDeadline(deadline, rows, () => reject('timeout')).catch(() => undefined);
+    return beforeDeadline(deadline, rows, () => reject('timeout')).catch((error: unknown) => {
+      if (!(error instanceof Rejected) && describeDatabaseFailure(error) === undefined) throw error;
+      this.logger.warn({ err: error }, 'database is slow or unavailable; returning values without some marks');
+      return undefined;
+    });
   }
 }
 
