@@ -201,6 +201,7 @@ describe('safeguards', () => {
       expectProblem(response, 409, 'stages-required');
     skipSeconds(5);
     await menu.waitForState(scheduled, 'failed');
+    expect((await menu.request(scheduled)).events.at(-1).note).toMatch(/requires a rollout[^"]*$/);
     const { key } = await world.aConfig(shop, suite.anySchema);
     await world.asAdmin('delete', `/v1/projects/${shop.id}/configs/${key}`).expect(204);
 

@@ -153,6 +153,23 @@ describe('starting', () => {
     expect(await suite.served()).toEqual(changed);
   });
 
+  it('records why an automatic start failed, without the advice for API callers', async () => {
+    const { world, shop, menu, requests } = suite;
+    const fields = { stages: longStages, publishOnApproval: true };
+    const note = 'No connected instance follows these configs.';
+    const body = { title: 'Edit', items: [menu.item(...discount(20))], ...fields };
+    const refused = await world.asAdmin('post', '/v1/requests').send(body);
+    expect(expectProblem(refused, 409, 'no-participants').detail).toContain('"unstaged": true');
+    const listed = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}`).expect(200);
+    expect(listed.body.items).toMatchObject([{ state: 'withdrawn', problem: note }]);
+
+    await requests.protect(shop).expect(200);
+    const id = await menu.open(discount(20), fields, await world.aMember(shop, 'editor'));
+    await requests.decide(id, 'approve', world.admin);
+    await menu.waitForState(id, 'failed');
+    expect((await menu.request(id)).events.at(-1)).toMatchObject({ type: 'failed', note });
+  });
+
   it('needs the approvals, which then hold even if the author is deleted', async () => {
     const { world, shop, menu, rollouts, requests } = suite;
     const [author, viewer] = [await world.aMember(shop, 'editor'), await world.aMember(shop, 'viewer')];

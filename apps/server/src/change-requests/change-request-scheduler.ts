@@ -3,7 +3,7 @@ import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { Deadline } from '../common/deadline';
 import { problems } from '../common/problems/problems';
-import { describeErrors, Rejected } from '../common/problems/rejected';
+import { describeErrors, Rejected, withoutAdvice } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
 import { LeaderTasks } from '../consensus/leader-tasks';
 import type { LeaderTask } from '../consensus/leader-tasks';
@@ -150,5 +150,5 @@ export function describePermanentFailure(error: unknown): string | undefined {
   if (!(error instanceof Rejected) || error.code === 'schema-changed') return undefined;
   const { detail, errors, retryAfterSeconds } = error.detail;
   if (problems[error.code].status >= 500 || retryAfterSeconds !== undefined) return undefined;
-  return detail ?? describeErrors(errors) ?? problems[error.code].title;
+  return withoutAdvice(detail ?? describeErrors(errors) ?? problems[error.code].title, error.detail);
 }

@@ -7,7 +7,7 @@ import { ChangesetWriter } from '../changesets/changeset-writer';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { UndoPlans } from '../changesets/undo-plans';
 import type { RequestContext } from '../common/http/request-context';
-import { reject, Rejected } from '../common/problems/rejected';
+import { reject, Rejected, withoutAdvice } from '../common/problems/rejected';
 import type { ConfigName } from '../configs/change-validator';
 import type { CommandDefinition } from '../consensus/command';
 import { ConsensusService } from '../consensus/consensus.service';
@@ -317,7 +317,8 @@ export class ChangeRequestsService {
   }
 
   /** Withdraws a change request that this HTTP request has just opened. */
-  async #withdrawOwn(requestId: string, { message: note }: Rejected, context: RequestContext): Promise<void> {
+  async #withdrawOwn(requestId: string, { message, detail }: Rejected, context: RequestContext): Promise<void> {
+    const note = withoutAdvice(message, detail);
     await this.consensus.execute(withdrawChangeRequest, { requestId, note }, deriveContext(context, 'back'));
   }
 }

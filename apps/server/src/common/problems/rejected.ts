@@ -77,3 +77,7 @@ export function rejectionWithAdvice(
   const detail = `${cause} ${advice}`;
   return new Rejected(code, { detail, errors: [{ keyword: code, message: detail, cause, ...fields }] });
 }
+
+/** Removes that advice from a message that is stored, because its readers may use any client. */
+export const withoutAdvice = (text: string, { errors: [first] = [] }: RejectionDetail): string =>
+  first ? text.replace(first.message, (message) => first.cause ?? message) : text;
