@@ -266,6 +266,29 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expect(await staging.content()).toEqual({ n: 1 });
   });
 
+  it('lets an emergency change block an erasure only if another user can acknowledge it', async () => {
+    const leaked = unique('leaked');
+    await write({ password: leaked });
+    await requests.protect(menu.project).expect(200);
+    await world.aMember(menu.project, 'viewer');
+    await menu.put({ n: 3 }, { emergency: 'Leak.' });
+    await expectRefusal(2, 'undo-window');
+    for (const n of [4, 5]) await menu.put({ n }, { emergency: 'Leak.' });
+    await erase([2]).expect(200);
+    expect((await tablesWith(leaked)).filter((table) => table !== 'log_entries')).toEqual([]);
+    const [, second, first] = await menu.activity();
+    expect(await menu.request(first.changeRequestId)).toMatchObject({
+      isSeen: false,
+      items: [{ contentRemoved: 'erased' }],
+    });
+
+    const editor = await world.aMember(menu.project, 'editor');
+    await expectRefusal(3, 'request');
+    for (const { changeRequestId } of [first, second])
+      await world.as(editor, 'post', `/v1/requests/${changeRequestId}/seen`).send({}).expect(200);
+    await erase([3]).expect(200);
+  });
+
   it('names a rollout that needs the version', async () => {
     const rollouts = new Rollouts(world, menu.project);
     await rollouts.connect({ instance: 'pod', keys: menu.key });

@@ -8,7 +8,14 @@ import { userGroups } from '../users/user-groups.table';
 import { users } from '../users/users.table';
 import { maxListedApprovers } from './approvers.dto';
 import type { ApproversDto, ProjectApproversDto } from './approvers.dto';
-import { approvalsNeeded, missingApprovalsOf, reviewableProjectsOf } from './core/change-request.rules';
+import type { ChangeRequestEntity } from './core/change-request.entity';
+import {
+  approvalsNeeded,
+  hasRequiredRoles,
+  missingApprovalsOf,
+  requiredRolesOf,
+  reviewableProjectsOf,
+} from './core/change-request.rules';
 import type { ProjectApprovals, RequiredRole } from './core/change-request.rules';
 
 interface Review {
@@ -27,6 +34,19 @@ function* memberIdsOf(state: StateView, projectId: string): Generator<string> {
 function* administratorIdsOf(state: StateView): Generator<string> {
   for (const { id } of state.of(users).list('byAdmin', ['true'])) yield id;
   for (const { userId, isAdmin } of state.of(userGroups).all()) if (isAdmin) yield userId;
+}
+
+/** Returns whether only its author has the roles to review this emergency change, so that it cannot be acknowledged. */
+export function isUnreviewableEmergency(state: StateView, changeRequest: ChangeRequestEntity): boolean {
+  const { emergency, projectId, createdBy } = changeRequest;
+  if (emergency === null) return false;
+  const requiredRoles = requiredRolesOf(state, changeRequest);
+  const hasRoles = (actorId: string | null): boolean => hasRequiredRoles(state, { actorId }, requiredRoles);
+  // In a deleted project even the author has no roles, but its reviewers return if it is restored.
+  if (!hasRoles(createdBy)) return false;
+  return ![...memberIdsOf(state, projectId), ...administratorIdsOf(state)].some(
+    (userId) => userId !== createdBy && hasRoles(userId),
+  );
 }
 
 /** Finds the users whose approval would count, by applying the rule of the approve command to each candidate. */

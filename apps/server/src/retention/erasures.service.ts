@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { isUnreviewableEmergency } from '../change-requests/approvers';
 import { temporaryValues } from '../change-requests/core/change-request.table';
 import type { RequestContext } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
@@ -60,8 +61,10 @@ export class ErasuresService {
     const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
     const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
     const environmentIds = environmentIdsOf(state, projectId);
-    const findDependencies = searchDependencies(state, config, new Date(now).toISOString());
-    const unpublished = activeRequestsOf(state, projectId).filter((request) => request.state !== 'published');
+    // An emergency change keeps its versions only for a reviewer. Without one, a leaked value could never be erased.
+    const requests = activeRequestsOf(state, projectId).filter((request) => !isUnreviewableEmergency(state, request));
+    const findDependencies = searchDependencies(state, config, new Date(now).toISOString(), requests);
+    const unpublished = requests.filter((request) => request.state !== 'published');
     const itemsInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
     const removed = removedRangesOf(state, config);
     const { deletion, dependencies, derivedItems, copies, found } = await this.history.at(

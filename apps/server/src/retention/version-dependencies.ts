@@ -69,10 +69,10 @@ export function searchDependencies(
   state: StateView,
   config: ConfigName,
   at: string,
+  requests = activeRequestsOf(state, config.projectId),
 ): (transaction: EntityManager) => Promise<readonly Dependency[]> {
   const { projectId, key } = config;
   const inState = dependenciesInState(state, config, at);
-  const requests = activeRequestsOf(state, projectId);
   const wholeConfigOwner = state.withDeleted(temporaryChanges).get(projectId, key)?.requestId;
   const environmentIds = environmentIdsOf(state, projectId);
   const undoWindows = environmentIds.flatMap((id) => {
