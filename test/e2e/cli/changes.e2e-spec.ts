@@ -1,6 +1,7 @@
 import { CommandLine, like } from '../../support/command-line';
 import { eventually } from '../../support/eventually';
 import { sharedWorld } from '../../support/shared-node';
+import { replace, ValueChanges } from '../../support/value-changes';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
 
@@ -70,6 +71,18 @@ it('activity filters by environment, config and time, and shows emergencies', as
     out: like(/emergency change \w+: Port clash/),
     err: like(/has earlier changes/),
   });
+});
+
+it('activity marks a temporary change, but not its expiry', async () => {
+  const menu = new ValueChanges(world, project);
+  await menu.create({ n: 1 }, (await world.aSchema({})).id);
+  const until = new Date(Date.now() + 3_600_000).toISOString();
+  const id = await menu.open([replace('/n', 2)], { until });
+  expect((await shell.cg('activity')).out).toMatch(/temporary change, due to expire .*\d\d:\d\d/);
+  await menu.expire(id).expect(200);
+  const [expiry, change] = await menu.activity();
+  expect([expiry.temporary, change.temporary]).toEqual([undefined, { until, isLive: false }]);
+  expect((await shell.cg('activity')).out).toContain('temporary change, ended');
 });
 
 it('history and activity name a deleted user until the user is erased', async () => {

@@ -7,7 +7,7 @@ import { formatCount } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { describePreviewedChange } from '../configs/describe-changes';
 import { shortId } from '../change-requests/change-request';
-import { parsePastTime } from '../change-requests/time-arguments';
+import { formatTime, parsePastTime } from '../change-requests/time-arguments';
 import { describeMissingChanges } from '../retention/removed-content';
 import { loadUserNames } from '../users/user-names';
 
@@ -119,11 +119,16 @@ function formatOrigin(change: Activity, nameOf: NameOf): string | null {
   ].join(', ');
 }
 
+function formatExpiry({ temporary }: Activity): string | null {
+  if (!temporary) return null;
+  return `temporary change, ${temporary.isLive ? 'due' : 'ended, was due'} to expire ${formatTime(temporary.until)}`;
+}
+
 function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
   // `places` are the projects and environments that the change affected, and `configs` is the number of changed
   // configs.
   const { index, at, places, title, note, items, configs, hasMore, isUndone, isPartlyUndone } = change;
-  const descriptions = [title, note, formatOrigin(change, nameOf)].flatMap((text) =>
+  const descriptions = [title, note, formatOrigin(change, nameOf), formatExpiry(change)].flatMap((text) =>
     text ? [text.replace(/\s+/g, ' ')] : [],
   );
   const moreLines = hasMore ? [`… and more (${formatCount(configs, 'config')} in total)`] : [];

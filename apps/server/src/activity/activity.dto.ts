@@ -85,6 +85,17 @@ export class ActivityEmergencyDto {
   readonly reason: string;
 }
 
+export class ActivityTemporaryDto {
+  @ApiProperty({ format: 'date-time', example: '2026-01-31T18:00:00.000Z', description: 'The planned expiry time.' })
+  readonly until: string;
+
+  @ApiProperty({
+    example: true,
+    description: 'Whether values are left to expire. False once they have all expired, or were undone or replaced.',
+  })
+  readonly isLive: boolean;
+}
+
 export class ActivityDto {
   @ApiProperty({ type: 'integer', example: 42, description: 'The log index that identifies the change.' })
   readonly index: number;
@@ -150,6 +161,9 @@ export class ActivityDto {
     description: 'Set if the change bypassed the approvals or stages that one of your projects requires.',
   })
   readonly emergency: ActivityEmergencyDto | null;
+
+  @ApiPropertyOptional({ type: ActivityTemporaryDto, description: 'Present if this is a temporary change.' })
+  readonly temporary?: ActivityTemporaryDto;
 
   @ApiProperty({ type: [AuditPlaceDto], description: 'The affected projects and environments where you have a role.' })
   readonly places: readonly AuditPlaceDto[];

@@ -1,5 +1,6 @@
 import { isProductionName } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
+import { configsOwnedBy } from '../change-requests/core/temporary-values.rules';
 import type { AppliedItem } from '../changesets/changeset-payload';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
@@ -157,6 +158,7 @@ export class ActivityService {
       title,
       note,
       ...describeOrigin(change.origin, (id) => actorName(state, context, id, projectIds)),
+      ...describeExpiry(state, change.origin, projectIds),
       places: projectIds.map((projectId) => {
         const { projectName = null, environment = null } = findProjectLabel(state, projectId) ?? {};
         return { projectId, projectName, environment };
@@ -223,6 +225,16 @@ function describeOrigin(origin: ChangeOrigin | undefined, nameOf: (userId: strin
     approvers: approverIds.map(toPerson),
     emergency: emergencyReason ? { reason: emergencyReason } : null,
   };
+}
+
+function describeExpiry(
+  state: StateView,
+  origin: ChangeOrigin | undefined,
+  projectIds: readonly string[],
+): Pick<ActivityDto, 'temporary'> {
+  if (!origin?.until) return {};
+  const isLive = configsOwnedBy(state, origin.changeRequestId).some(({ projectId }) => projectIds.includes(projectId));
+  return { temporary: { until: origin.until, isLive } };
 }
 
 function parseCursorIndex(cursor: string): number {

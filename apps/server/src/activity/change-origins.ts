@@ -10,14 +10,16 @@ export interface ChangeOrigin {
   readonly requesterId: string | null;
   readonly approverIds: readonly string[];
   readonly emergencyReason: string | null;
+  /** Set if the change was published as a temporary change. */
+  readonly until: string | null;
 }
 
 /** A temporary change and an unacknowledged emergency are published, but not closed yet. */
 const eventsSql = `SELECT event.index, event.project_id AS "projectId", event.request_id AS id, event.type, request.*
   FROM request_events AS event, LATERAL (
-    SELECT created_by AS "createdBy", approvals, emergency, stages FROM closed_requests WHERE id = event.request_id
+    SELECT created_by AS "createdBy", approvals, emergency, stages, until FROM closed_requests WHERE id = event.request_id
     UNION ALL
-    SELECT created_by, approvals, emergency, stages FROM change_requests WHERE id = event.request_id
+    SELECT created_by, approvals, emergency, stages, until FROM change_requests WHERE id = event.request_id
     LIMIT 1
   ) AS request
   WHERE event.index = ANY ($1) AND event.type IN ('published', 'emergency', 'ended')`;
@@ -31,6 +33,7 @@ interface Row {
   readonly approvals: string;
   readonly emergency: string | null;
   readonly stages: string | null;
+  readonly until: Date | string | null;
 }
 
 /** Returns the origins by log index, omitting change requests that the caller cannot read. */
@@ -52,6 +55,7 @@ export async function loadChangeOrigins(
       requesterId: isPublication ? row.createdBy : null,
       approverIds: isPublication ? approversOf(row) : [],
       emergencyReason: row.emergency,
+      until: isPublication && row.until !== null ? new Date(row.until).toISOString() : null,
     });
   }
   return origins;

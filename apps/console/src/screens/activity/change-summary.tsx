@@ -5,6 +5,7 @@ import { environmentNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
+import { ScheduledTime } from '../../ui/scheduled-time';
 import { StatusBadge } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { ChangesetChanges } from '../audit/recorded-change';
@@ -14,7 +15,7 @@ export const placeNameOf = (place: Activity['places'][number]): string =>
 
 /** Shows the values that a change wrote, and the reason for it. */
 export function ChangeSummary({ change }: { readonly change: Activity }) {
-  const { title, note, places, items, configs, hasMore, changesetId, emergency } = change;
+  const { title, note, places, items, configs, hasMore, changesetId, emergency, temporary } = change;
   const [isExpanded, expansion] = useDisclosure();
   const placeLabels = new Map(places.length > 1 ? places.map((place) => [place.projectId, placeNameOf(place)]) : []);
   // A config whose values did not fit in the preview would look unchanged.
@@ -62,6 +63,13 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
       {note !== null && note !== title && note !== emergency?.reason && (
         <div className="aside">
           <UserText>{note}</UserText>
+        </div>
+      )}
+      {temporary && (
+        <div>
+          <StatusBadge tone={temporary.isLive ? 'violet' : 'gray'}>Temporary</StatusBadge>{' '}
+          {temporary.isLive ? 'Due' : 'Ended. It was due'} to expire{' '}
+          <ScheduledTime time={temporary.until} timeZone={null} />
         </div>
       )}
       {emergency && (
