@@ -305,8 +305,28 @@ describe.each(['hello {{name}}', 'hello {{secret db}}'])('the plain data {"$temp
 
   it('stays data in a change request', async () => {
     const { body } = await importData('?request=true');
+    expect((await app.request(body.requests[0])).items).toMatchObject([{ isPlainData: true }]);
     await requests.decide(body.requests[0], 'publish', world.admin);
     await expectPlain();
+  });
+
+  it('is marked in patches and emergency changes, unlike a template', async () => {
+    await importData();
+    await requests.protect(app.project).expect(200);
+    const editor = await world.aMember(app.project, 'editor');
+    const isMarked = async (id: string) => (await app.request(id)).items[0].isPlainData === true;
+    const inEmergency = async (content: object): Promise<string> => {
+      expect((await app.put(content, { emergency: 'Down.' })).status).toBe(200);
+      return (await app.activity())[0].changeRequestId;
+    };
+    const patch = await app.open([{ op: 'add', path: '/n', value: 1 }], {}, editor);
+    expect(await isMarked(patch)).toBe(true);
+    expect(await isMarked(await inEmergency({}))).toBe(true);
+    expect(await isMarked(await inEmergency({ url }))).toBe(false);
+    expect(await isMarked(patch)).toBe(false);
+    for (const action of ['approve', 'publish'] as const) await requests.decide(patch, action, world.admin);
+    expect(await app.content()).toEqual({ url, n: 1 });
+    expect(await isMarked(patch)).toBe(false);
   });
 
   it('cannot be mixed with a template', async () => {

@@ -31,7 +31,7 @@ const diffMarkers = { create: '+', update: '~', rollback: '~', delete: '-' } as 
 /** The fields that the items of a change request and of a dry run have in common. */
 type ReviewedItem = Pick<
   ApiSchemas['RequestItemDto'],
-  'projectId' | 'key' | 'operation' | 'changes' | 'errors' | 'patch' | 'contentRemoved'
+  'projectId' | 'key' | 'operation' | 'changes' | 'errors' | 'patch' | 'contentRemoved' | 'isPlainData'
 > &
   SchemaChange;
 
@@ -48,7 +48,7 @@ export const describeItems = (
           `${diffMarkers[operation]} ${key}${projectLabelOf ? `  (${projectLabelOf(projectId)})` : ''}`,
           ...describeSchemas(item),
           ...(item.contentRemoved ? [describeMissingChanges(item.contentRemoved)] : []),
-          ...describeChanges(changes, { isComplete: true }),
+          ...describeChanges(changes, { isComplete: true, isPlainData: item.isPlainData }),
           ...describeHiddenSteps(patch, changes),
           ...errors.map(
             (error) =>

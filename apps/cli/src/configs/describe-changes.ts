@@ -5,17 +5,24 @@ import { formatShortValue, formatShortValuePair } from '../command-line/output';
 
 /**
  * Formats one line per changed value (`/port 8080 → 9090`), and a unified diff for multiline text. With `isComplete`,
- * only the unchanged parts of a value are truncated.
+ * only the unchanged parts of a value are truncated. With `isPlainData`, `$template` is an ordinary field.
  */
-export const describeChanges = (changes: readonly Change[], { isComplete = false } = {}): readonly string[] =>
-  changes.flatMap((change) => describeTextChange(change) ?? describeInOneLine(change, isComplete));
+export const describeChanges = (
+  changes: readonly Change[],
+  { isComplete = false, isPlainData = false } = {},
+): readonly string[] =>
+  changes.flatMap((change) => describeTextChange(change, isPlainData) ?? describeInOneLine(change, isComplete));
 
 /** Returns undefined unless the change is one of multiline text. */
-function describeTextChange({ pointer, kind, before, after }: Change): readonly string[] | undefined {
+function describeTextChange(
+  { pointer, kind, before, after }: Change,
+  isPlainData: boolean,
+): readonly string[] | undefined {
+  if (isPlainData && [before, after].some((value) => templateText(value) !== undefined)) return undefined;
   const [oldText, newText] = [kind === 'added' ? '' : textOf(before), kind === 'removed' ? '' : textOf(after)];
   if (oldText === undefined || newText === undefined) return undefined;
   if (!oldText.includes('\n') && !newText.includes('\n')) return undefined;
-  return describeHunks(pointer, diffLines(oldText, newText), describeKind({ kind, before, after }));
+  return describeHunks(pointer, diffLines(oldText, newText), describeKind({ kind, before, after }), isPlainData);
 }
 
 /** Formats a change in one of the server's previews, which omit long values but include a shortened diff of text. */
@@ -46,9 +53,14 @@ function describeKind({
 type ShownHunk = LineHunk & { readonly isCut?: boolean };
 
 /** Formats the unified diff of the text at a pointer. */
-function describeHunks(changedPointer: string, hunks: readonly ShownHunk[], remark: string): readonly string[] {
+function describeHunks(
+  changedPointer: string,
+  hunks: readonly ShownHunk[],
+  remark: string,
+  isPlainData = false,
+): readonly string[] {
   // A change between two templates is one of their only field. Added or removed, that field is part of other data.
-  const pointer = remark === '' ? changedPointer.replace(/\/\$template$/, '') : changedPointer;
+  const pointer = remark === '' && !isPlainData ? changedPointer.replace(/\/\$template$/, '') : changedPointer;
   const heading = [pointer, pointer === changedPointer ? remark : '(template)'].filter((part) => part !== '').join(' ');
   const lines = hunks.flatMap(describeHunk);
   return heading === '' ? lines : [heading, ...lines.map((line) => (pointer === '' ? line : `  ${line}`))];

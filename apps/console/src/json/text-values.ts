@@ -39,8 +39,8 @@ export function textChangeOf(
 }
 
 /** Summarizes a multi-line text where there is nothing to compare it with. Undefined for any other value. */
-export function summarizeText(json: string): string | undefined {
-  const value = textChangeOf(undefined, json)?.after;
+export function summarizeText(json: string, isPlainData = false): string | undefined {
+  const value = textChangeOf(undefined, json, isPlainData)?.after;
   if (!value) return undefined;
   const { length } = splitLines(value.text);
   return `a ${value.isTemplate ? 'template' : 'text'} of ${length} ${length === 1 ? 'line' : 'lines'}`;

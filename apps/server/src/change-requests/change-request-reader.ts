@@ -12,7 +12,7 @@ import { projectsVisibleTo } from '../changesets/visible-projects';
 import type { VisibleProjects } from '../changesets/visible-projects';
 import type { RequestContext } from '../common/http/request-context';
 import { ResponseBudget } from '../common/http/response-budget';
-import { reject } from '../common/problems/rejected';
+import { reject, Rejected } from '../common/problems/rejected';
 import type { InputError } from '../common/problems/rejected';
 import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
@@ -20,6 +20,8 @@ import { ConfigHistory } from '../configs/config-history';
 import { ConfigRevisionEntity } from '../configs/config-revision.entity';
 import type { ConfigEntity } from '../configs/config.entity';
 import { configs } from '../configs/configs.table';
+import { decideTemplates } from '../configs/template-activation';
+import type { TemplatesField } from '../configs/template-activation';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import type { StateView } from '../consensus/state/state';
@@ -31,6 +33,7 @@ import { allowsStages, safeguardsOf } from '../rollouts/core/safeguards.rules';
 import { namedSchema } from '../schemas/named-schema';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
+import { templatesField } from '../secrets/core/secret.rules';
 import { guardsOf, toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
 import type { ChangeRequestView } from './change-request-view';
@@ -58,6 +61,7 @@ interface ItemView extends Removable {
   readonly schema: NamedSchemaDto | null;
   readonly content: JsonText;
   readonly patch?: JsonText;
+  readonly isPlainData?: true;
   readonly changes: JsonText;
   readonly errors: readonly InputError[];
   readonly owned?: OwnedValuesDto;
@@ -163,7 +167,7 @@ export class ChangeRequestReader {
           : undefined;
       const { expectedVersion } = preview ?? item;
       const replaced = replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
-      const before = preview ? current : replaced;
+      const before = preview && current ? { ...current, ...templatesField(current) } : replaced;
       const mark = removalMarkOf(item, preview ? undefined : replaced);
       const content = mark.contentRemoved ? null : (preview ?? item).content;
       // A client that sends the patch again must not revert the lines that others have edited in the meantime.
@@ -189,6 +193,7 @@ export class ChangeRequestReader {
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
         content: new JsonText(content ?? 'null'),
         ...(shownPatch && !mark.contentRemoved && { patch: new JsonText(shownPatch) }),
+        ...(!mark.contentRemoved && showsPlainData(preview ?? item, before) && { isPlainData: true }),
         changes,
         errors: dryRun?.item.errors.filter((error) => !isSatisfiedBy(state, pending, projectId, error)) ?? [],
         ...(owned && { owned }),
@@ -218,7 +223,17 @@ export class ChangeRequestReader {
       maxDepth: this.settings.maxDepth,
       guards: guardsOf(item, changeRequest),
     });
-    return 'error' in result ? undefined : { expectedVersion: version, content: result.content };
+    if ('error' in result) return undefined;
+    // Publishing a patch decides this again, so the flag that was stored with the item may be outdated.
+    const name = { projectId: item.projectId, key: item.key };
+    const hasTemplates = await decideTemplates(this.consensus.state, this.configHistory, name, result.content).catch(
+      (error: unknown) => {
+        // The item's dry run reports why it cannot have the templates that it asks for.
+        if (error instanceof Rejected) return true;
+        throw error;
+      },
+    );
+    return { expectedVersion: version, content: result.content, hasTemplates };
   }
 
   #toEventViews(events: readonly RequestEventEntity[], projectIds: readonly string[], context: RequestContext) {
@@ -230,6 +245,14 @@ export class ChangeRequestReader {
       return { index, type, at, actorId, actorName: actorName(state, context, actorId, projectIds), note };
     });
   }
+}
+
+type DiffSide = TemplatesField & { readonly content: string | null };
+
+/** The proposed content takes precedence, so that a reviewer never mistakes a new template for plain data. */
+function showsPlainData(after: DiffSide, before: DiffSide | undefined): boolean {
+  const side = [after, before].find((each) => each?.content?.includes('"$template":'));
+  return side !== undefined && !side.hasTemplates;
 }
 
 const isSafeguardError = ({ keyword }: InputError): boolean =>
@@ -288,9 +311,9 @@ async function withPublishedContents(
   return items.map((item, position) => {
     const revision = revisions.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
     const expectedVersion = applied[position]?.previousVersion;
-    return item.patch && revision && expectedVersion
-      ? { ...item, expectedVersion, content: revision.content, ...removalMarkOf(revision) }
-      : item;
+    if (!item.patch || !revision || !expectedVersion) return item;
+    const { content, hasTemplates = null } = revision;
+    return { ...item, expectedVersion, content, hasTemplates, ...removalMarkOf(revision) };
   });
 }
 
@@ -320,9 +343,9 @@ async function loadEmergencyItems(
   const projectId = In([...new Set(events.map((event) => event.projectId))]);
   const revisions = await transaction.findBy(ConfigRevisionEntity, { projectId, modIndex: index });
   const items = revisions.map(({ version, ...row }, position) => {
-    const { key, operation, content, schemaId, targetVersion, baseVersion = null } = row;
+    const { key, operation, content, schemaId, targetVersion, baseVersion = null, hasTemplates = null } = row;
     const fields = { index, place: position, projectId: row.projectId, key, operation, content, schemaId };
-    return { ...fields, expectedVersion: version - 1, targetVersion, baseVersion, ...removalMarkOf(row) };
+    return { ...fields, expectedVersion: version - 1, targetVersion, baseVersion, hasTemplates, ...removalMarkOf(row) };
   });
   const revisionKeys = items.map((item) => ({
     projectId: item.projectId,

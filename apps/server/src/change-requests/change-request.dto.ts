@@ -272,6 +272,15 @@ export class RequestItemDto {
   })
   readonly patch?: JsonValue;
 
+  @ApiPropertyOptional({
+    type: Boolean,
+    example: true,
+    description:
+      'Present if each `$template` in `content` is plain data, which services receive unchanged. If `content` has ' +
+      'none, this describes the content that it replaces.',
+  })
+  readonly isPlainData?: true;
+
   @ApiProperty({ type: [ChangeDto], description: 'The diff against `expectedVersion`.' })
   readonly changes: readonly ChangeDto[];
 

@@ -10,6 +10,7 @@ function signatureOf(item: RequestedItem): string {
   return JSON.stringify([
     operation,
     item.contentRemoved,
+    item.isPlainData,
     item.expectedVersion === item.currentVersion,
     operation !== 'delete' &&
       changes.map(({ pointer, positions, before, after }) => [pointer, positions, before?.text, after?.text]),

@@ -49,7 +49,7 @@ export function EditItem({ requestId, item, onEdited }: EditItemProps) {
   if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;
   if (!editSession || !current) return <Skeleton h={160} />;
   return (
-    <PlainDataContext value={!isNew && holdsPlainData(current)}>
+    <PlainDataContext value={isNew ? item.isPlainData === true : holdsPlainData(current)}>
       <Editor item={item} current={current} editSession={editSession} onEdited={onEdited} />
     </PlainDataContext>
   );

@@ -3,6 +3,7 @@ import type { PatchOperation } from '../../json/json-patches';
 import { formatSecretReferences } from '../../json/secret-references';
 import { summarizeText } from '../../json/text-values';
 import { formatPointer } from '../../json/pointer-labels';
+import { useIsPlainData } from '../../secrets/plain-data-context';
 import { UserText } from '../../ui/user-text';
 
 const wordings: Readonly<Record<PatchOperation['op'], readonly [verb: string, beforeValue: string]>> = {
@@ -18,17 +19,18 @@ const PatchPath = ({ path }: { readonly path: string }) =>
 
 /** Lists the operations of a JSON Patch. Unlike a diff, it includes values that are set to what they are already. */
 export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
+  const isPlainData = useIsPlainData();
   return (
     <ul className="changes">
       {patch.map(({ op, path, value }, position) => (
         // oxlint-disable-next-line react/no-array-index-key -- A patch may name a path twice, and is never reordered.
         <li key={position}>
-          {wordings[op][0]} <PatchPath path={path.replace(/\/\$template$/, '')} />
+          {wordings[op][0]} <PatchPath path={isPlainData ? path : path.replace(/\/\$template$/, '')} />
           {value && (
             <>
               {` ${wordings[op][1]} `}
-              {summarizeText(value.text) ?? (
-                <UserText isCode>{truncate(formatSecretReferences(value.text), maxValueLength)}</UserText>
+              {summarizeText(value.text, isPlainData) ?? (
+                <UserText isCode>{truncate(formatSecretReferences(value.text, isPlainData), maxValueLength)}</UserText>
               )}
             </>
           )}

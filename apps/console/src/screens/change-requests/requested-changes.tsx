@@ -6,6 +6,7 @@ import { projectQuery, revisionQuery } from '../../api/queries';
 import { DiffView } from '../../document/diff-view';
 import { pretty } from '../../json/json-tree';
 import { textChangeOf } from '../../json/text-values';
+import { PlainDataContext } from '../../secrets/plain-data-context';
 import { EnvironmentBadge } from '../../ui/environment';
 import { QueryView } from '../../ui/query-view';
 import { TextLink } from '../../ui/links';
@@ -80,20 +81,20 @@ interface ChangesProps {
 /** One config opens into its full diff, and several open into a block for each. */
 function Changes({ group, isException = false, isInitiallyOpen = false }: ChangesProps) {
   const [item] = group;
-  const { operation, expectedVersion, currentVersion, contentRemoved, schema } = item;
+  const { operation, expectedVersion, currentVersion, contentRemoved, schema, isPlainData = false } = item;
   const [isOpen, { toggle }] = useDisclosure(isInitiallyOpen);
   const isSingle = group.length === 1;
   const hasDiff =
     isSingle &&
     !contentRemoved &&
     expectedVersion > 0 &&
-    !textChangeOf(undefined, item.content.text) &&
+    !textChangeOf(undefined, item.content.text, isPlainData) &&
     (!item.patch || item.changes.length > 0) &&
     (operation === 'update' || operation === 'rollback');
   // Hide validation errors if the config has a newer version, because the notice above already reports that conflict.
   const errors = expectedVersion === currentVersion ? item.errors : [];
   return (
-    <>
+    <PlainDataContext value={isPlainData}>
       <div className="change-group">
         <header>
           {isSingle ? (
@@ -139,7 +140,7 @@ function Changes({ group, isException = false, isInitiallyOpen = false }: Change
         {!isSingle && <ConfigNames group={group} />}
       </div>
       {!isSingle && isOpen && group.map((each) => <Changes key={idOf(each)} group={[each]} />)}
-    </>
+    </PlainDataContext>
   );
 }
 
