@@ -27711,6 +27711,13 @@ paths:
           schema:
             default: false
             type: boolean
+        - name: markRemoved
+          required: false
+          in: query
+          description: Returns a config whose version was pruned or erased with `contentRemoved`. By default, such a config fails the request with `version-gone`.
+          schema:
+            default: false
+            type: boolean
       responses:
         "200":
           description: OK
@@ -34862,6 +34869,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/JsonPatchOperationDto"
+        isPlainData:
+          type: boolean
+          example: true
+          description: Present if each `$template` in `content` is plain data, which services receive unchanged. If `content` has none, this describes the content that it replaces.
         changes:
           description: The diff against `expectedVersion`.
           type: array
@@ -37736,7 +37747,7 @@ components:
         ownValues:
           example:
             - /database/host
-          description: JSON Pointers of the environment's overrides, which are not promoted. Present only when `changes` are returned and you have a role in the base project.
+          description: JSON Pointers of the environment's overrides, which are not promoted. Present only when `changes` are returned, you have a role in the base project, and the base version was not pruned or erased.
           type: array
           items:
             type: string
@@ -37762,6 +37773,12 @@ components:
           type: boolean
           example: true
           description: Whether the content, the schema or the value of a secret differs. Version numbers are not compared.
+        contentRemoved:
+          type: string
+          enum:
+            - pruned
+            - erased
+          description: Present if a content that this item needs was pruned or erased. `changes` is then empty, and `differs` is true unless both sides are the same version.
         left:
           nullable: true
           description: Null if the config does not exist on this side.
@@ -38191,6 +38208,21 @@ components:
           example: Checkout is down.
       required:
         - reason
+    ActivityTemporaryDto:
+      type: object
+      properties:
+        until:
+          type: string
+          format: date-time
+          example: 2026-01-31T18:00:00.000Z
+          description: The planned expiry time.
+        isLive:
+          type: boolean
+          example: true
+          description: Whether values are left to expire. False once they have all expired, or were undone or replaced.
+      required:
+        - until
+        - isLive
     AuditPlaceDto:
       type: object
       properties:
@@ -38336,6 +38368,10 @@ components:
           type: object
           allOf:
             - $ref: "#/components/schemas/ActivityEmergencyDto"
+        temporary:
+          description: Present if this is a temporary change.
+          allOf:
+            - $ref: "#/components/schemas/ActivityTemporaryDto"
         places:
           description: The affected projects and environments where you have a role.
           type: array
@@ -38645,6 +38681,10 @@ components:
           type: string
           example: database.primary
           description: "Continues a result with `hasMore` without applying it first: send the key of its last item. Ignored with `keys`."
+        skipRemoved:
+          type: boolean
+          default: false
+          description: Leaves out the configs whose version at that time was pruned or erased, and lists them in `skippedKeys`. By default, such a config fails the request with `version-gone`.
     RestorationDto:
       type: object
       properties:
@@ -38668,6 +38708,13 @@ components:
           example:
             - database-password
           description: The secrets that the configs referenced then, and whose value has changed since. Earlier values of secrets are not stored, so the items do not restore them. Absent if there are none.
+          type: array
+          items:
+            type: string
+        skippedKeys:
+          example:
+            - database.primary
+          description: "With `skipRemoved`: the configs that cannot be restored, including those beyond the last item if `hasMore` is true. Absent if there are none."
           type: array
           items:
             type: string

@@ -167,6 +167,48 @@ describe.each(['raft', 'database'] as const)('retention with CONSENSUS=%s', (eng
     expect(await menu.content()).toEqual({ n: 4 });
   });
 
+  it('names the configs that block a point in time, and compares or restores the others on request', async () => {
+    const [deleted, kept] = [
+      new ValueChanges(world, menu.project, 'deleted'),
+      new ValueChanges(world, menu.project, 'kept'),
+    ];
+    for (const config of [deleted, kept]) await config.create({ n: 1 }, schema.id);
+    await kept.put({ n: 2 });
+    const [{ at }] = await menu.activity();
+    for (const config of [menu, kept]) await config.put({ n: 3 });
+    await world.asAdmin('delete', deleted.path).expect(204);
+    for (const config of [menu, deleted, kept]) await erase([1], {}, config).expect(200);
+
+    for (const keys of [undefined, ['menu', 'kept', 'deleted']]) {
+      const restore = (skipRemoved?: true) => post(`${projectPath()}/restorations`, { at, keys, skipRemoved });
+      expect(expectProblem(await restore(), 410, 'version-gone').detail).toMatch(/back deleted, menu: .*skipRemoved/);
+      expect((await restore(true)).body).toMatchObject({
+        items: [{ key: 'kept', content: { n: 2 } }],
+        skippedKeys: ['deleted', 'menu'],
+      });
+    }
+    const comparison = `/v1/compare?differing=true&markRemoved=true&left=${menu.project.id}@${at}&right=${menu.project.id}`;
+    expect((await get(comparison)).items).toMatchObject([
+      { key: 'deleted', contentRemoved: 'erased', changes: [], right: null },
+      { key: 'kept', changes: [{ before: 2, after: 3 }] },
+      { key: 'menu', contentRemoved: 'erased', changes: [] },
+    ]);
+    expect((await get(`${comparison}@${at}`)).items).toEqual([]);
+  });
+
+  it('compares an environment whose earlier base was pruned, and rejects only that item of a rollback', async () => {
+    const staging = await anEnvironment();
+    const [{ at }] = await staging.activity();
+    await write({ n: 2 });
+    await promote(staging);
+    await prune(1);
+    const { items } = await get(`/v1/compare?left=${staging.project.id}@${at}&right=${staging.project.id}`);
+    expect(items).toMatchObject([{ changes: [{ before: 1, after: 2 }], right: { ownValues: [] } }]);
+    expect(items[0].left).not.toHaveProperty('ownValues');
+    const { body } = await post(`${projectPath(staging)}/restorations`, { at }).expect(200);
+    expect(body.preview).toMatchObject([{ errors: [{ message: expect.stringContaining('pruned or erased') }] }]);
+  });
+
   it('keeps the base of an environment, and never bases one on a pruned version', async () => {
     const staging = await anEnvironment();
     await staging.put({ n: 1, own: true });

@@ -183,6 +183,28 @@ it('history, activity, get, undo, rollback and restore say that a version was er
   });
 });
 
+it('compare marks an erased version, and rollback leaves its config out only with --skip-removed', async () => {
+  const other = new ValueChanges(world, menu.project, 'other');
+  await other.create({ n: 1 }, (await menu.read()).schemaId);
+  const [{ at }] = await menu.activity();
+  for (const config of [menu, other]) await config.put({ n: 2 });
+  await erase(1);
+  expect(await shell.cg('compare', '--as-of', at)).toMatchObject({
+    code: 1,
+    out: like(/menu\n.*was erased.*\n~ other\n.*1 → 2/),
+  });
+  const rollBack = (...flags: string[]) => shell.cg('rollback', '--as-of', at, ...flags);
+  expect(await rollBack('--yes')).toMatchObject({ code: 2, err: like(/Cannot roll back menu: .*add --skip-removed/) });
+  expect(await rollBack('--skip-removed')).toMatchObject({ code: 2, err: like(/Skipping menu.*Add --yes/s) });
+  expect(await other.content()).toEqual({ n: 2 });
+  for (const outcome of ['Changed 1 config', 'nothing to roll back'])
+    expect(await rollBack('--skip-removed', '--yes')).toMatchObject({
+      code: 1,
+      err: like(new RegExp(`${outcome}.*Incomplete: skipped 1 config: menu`, 's')),
+    });
+  expect([await menu.content(), await other.content()]).toEqual([{ n: 2 }, { n: 1 }]);
+});
+
 it('treats a pruned merge base as a conflict that pull --force resolves', async () => {
   await shell.cg('pull', 'configs');
   shell.write('configs/menu.json', '{"n": 1, "mine": true}');

@@ -210,6 +210,19 @@ describe('the origin of a change', () => {
 describe('rolling back to a change', () => {
   const propose = (body: object) => post(`/v1/projects/${project.id}/restorations`, body);
 
+  it('fails at the first changeset if a later one needs an erased version', async () => {
+    const { modIndex: index } = await create(project, 'menu', 1);
+    const item = { projectId: project.id, operation: 'create', schemaId: anySchema.id, content: 1 };
+    for (const prefix of ['a', 'b']) {
+      const items = Array.from({ length: 130 }, (_, n) => ({ ...item, key: `${prefix}${n}` }));
+      await expectBody(post('/v1/changesets', { title: 'Fill', items }), 201);
+    }
+    await update(project, 'menu', { content: 2, expectedVersion: 1 });
+    await expectBody(post(`/v1/projects/${project.id}/configs/menu/erasures`, { versions: [1] }));
+    expectProblem(await propose({ index }), 410, 'version-gone');
+    expect((await propose({ index, skipRemoved: true })).body).toMatchObject({ hasMore: true, skippedKeys: ['menu'] });
+  });
+
   it('separates changes that have the same timestamp', async () => {
     let entries: readonly Entry[] = [];
     const findTie = () => entries.findIndex(({ at }, position) => at === entries[position - 1]?.at);

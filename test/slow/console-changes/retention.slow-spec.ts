@@ -75,6 +75,27 @@ describeConsole('retention and erasure in the console', () => {
     }
   });
 
+  it('rolls back around an erased version only after the user chooses to', async () => {
+    const other = new ValueChanges(world, menu.project, 'other');
+    await other.create({ n: 1 }, (await menu.read()).schemaId);
+    const [{ at }] = await menu.activity();
+    for (const config of [menu, other]) await config.put({ n: 2 });
+    await world
+      .asAdmin('post', `${menu.path}/erasures`)
+      .send({ versions: [1] })
+      .expect(200);
+    await user.open(`${projectPath()}/compare?left=${menu.project.id}&right=${menu.project.id}&at=${at}`);
+    await page.getByText('Changes unavailable: a version was erased').waitFor();
+    await page.getByLabel('0 of 2 selected').click();
+    await button('Roll back 2').click();
+    await page.getByRole('alert', { name: '1 config cannot be rolled back' }).getByText('menu').waitFor();
+    expect(await button('Roll back').count()).toBe(0);
+    await page.getByLabel('Roll back only the other configs').press('Space');
+    await button('Roll back').click();
+    await page.getByText(/Incomplete\. Rolled back other .*1 config was skipped: menu/).waitFor();
+    expect([await menu.content(), await other.content()]).toEqual([{ n: 2 }, { n: 1 }]);
+  });
+
   it('explains a draft whose base version was erased', async () => {
     await user.open(`${projectPath()}/configs/menu`);
     await page.getByRole('textbox', { name: 'n', exact: true }).fill('7');

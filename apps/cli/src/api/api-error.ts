@@ -30,7 +30,7 @@ const persistentProblemCodes: ReadonlySet<string> = new Set(['cluster-upgrading'
 const hints: Readonly<Record<string, string>> = {
   'revision-not-found': 'Run `cg history KEY` to list the versions.',
   'version-gone':
-    'It cannot be recovered. Use a version or time that `cg history KEY` does not mark as pruned or erased, or write the values again with `cg set`.',
+    'The content cannot be recovered. Use a version or time that `cg history KEY` does not mark as pruned or erased, or write the values again with `cg set`.',
   'client-certificate-required': 'Set CG_CERT and CG_CERT_KEY to the PEM files of your client certificate.',
 };
 

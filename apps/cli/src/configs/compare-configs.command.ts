@@ -1,9 +1,11 @@
 import type { Command } from 'commander';
+import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
 import { defineCommand, asOfOption, withContext } from '../command-line/command';
 import { exitCodes, abortCommand } from '../command-line/command-error';
 import { hangingIndent } from '../command-line/terminal-text';
 import { qualifiedName, findProjectOrEnvironment } from '../projects/find-project';
+import { describeMissingChanges } from '../retention/removed-content';
 import { describeChanges, describeSchemas } from './describe-changes';
 
 type ComparedConfig = ApiSchemas['ComparedConfigDto'];
@@ -32,10 +34,12 @@ export const compareCommand = (): Command =>
         const right = await currentProject();
         const other = otherName === undefined ? right : await findProjectOrEnvironment(api, right, otherName);
         const left = asOf === undefined ? other.id : `${other.id}@${asOf}`;
-        const differingConfigs = await api.list<ComparedConfig>('/v1/compare', {
-          left,
-          right: right.id,
-          differing: true,
+        const compare = (markRemoved?: true) =>
+          api.list<ComparedConfig>('/v1/compare', { left, right: right.id, differing: true, markRemoved });
+        // Older servers reject the parameter, but never remove a version.
+        const differingConfigs = await compare().catch((error: unknown) => {
+          if (!(error instanceof ApiError) || error.code !== 'version-gone') throw error;
+          return compare(true);
         });
         if (differingConfigs.length > 0) process.exitCode = exitCodes.differs;
         else {
@@ -49,9 +53,17 @@ export const compareCommand = (): Command =>
       }),
     );
 
-function describeConfig({ key, left, right, changes, changedSecrets = [] }: ComparedConfig): readonly string[] {
+function describeConfig({
+  key,
+  left,
+  right,
+  changes,
+  changedSecrets = [],
+  contentRemoved,
+}: ComparedConfig): readonly string[] {
   const mark = left === null ? '+' : right === null ? '-' : '~';
   const schemas = describeSchemas({ previousSchema: left?.schema ?? null, schema: right?.schema ?? null });
   const secrets = changedSecrets.map((name) => `the secret ${name} has a new value`);
-  return hangingIndent([`${mark} ${key}`, ...schemas, ...describeChanges(changes), ...secrets], 4);
+  const values = contentRemoved ? [describeMissingChanges(contentRemoved)] : describeChanges(changes);
+  return hangingIndent([`${mark} ${key}`, ...schemas, ...values, ...secrets], 4);
 }

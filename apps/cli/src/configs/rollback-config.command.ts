@@ -10,6 +10,7 @@ import type { ChangesetItem } from '../change-requests/open-request';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../command-line/command';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
+import { formatCount } from '../command-line/output';
 import { remindToPromote } from '../environments/sibling-environments';
 import type { Project } from '../projects/find-project';
 import { removalLabels } from '../retention/removed-content';
@@ -25,6 +26,7 @@ import type { StoredConfig } from './stored-config';
 interface Options extends ConfirmableOptions {
   readonly withSchema?: true;
   readonly asOf?: string;
+  readonly skipRemoved?: true;
 }
 
 export function rollbackCommand(): Command {
@@ -49,6 +51,7 @@ export function rollbackCommand(): Command {
     )
     .option('--with-schema', 'Also roll back to the schema of that version')
     .addOption(asOfOption().conflicts('withSchema'))
+    .option('--skip-removed', 'With --as-of, skip the configs whose version was pruned or erased, and exit with 1')
     .option(
       '--yes',
       'Confirm a rollback that deletes configs, covers the whole project, reverses a rollback or brings back a temporary value',
@@ -62,6 +65,7 @@ export function rollbackCommand(): Command {
         if (options.asOf !== undefined && requestedVersion !== undefined)
           return abortCommand('failed', 'Specify either a version or --as-of, not both.');
         if (options.asOf !== undefined) return rollBackToTime(context, key, options.asOf, options);
+        if (options.skipRemoved) return abortCommand('failed', '--skip-removed requires --as-of.');
         if (key === undefined)
           return abortCommand(
             'failed',
@@ -137,17 +141,26 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
   const { id, name } = await context.currentProject();
   const keys = key === undefined ? undefined : [requireKey(key)];
   const changedSecrets = new Set<string>();
+  const skippedKeys = new Set<string>();
   const propose = async (after?: Proposal['items'][number]): Promise<Proposal> => {
     const path = `/v1/projects/${id}/restorations`;
-    const batch = await context.api.check<ApiSchemas['RestorationDto']>(path, { at, keys, after: after?.key });
+    const body = { at, keys, after: after?.key, skipRemoved: options.skipRemoved };
+    const batch = await context.api.check<ApiSchemas['RestorationDto']>(path, body);
     for (const secret of batch.changedSecrets ?? []) changedSecrets.add(secret);
+    for (const skipped of batch.skippedKeys ?? []) {
+      if (!skippedKeys.has(skipped))
+        context.out.message(`Skipping ${skipped}: its content from that time was pruned or erased.`);
+      skippedKeys.add(skipped);
+    }
     return batch;
   };
   const proposal = await propose();
   const needsYes = key === undefined || proposal.items.some(({ operation }) => operation === 'delete');
-  const title = `Roll back ${key ?? name} to ${at}`;
+  const title = `${skippedKeys.size > 0 ? 'Partly roll' : 'Roll'} back ${key ?? name} to ${at}`;
   const emptyMessage =
-    changedSecrets.size > 0 ? 'There is nothing to roll back.' : `${key ?? name} has not changed since then.`;
+    changedSecrets.size + skippedKeys.size > 0
+      ? 'There is nothing to roll back.'
+      : `${key ?? name} has not changed since then.`;
   await applyProposal(context, options, {
     title,
     proposal,
@@ -155,6 +168,11 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
     needsConfirmation: needsYes,
     emptyMessage,
   }).finally(() => reportChangedSecrets(context, [...changedSecrets]));
+  if (skippedKeys.size > 0)
+    abortCommand('differs', [
+      `Incomplete: skipped ${formatCount(skippedKeys.size, 'config')}: ${[...skippedKeys].join(', ')}.`,
+      `To list the versions that remain, run: cg history KEY${context.targetFlags}`,
+    ]);
 }
 
 /** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this warns. */

@@ -1,5 +1,6 @@
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
+import { hasCode } from './problem';
 import { pagedQuery } from './queries';
 
 export type Compared = ApiSchemas['ComparedConfigDto'];
@@ -9,5 +10,11 @@ export const comparisonQuery = (left: string, right: string) =>
   // Keyed under the right-hand project, so that a change there invalidates it.
   pagedQuery(['project', right, 'configs', 'comparison', left], (cursor, signal) => {
     const query = { left, right, differing: true, limit: 50, cursor };
-    return dataOf(api.GET('/v1/compare', { params: { query }, signal }));
+    const compare = (markRemoved?: true) =>
+      dataOf(api.GET('/v1/compare', { params: { query: { ...query, markRemoved } }, signal }));
+    // During an upgrade, older nodes reject the parameter. No version can be removed until it is complete.
+    return compare().catch((error: unknown) => {
+      if (!hasCode(error, 'version-gone')) throw error;
+      return compare(true);
+    });
   });

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { RequestContext } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
 import { ConfigVersions } from '../configs/config-versions';
+import type { ConfigVersion } from '../configs/config-versions';
 import type { HistoricalConfig } from '../configs/point-in-time/historical-configs';
 import type { ProjectAtTime } from '../configs/point-in-time/historical-keys';
 import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
@@ -21,11 +22,11 @@ export interface ComparedSide extends ProjectAtTime {
   readonly parentId: string | null;
 }
 
-/** Looks up config contents as canonical JSON. Returns null for a missing config. */
+/** Looks up config versions. Returns null for a missing config. */
 export interface SideContents {
-  readonly contentOf: (config: HistoricalConfig | undefined) => string | null;
-  /** Returns the base project's content at the config's base version. */
-  readonly baseContentOf: (config: HistoricalConfig) => string | null;
+  readonly versionOf: (config: HistoricalConfig | undefined) => ConfigVersion | null;
+  /** Returns the base project's version that the config is based on. */
+  readonly baseOf: (config: HistoricalConfig) => ConfigVersion | null;
 }
 
 /** Loads one side of a comparison: a project or environment, now or at a point in time. */
@@ -72,24 +73,21 @@ export class ComparedSides {
     }
   }
 
+  /** Without `markRemoved`, `versionOf` rejects a version that was pruned or erased. */
   async contentsOf(
     { projectId, parentId }: ComparedSide,
     candidates: readonly (HistoricalConfig | undefined)[],
+    markRemoved: boolean,
   ): Promise<SideContents> {
     const configs = candidates.filter((config) => config !== undefined);
-    const versions = await this.versions.read(
-      projectId,
-      configs.map(({ key, version }) => [key, version]),
-    );
-    const withBase = parentId === null ? [] : configs.filter(({ baseVersion }) => baseVersion !== null);
-    const bases = await this.versions.read(
-      parentId ?? projectId,
-      withBase.map(({ key, baseVersion }) => [key, baseVersion ?? 0]),
-    );
-    return {
-      contentOf: (config) => (config ? (versions(config.key, config.version)?.content ?? null) : null),
-      baseContentOf: ({ key, baseVersion }) => bases(key, baseVersion)?.content ?? null,
-    };
+    const toBase = ({ key, baseVersion }: HistoricalConfig) => ({
+      projectId: parentId ?? projectId,
+      key,
+      version: parentId === null ? null : baseVersion,
+    });
+    const versions = await (markRemoved ? this.versions.readIncludingRemoved(configs) : this.versions.readAll(configs));
+    const bases = await this.versions.readIncludingRemoved(configs.map(toBase));
+    return { versionOf: (config) => (config ? versions(config) : null), baseOf: (config) => bases(toBase(config)) };
   }
 
   /** Pass `contents` to include the list of overrides. */
@@ -122,7 +120,9 @@ export class ComparedSides {
     contents: SideContents,
     budget: ResponseBudget,
   ): Promise<Pick<ComparedSideDto, 'ownValues' | 'ownValuesCombined'>> {
-    const mergeInput = { base: contents.baseContentOf(config), current: contents.contentOf(config) };
+    const base = contents.baseOf(config);
+    if (base?.contentRemoved) return {};
+    const mergeInput = { base: base?.content ?? null, current: contents.versionOf(config)?.content ?? null };
     const { kept } = await this.textMerge.merge({ ...mergeInput, maxBytes: budget.remaining });
     // `ownValues` is the API's name for overrides.
     const ownValues = kept.map(({ pointer }) => pointer);

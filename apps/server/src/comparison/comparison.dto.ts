@@ -3,8 +3,9 @@ import { IsString, Length } from 'class-validator';
 import { IsFlag } from '../common/http/is-flag';
 import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
-import { ChangeDto } from '../configs/config-revisions.dto';
+import { ChangeDto, ContentRemovedProperty } from '../configs/config-revisions.dto';
 import { baseVersionDescription, keyProperty, versionProperty } from '../configs/configs.dto';
+import type { RemovalReason } from '../database/columns';
 import { NamedSchemaDto } from '../schemas/named-schema';
 
 const exampleProjectId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
@@ -27,6 +28,16 @@ export class CompareQuery extends PageQuery {
   @ApiPropertyOptional({ type: Boolean, default: false, description: 'Only return configs that differ.' })
   @IsFlag()
   readonly differing?: boolean;
+
+  @ApiPropertyOptional({
+    type: Boolean,
+    default: false,
+    description:
+      'Returns a config whose version was pruned or erased with `contentRemoved`. By default, such a config fails ' +
+      'the request with `version-gone`.',
+  })
+  @IsFlag()
+  readonly markRemoved?: boolean;
 }
 
 export class ComparedSideDto {
@@ -62,7 +73,7 @@ export class ComparedSideDto {
     example: ['/database/host'],
     description:
       "JSON Pointers of the environment's overrides, which are not promoted. Present only when `changes` are " +
-      'returned and you have a role in the base project.',
+      'returned, you have a role in the base project, and the base version was not pruned or erased.',
   })
   readonly ownValues?: readonly string[];
 
@@ -87,6 +98,9 @@ export class ComparedConfigDto {
     description: 'Whether the content, the schema or the value of a secret differs. Version numbers are not compared.',
   })
   readonly differs: boolean;
+
+  @ContentRemovedProperty('`changes` is then empty, and `differs` is true unless both sides are the same version.')
+  readonly contentRemoved?: RemovalReason;
 
   @ApiProperty({ ...sideProperty, description: 'Null if the config does not exist on this side.' })
   readonly left: ComparedSideDto | null;

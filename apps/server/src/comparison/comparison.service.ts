@@ -15,6 +15,7 @@ import type { HistoricalConfig } from '../configs/point-in-time/historical-confi
 import { HistoricalConfigs } from '../configs/point-in-time/historical-configs';
 import type { HistoricalKey } from '../configs/point-in-time/historical-keys';
 import { take, listKeysAt, joinByKey } from '../configs/point-in-time/historical-keys';
+import { removalMarkOf } from '../configs/removed-versions.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { ResponseBudget } from '../common/http/response-budget';
 import { History } from '../consensus/history';
@@ -63,7 +64,7 @@ export class ComparisonService {
   async *#search(
     left: ComparedSide,
     right: ComparedSide,
-    { limit, differing = false, ...range }: CompareQuery & { readonly after: string | undefined },
+    { limit, differing = false, markRemoved = false, ...range }: CompareQuery & { readonly after: string | undefined },
     context: RequestContext,
   ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
     const slicer = new TimeSlicer();
@@ -77,8 +78,8 @@ export class ComparisonService {
       const pairs = await this.#loadPairs(left, right, differing ? keys.filter(mayDiffer) : keys, context);
       for (const batch of inBatches(pairs, batchLimits, (pair) => (pair.left?.bytes ?? 0) + (pair.right?.bytes ?? 0))) {
         const [leftEntries, rightEntries] = [batch.map((pair) => pair.left), batch.map((pair) => pair.right)];
-        const leftContents = await this.sides.contentsOf(left, leftEntries);
-        const rightContents = await this.sides.contentsOf(right, rightEntries);
+        const leftContents = await this.sides.contentsOf(left, leftEntries, markRemoved);
+        const rightContents = await this.sides.contentsOf(right, rightEntries, markRemoved);
         for (const pair of batch) {
           const item = await this.#compare(
             pair,
@@ -136,20 +137,27 @@ export class ComparisonService {
     changedSecretsIn: ChangedSecretsLookup,
     context: RequestContext,
   ): Promise<ComparedConfig> {
-    const [before, after] = [leftSource.contents.contentOf(left), rightSource.contents.contentOf(right)];
+    const versions = [leftSource.contents.versionOf(left), rightSource.contents.versionOf(right)];
+    const mark = removalMarkOf(...versions);
+    const [before = null, after = null] = mark.contentRemoved ? [] : versions.map((version) => version?.content);
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     const changes = await this.history.diffContents(before, after, budget.remaining);
     budget.spend(changes);
     const changedOnRight = new Set(changedSecretsIn(after));
     const changedSecrets = changedSecretsIn(before).filter((name) => changedOnRight.has(name));
-    const differs = changes.text !== '[]' || left?.schemaId !== right?.schemaId || changedSecrets.length > 0;
+    const differs = mark.contentRemoved
+      ? left?.projectId !== right?.projectId || left?.version !== right?.version
+      : changes.text !== '[]' || left?.schemaId !== right?.schemaId || changedSecrets.length > 0;
     const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: typeof leftSource) =>
-      config ? this.sides.toDto(side, config, differs ? contents : undefined, budget, context) : null;
+      config
+        ? this.sides.toDto(side, config, differs && !mark.contentRemoved ? contents : undefined, budget, context)
+        : null;
     return {
       key,
       differs,
       left: await toSideDto(left, leftSource),
       right: await toSideDto(right, rightSource),
+      ...mark,
       changes,
       ...(changedSecrets.length > 0 && { changedSecrets }),
     };

@@ -1,5 +1,16 @@
 import { ApiPropertyOptional } from '@nestjs/swagger';
-import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsInt, IsString, Matches, Max, Min, ValidateIf } from 'class-validator';
+import {
+  ArrayMaxSize,
+  ArrayNotEmpty,
+  IsArray,
+  IsBoolean,
+  IsInt,
+  IsString,
+  Matches,
+  Max,
+  Min,
+  ValidateIf,
+} from 'class-validator';
 import { IsTimestamp } from '../audit/is-timestamp';
 import { ProposedChangesDto } from '../changesets/proposed-changes.dto';
 import { keyPattern } from '../configs/config.rules';
@@ -53,6 +64,16 @@ export class RestoreDto {
   @IsString()
   @Matches(keyPattern, { message: 'must be a valid config key' })
   readonly after?: string;
+
+  @ApiPropertyOptional({
+    default: false,
+    description:
+      'Leaves out the configs whose version at that time was pruned or erased, and lists them in `skippedKeys`. By ' +
+      'default, such a config fails the request with `version-gone`.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsBoolean()
+  readonly skipRemoved?: boolean;
 }
 
 export class RestorationDto extends ProposedChangesDto {
@@ -64,4 +85,13 @@ export class RestorationDto extends ProposedChangesDto {
       'are not stored, so the items do not restore them. Absent if there are none.',
   })
   readonly changedSecrets?: readonly string[];
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['database.primary'],
+    description:
+      'With `skipRemoved`: the configs that cannot be restored, including those beyond the last item if `hasMore` is ' +
+      'true. Absent if there are none.',
+  })
+  readonly skippedKeys?: readonly string[];
 }

@@ -6,7 +6,9 @@ import { ProposedChanges } from '../changesets/proposed-changes';
 import type { Proposal } from '../changesets/proposed-changes';
 import { inBatches } from '../common/batches';
 import type { RequestContext } from '../common/http/request-context';
-import { reject } from '../common/problems/rejected';
+import { listNames } from '../common/problems/list-names';
+import { reject, rejectionWithAdvice } from '../common/problems/rejected';
+import { TimeSlicer } from '../common/time-slicer';
 import { baseVersionOf } from '../configs/config-base.rules';
 import { ConfigVersions } from '../configs/config-versions';
 import { configs, configTombstones } from '../configs/configs.table';
@@ -15,10 +17,11 @@ import { take, listKeysAt, classifyKeyAt, joinByKey } from '../configs/point-in-
 import type { HistoricalKey, ProjectAtTime } from '../configs/point-in-time/historical-keys';
 import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
 import type { PointInTime } from '../configs/point-in-time/point-in-time';
+import { includesVersion, removedRangesOf } from '../configs/removed-versions.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { findChangedSecrets } from '../secrets/changed-secrets';
-import type { RestoreDto } from './restorations.dto';
+import type { RestorationDto, RestoreDto } from './restorations.dto';
 
 const keysPerBatch = 500;
 /** Limits how many contents are held in memory at a time. */
@@ -44,23 +47,36 @@ export class RestorationsService {
 
   async propose(
     projectId: string,
-    { keys, after, ...target }: RestoreDto,
+    { keys, after, skipRemoved = false, ...target }: RestoreDto,
     context: RequestContext,
-  ): Promise<Proposal & { readonly changedSecrets?: readonly string[] }> {
+  ): Promise<Proposal & Pick<RestorationDto, 'changedSecrets' | 'skippedKeys'>> {
     const pointInTime = await this.#resolveTarget(projectId, target, context);
     const project = { projectId, pointInTime };
-    const changedKeyBatches = keys
-      ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
-      : this.#changedKeys(project, after, context);
+    const listKeys = () =>
+      keys
+        ? [this.#requestedKeys(projectId, pointInTime, [...new Set(keys)])]
+        : this.#changedKeys(project, after, context);
+    // With a single key there is nothing else to restore, and reading its version gives a more precise error.
+    const skippedKeys = keys?.length === 1 && !skipRemoved ? [] : await this.#findRemoved(project, listKeys(), context);
+    if (skippedKeys.length > 0 && !skipRemoved)
+      throw rejectionWithAdvice(
+        'version-gone',
+        `Cannot roll back ${listNames(skippedKeys)}: the content from that time was pruned or erased.`,
+        'To roll back only the other configs, add "skipRemoved": true (cg: --skip-removed).',
+      );
     const range = { projectId, after: pointInTime.index };
     const changedSecretsIn = await findChangedSecrets(this.consensus, this.history, range, context.deadline);
     const names = new Set<string>();
     const onPastContent = (content: string | null): void => {
       for (const name of changedSecretsIn(content)) names.add(name);
     };
-    const changes = this.#generateChanges(project, changedKeyBatches, onPastContent, context);
+    const changes = this.#generateChanges(project, listKeys(), new Set(skippedKeys), onPastContent, context);
     const proposal = await this.proposals.propose(changes, context);
-    return { ...proposal, ...(names.size > 0 && { changedSecrets: [...names].sort() }) };
+    return {
+      ...proposal,
+      ...(names.size > 0 && { changedSecrets: [...names].sort() }),
+      ...(skippedKeys.length > 0 && { skippedKeys }),
+    };
   }
 
   async #resolveTarget(projectId: string, { at, index }: RestoreDto, context: RequestContext): Promise<PointInTime> {
@@ -105,14 +121,34 @@ export class RestorationsService {
     }
   }
 
+  /** Checks all keys, not only those of the first changeset, so that a large rollback does not stop halfway. */
+  async #findRemoved(
+    project: ProjectAtTime,
+    changedKeyBatches: Iterable<readonly ChangedKey[]>,
+    context: RequestContext,
+  ): Promise<readonly string[]> {
+    const rangesOf = (key: string) => removedRangesOf(this.consensus.state, { projectId: project.projectId, key });
+    const removedKeys: string[] = [];
+    const slicer = new TimeSlicer();
+    for (const keys of changedKeyBatches) {
+      const candidates = keys.flatMap(({ key, past }) => (past && rangesOf(key).length > 0 ? past : []));
+      for (const [key, { version }] of await this.historicalConfigs.find(project, candidates, context))
+        if (includesVersion(rangesOf(key), version)) removedKeys.push(key);
+      await slicer.next();
+    }
+    return removedKeys.sort();
+  }
+
   async *#generateChanges(
     project: ProjectAtTime,
     changedKeyBatches: Iterable<readonly ChangedKey[]>,
+    skippedKeys: ReadonlySet<string>,
     onPastContent: (content: string | null) => void,
     context: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
     const { projectId } = project;
-    for (const keys of changedKeyBatches) {
+    for (const changedKeys of changedKeyBatches) {
+      const keys = changedKeys.filter(({ key }) => !skippedKeys.has(key));
       const pastConfigsByKey = await this.historicalConfigs.find(
         project,
         keys.flatMap(({ past }) => past ?? []),

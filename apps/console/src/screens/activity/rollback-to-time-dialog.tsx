@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Activity } from '../../api/activity';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
-import { hasCode, Problem } from '../../api/problem';
+import { hasCode } from '../../api/problem';
 import { UserText } from '../../ui/user-text';
 import type { Proposal } from '../drafts/publish-items';
 import { PublishItems } from '../drafts/publish-items';
@@ -24,10 +24,13 @@ const timeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', tim
 const maxKeysPerRequest = 1_000;
 
 /** Each response holds one changeset, in the order of the keys, so the next one continues after its last item. */
-async function fetchParts({ projectId, at, index, keys }: RollbackProps): Promise<readonly Proposal[]> {
+async function fetchParts(
+  { projectId, at, index, keys }: RollbackProps,
+  skipRemoved?: true,
+): Promise<readonly Proposal[]> {
   const parts: Proposal[] = [];
   const fetchPart = async (range: Pick<ApiSchemas['RestoreDto'], 'keys' | 'after'>): Promise<string | undefined> => {
-    const body = { ...(index === undefined ? { at } : { index }), ...range };
+    const body = { ...(index === undefined ? { at } : { index }), ...range, skipRemoved };
     const part = await dataOf(
       api.POST('/v1/projects/{projectId}/restorations', { params: { path: { projectId } }, body }),
     );
@@ -45,9 +48,9 @@ async function fetchParts({ projectId, at, index, keys }: RollbackProps): Promis
 
 async function proposeRollback(props: RollbackProps): Promise<Proposal> {
   const parts = await fetchParts(props).catch((error: unknown) => {
-    if (props.keys || !hasCode(error, 'version-gone')) throw error;
-    const advice = 'Not all configs can be rolled back. Undo single changes instead, or filter by config first.';
-    throw new Problem(error.code, `${advice} ${error.message}`, error.status);
+    if (!hasCode(error, 'version-gone')) throw error;
+    // This is only a preview. `PublishItems` asks before it leaves a config out.
+    return fetchParts(props, true);
   });
   const batches = parts.map(({ items }) => items);
   const changedSecrets = [...new Set(parts.flatMap((part) => part.changedSecrets ?? []))];
@@ -57,6 +60,7 @@ async function proposeRollback(props: RollbackProps): Promise<Proposal> {
     hasMore: false,
     batches,
     changedSecrets,
+    skippedKeys: [...new Set(parts.flatMap((part) => part.skippedKeys ?? []))],
   };
 }
 

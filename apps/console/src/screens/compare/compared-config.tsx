@@ -8,6 +8,7 @@ import { formatChangePath } from '../../json/pointer-labels';
 import { shortenSides } from '../../ui/change-list';
 import { TextDiff } from '../../ui/line-diff';
 import { TextLink } from '../../ui/links';
+import { MissingChanges } from '../../ui/removed-content';
 import { UserText } from '../../ui/user-text';
 import type { ComparedValue } from './compared-values';
 import { differsOnlyInSecrets, listDifferingValues } from './compared-values';
@@ -62,6 +63,13 @@ export const ComparedConfig = memo(({ config, left, right, isSelected, onSelect 
           </td>
           <td>
             <UserText>{config.right.schema.name ?? 'a deleted schema'}</UserText>
+          </td>
+        </tr>
+      )}
+      {config.contentRemoved && (
+        <tr>
+          <td colSpan={3}>
+            <MissingChanges reason={config.contentRemoved} />
           </td>
         </tr>
       )}

@@ -29,6 +29,7 @@ import { UserText } from '../../ui/user-text';
 import { ChangedSecretsWarning } from '../config/changed-secrets-warning';
 import { canRollOut, wouldBeRejected, needsApproval, ConfigPreview } from '../promotion/config-preview';
 import { DeletionWarning } from '../promotion/deletion-warning';
+import { SkippedConfigs } from './skipped-configs';
 
 type Item = ApiSchemas['DryRunItemDto'];
 type ConfigRef = Pick<Item, 'projectId' | 'key'>;
@@ -36,7 +37,7 @@ type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 /** Changes proposed by the server, each with a dry-run preview. */
 export type Proposal = ApiSchemas['ProposedChangesDto'] &
   Partial<Pick<UndoPlan, 'reverts' | 'leftAlone'>> &
-  Pick<ApiSchemas['RestorationDto'], 'changedSecrets'> & {
+  Pick<ApiSchemas['RestorationDto'], 'changedSecrets' | 'skippedKeys'> & {
     /** For each item, the patch that a change request gets in its place, if there is one. */
     readonly patches?: readonly ChangeItem['patch'][];
     /** The items, split into changesets. By default, they form one changeset. */
@@ -92,7 +93,7 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
       {(proposal) =>
         proposal.items.length === 0 ? (
           <Stack>
-            <p>{emptyMessage}</p>
+            {proposal.skippedKeys?.length ? <SkippedConfigs keys={proposal.skippedKeys} /> : <p>{emptyMessage}</p>}
             <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
             <ChangedSecretsWarning names={proposal.changedSecrets} />
           </Stack>
@@ -104,7 +105,9 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
             {proposal.hasMore && (
               <p>Showing the first {proposal.items.length}. Publish these, then repeat for the rest.</p>
             )}
-            <ItemSelection {...props} proposal={proposal} onOutdated={() => void query.refetch()} />
+            <SkippedConfigs keys={proposal.skippedKeys}>
+              <ItemSelection {...props} proposal={proposal} onOutdated={() => void query.refetch()} />
+            </SkippedConfigs>
           </Stack>
         )
       }
@@ -161,7 +164,17 @@ interface ItemSelectionProps extends PublishOptions {
 }
 
 function ItemSelection({
-  proposal: { items, preview: previews, hasMore, reverts, leftAlone, changedSecrets = [], patches, batches = [items] },
+  proposal: {
+    items,
+    preview: previews,
+    hasMore,
+    reverts,
+    leftAlone,
+    changedSecrets = [],
+    skippedKeys = [],
+    patches,
+    batches = [items],
+  },
   title,
   submitLabel,
   undoLabel,
@@ -231,6 +244,8 @@ function ItemSelection({
       failedCount > 0 && `${countConfigs(failedCount)} not changed: ${messageOf(error)}`,
       omittedCount > 0 && `${countConfigs(omittedCount)} ${isUndo ? 'not undone' : 'rejected and not changed'}.`,
       isUndo && leftAlone.length > 0 && `${summarizeLeftAlone(leftAlone)}.`,
+      skippedKeys.length > 0 &&
+        `${countConfigs(skippedKeys.length)} skipped: ${truncate(skippedKeys.join(', '), 200)}.`,
       changedSecrets.length > 0 && `Secrets are not rolled back. Set these again: ${changedSecrets.join(', ')}.`,
       hasMore && 'More configs are left. Repeat this for the rest.',
     ].filter((shortfall) => shortfall !== false);
