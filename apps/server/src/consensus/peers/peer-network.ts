@@ -2,6 +2,7 @@ import type { LogIdentity, PeerIdentity, TransportHandlers, TransportStats } fro
 import { decodeJson, encodeJson, PeerError, TcpTransport } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
+import { Rejected } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { Certificates } from '../../common/tls/certificates';
@@ -132,7 +133,14 @@ export class PeerNetwork {
 
   async handleRequest(method: string, body: Uint8Array, from: PeerIdentity): Promise<Uint8Array> {
     const handler = this.#methods.get(method);
-    if (handler) return encodeJson((await handler(decodeJson(body), from)) ?? {});
+    try {
+      if (handler) return encodeJson((await handler(decodeJson(body), from)) ?? {});
+    } catch (error) {
+      // The caller may only report this node as unreachable.
+      if (!(error instanceof PeerError || error instanceof Rejected))
+        this.logger.warn({ err: error, method, peer: from.nodeId }, 'failed to handle a request from a peer');
+      throw error;
+    }
     if (!this.#logHandlers) throw new PeerError('not-ready', `${this.#identity.nodeId} is starting`);
     return this.#logHandlers.onRequest(method, body, from);
   }
