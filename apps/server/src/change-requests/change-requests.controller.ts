@@ -125,7 +125,11 @@ export class ChangeRequestsController {
       'A change request is a changeset that waits for approval, a scheduled time, or both. If it needs neither, ' +
       'it is published immediately. Requires the same roles as making the changes directly.',
   })
-  @Writes(RequestWithChangesDto, { status: 201, takesIfMatch: false, problems: writeProblems })
+  @Writes(RequestWithChangesDto, {
+    status: 201,
+    takesIfMatch: false,
+    problems: [...writeProblems, 'no-participants', 'rollout-not-ready'],
+  })
   open(@Body() dto: CreateRequestDto, @Ctx() context: RequestContext) {
     return this.changeRequests.open(dto, context);
   }
