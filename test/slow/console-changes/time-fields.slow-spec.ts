@@ -84,7 +84,7 @@ describeConsole('the date and time fields', () => {
     await button('1 hour').click();
     await page.getByLabel('Publish at', { exact: true }).fill('2090-10-29T02:30');
     expect((await page.getByRole('group', { name: 'Schedule' }).innerText()).replaceAll(/\s/g, ' ')).toMatch(
-      /Europe\/Berlin.*Starts on Sun, Oct 29, 2090, 2:30 AM \(UTC\+02:00\), and ends 1 hour later, on .* 2:30 AM \(UTC\+01:00\)/,
+      /Europe\/Berlin.*Starts on Sun, Oct 29, 2090, 02:30 \(UTC\+02:00\), and ends 1 hour later, on .* 02:30 \(UTC\+01:00\)/,
     );
     await button('Schedule').click();
     await page.getByRole('dialog').waitFor({ state: 'hidden' });

@@ -184,7 +184,8 @@ const Time = ({ time }: { readonly time: string }) => (
         year: 'numeric',
         month: 'short',
         day: 'numeric',
-        hour: 'numeric',
+        hour: '2-digit',
+        hourCycle: 'h23',
         minute: '2-digit',
       })}
     </time>{' '}

@@ -6,7 +6,7 @@ describe('a scheduled time', () => {
   it("is also shown in the author's time zone if that differs", () => {
     expect(formatInAuthorZone(time, localTimeZone())).toBeUndefined();
     expect(formatInAuthorZone(time, null)).toBeUndefined();
-    expect(formatInAuthorZone(time, 'Pacific/Kiritimati')).toMatch(/(10|22):00.* in Pacific\/Kiritimati$/);
+    expect(formatInAuthorZone(time, 'Pacific/Kiritimati')).toMatch(/22:00 in Pacific\/Kiritimati$/);
   });
 
   it("is converted to local time inside the node's messages", () => {

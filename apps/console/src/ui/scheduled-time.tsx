@@ -1,10 +1,10 @@
 import { isRepeated, offsetsOfZone, offsetText } from '@config-guardian/values';
 import { localOffsetAt } from './local-time';
 
-const dateTimeStyle = { dateStyle: 'medium', timeStyle: 'short' } as const;
+const dateTimeStyle = { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' } as const;
 
 /** Formats a time in a zone, adding the UTC offset if that time occurs twice. */
-function formatInZone(time: string, timeZone?: string): string {
+export function formatInZone(time: string, timeZone?: string): string {
   const epochMs = Date.parse(time);
   const text = new Intl.DateTimeFormat(undefined, { ...dateTimeStyle, ...(timeZone && { timeZone }) }).format(epochMs);
   const offsetAt = (timeZone === undefined ? undefined : offsetsOfZone(timeZone)) ?? localOffsetAt;

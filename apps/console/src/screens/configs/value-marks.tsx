@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { ValueMark } from '../../api/values';
 import { Icon } from '../../ui/icons';
 import type { IconName } from '../../ui/icons';
+import { formatInZone } from '../../ui/scheduled-time';
 
 type MarkType = ValueMark['type'] | 'draft';
 
@@ -15,7 +16,7 @@ const appearances: Readonly<Record<MarkType, readonly [icon: IconName, label: st
 };
 
 function describeMark({ type, title, at }: Omit<ValueMark, 'type'> & { readonly type: MarkType }): string {
-  const time = at && new Date(at).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+  const time = at && formatInZone(at);
   const when = time ? ` ${type === 'temporary' ? 'until' : 'scheduled for'} ${time}` : '';
   return `${appearances[type][1]}${when}${title ? `: ${title}` : ''}`;
 }
