@@ -4,21 +4,9 @@ import { deletedUserNameQuery, displayNameQuery } from '../api/display-names';
 import { useSubject } from '../api/subject';
 import { UserText } from './user-text';
 
-/** An email address or a name. In a narrow space, an address wraps before its domain rather than mid-word. */
-export function EmailAddress({ text }: { text: string }) {
-  const [name, ...domain] = text.split(/(?=@)/);
-  return (
-    <UserText>
-      {name}
-      <wbr />
-      {domain.join('')}
-    </UserText>
-  );
-}
-
 export function DeletedUser({ id }: { readonly id: string }) {
   const { data: name } = useQuery(deletedUserNameQuery(id));
-  return <span title={id}>{name ? <EmailAddress text={`${name} (deleted)`} /> : 'a deleted user'}</span>;
+  return <span title={id}>{name ? <UserText>{`${name} (deleted)`}</UserText> : 'a deleted user'}</span>;
 }
 
 interface PersonProps {
@@ -40,7 +28,7 @@ export function Person({ id, name }: PersonProps) {
   if (id === null) return 'system';
   if (isSelf) return 'you';
   if (name === null) return <DeletedUser id={id} />;
-  if (!fullName) return <EmailAddress text={name} />;
+  if (!fullName) return <UserText>{name}</UserText>;
   return (
     <span title={name}>
       <UserText>{fullName}</UserText>

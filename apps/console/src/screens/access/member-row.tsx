@@ -5,7 +5,6 @@ import { Avatar } from '../../ui/avatar';
 import { environmentNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { MenuButton, MenuItem } from '../../ui/menu-button';
-import { EmailAddress } from '../../ui/people';
 import { UserText } from '../../ui/user-text';
 import { RemoveMember } from './remove-member';
 import type { Role } from './roles';
@@ -41,7 +40,7 @@ export function MemberRow({ member, access }: { member: MemberRoles; access: Acc
       <td>
         <Group gap="xs" wrap="nowrap">
           <Avatar name={member.name} />
-          <EmailAddress text={member.name} />
+          <UserText>{member.name}</UserText>
           {member.kind === 'group' && <span className="tag">group</span>}
         </Group>
       </td>

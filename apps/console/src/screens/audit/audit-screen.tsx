@@ -11,7 +11,8 @@ import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
-import { DeletedUser, EmailAddress } from '../../ui/people';
+import { DeletedUser } from '../../ui/people';
+import { UserText } from '../../ui/user-text';
 import { Screen } from '../../ui/screen';
 import { StatusBadge } from '../../ui/status-badge';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -153,7 +154,7 @@ function RecordCells({ record, showsProject }: RecordCellsProps) {
 function Actor({ record: { actorId, actorEmail, command, subject } }: { record: ApiSchemas['AuditDto'] }) {
   const [id, name] =
     command.startsWith('session.begin') && subject.type === 'user' ? [subject.id, subject.name] : [actorId, actorEmail];
-  if (name !== null) return <EmailAddress text={name} />;
+  if (name !== null) return <UserText>{name}</UserText>;
   if (id === null) return 'system';
   // The actor filter finds a deleted user only by ID.
   return (
