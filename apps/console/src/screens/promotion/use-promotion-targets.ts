@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { currentUserQuery } from '../../api/queries';
+import { valuesRevisionQuery } from '../../api/values';
 import type { ProjectFamily, Project } from '../../shell/project-family';
 
 /**
@@ -7,10 +7,13 @@ import type { ProjectFamily, Project } from '../../shell/project-family';
  * access to the base project.
  */
 export function usePromotionTargets(family: ProjectFamily | undefined): readonly Project[] {
-  const { data: currentUser } = useQuery(currentUserQuery());
-  const canEdit = ({ id, parentId }: Project): boolean =>
-    parentId !== null &&
-    (currentUser?.isAdmin === true ||
-      currentUser?.roles.some(({ projectId, role }) => projectId === id && role !== 'viewer') === true);
-  return family?.parent ? family.accessible.filter(canEdit) : [];
+  const { data: columns } = useQuery({
+    ...valuesRevisionQuery(family?.current.id ?? ''),
+    enabled: family?.hasEnvironments === true,
+    refetchInterval: false,
+    select: ({ environments }) => environments,
+  });
+  if (!family || !columns?.some(({ environment }) => environment === null)) return [];
+  const editableIds = columns.filter(({ environment, canEdit }) => environment !== null && canEdit).map(({ id }) => id);
+  return family.accessible.filter(({ id }) => editableIds.includes(id));
 }
