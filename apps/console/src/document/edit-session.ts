@@ -5,7 +5,7 @@ import { changesBetween } from '../json/json-changes';
 import type { Merge, Resolutions } from '../json/json-merge';
 import { merge, applyMerge } from '../json/json-merge';
 import type { JsonNode } from '../json/json-tree';
-import { parseJson, pretty } from '../json/json-tree';
+import { compact, parseJson, pretty } from '../json/json-tree';
 import type { DraftKey } from './drafts';
 import { draftOf, deleteDraft, saveDraft } from './drafts';
 import { EditedDocument } from './edited-document';
@@ -52,12 +52,15 @@ export class EditSession {
     this.document = new EditedDocument(draftOf(this.#draftKey)?.text ?? changeRequestText ?? this.base.get().text);
   }
 
-  /** Keeps saving the draft while the config is open. */
-  autosave(): () => void {
+  /** Keeps saving the draft while it is open. With `keepsOrder`, reordered fields alone count as an edit. */
+  autosave({ keepsOrder = false } = {}): () => void {
     const save = (): void => {
       const { version, text: published } = this.base.get();
       const { text } = this.document;
-      const isEdited = text !== published && text !== this.#changeRequestText && this.changes()?.length !== 0;
+      const isEdited =
+        text !== published &&
+        text !== this.#changeRequestText &&
+        (this.changes()?.length !== 0 || (keepsOrder && compact(text) !== compact(published)));
       if (!isEdited) deleteDraft(this.#draftKey);
       else this.isDraftSaved.set(saveDraft({ ...this.#draftKey, baseVersion: version, text }));
     };

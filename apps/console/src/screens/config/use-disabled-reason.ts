@@ -11,7 +11,8 @@ export function useDisabledReason({ document }: EditSession, state: DraftState):
   const outage = useWriteDisabledReason();
   const incompleteFields = useSubject(document.incompleteFields);
   if (incompleteFields.size > 0) return 'Some fields have incomplete input';
-  if (state.changes?.length === 0) return 'No changes';
+  if (state.changes?.length === 0)
+    return document.text === state.base.text ? 'No changes' : 'No changes: field order and formatting are ignored';
   if (state.errors.length > 0) return 'Fix the errors first';
   if (state.isOutdated) return newerVersionReason;
   return outage;

@@ -73,7 +73,7 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
   const { text, parsed } = useSubject(editSession.document.view);
   const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
   const diagnostics = useSyntaxDiagnostics(parsed);
-  useEffect(() => editSession.autosave(), [editSession]);
+  useEffect(() => editSession.autosave({ keepsOrder: true }), [editSession]);
   // This screen replaces a form that may have been scrolled to its end.
   useEffect(() => void (document.documentElement.scrollTop = 0), []);
   const disabledReason = !name

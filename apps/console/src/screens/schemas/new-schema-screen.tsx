@@ -42,7 +42,7 @@ export function NewSchemaScreen() {
   const [editSession] = useState(
     () => new EditSession(draftKeyOf('content'), { version: 0, content: new JsonText(exampleSchema) }),
   );
-  useEffect(() => editSession.autosave(), [editSession]);
+  useEffect(() => editSession.autosave({ keepsOrder: true }), [editSession]);
   const { text, parsed } = useSubject(editSession.document.view);
   const diagnostics = useSyntaxDiagnostics(parsed);
   const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;

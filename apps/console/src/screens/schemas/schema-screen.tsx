@@ -91,7 +91,7 @@ function Editor({ current, editSession }: EditorProps) {
   const matchesBase = text === base.text || (parsed.root !== undefined && compact(text) === compact(base.text));
   const isChanged = parsed.root !== undefined && !matchesBase;
   const isOutdated = version > base.version;
-  useEffect(() => editSession.autosave(), [editSession]);
+  useEffect(() => editSession.autosave({ keepsOrder: true }), [editSession]);
   useEffect(() => {
     if (isOutdated && matchesBase) editSession.fastForward(toBaseVersion(current));
   }, [isOutdated, matchesBase, current, editSession]);
