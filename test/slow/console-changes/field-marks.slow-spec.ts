@@ -22,7 +22,7 @@ describeConsole("the marks and columns of a config's editor", () => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const row = (name: string) => page.locator(`[data-pointer="/${name}"]`);
 
-  it('show overrides, change requests, protection and the other environments', async () => {
+  it('show overrides, values behind base, change requests, protection and the other environments', async () => {
     const base = await world.aProject();
     await world.aConfig(base, await world.aSchema({ type: 'object' }), 'app', {
       port: 1,
@@ -67,7 +67,10 @@ describeConsole("the marks and columns of a config's editor", () => {
 
     await world.asAdmin('put', `/v1/projects/${projectId}/protection`).send({ approvals: 1 }).expect(200);
     await post('/requests', { title: 'Rename', items: items('/title', 'b') });
+    await post('/changesets', { title: 'Zone', items: [{ ...items('/zone', 'eu')[0], projectId: base.id }] });
     await page.reload();
+    await row('zone').getByText('Behind base').waitFor();
+    expect(await page.getByText('Behind base').count()).toBe(1);
     await page.getByText('Changes need 1 approval').waitFor();
     await page.getByRole('tabpanel').getByRole('img', { name: 'Protected' }).waitFor();
     await row('title').getByRole('link', { name: 'Requested' }).waitFor();

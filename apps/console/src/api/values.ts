@@ -22,6 +22,7 @@ export interface Folding {
   readonly expanded?: string;
 }
 
+export const maxFieldsPerRow = 500;
 const pollIntervalMs = 2_000;
 
 /**
@@ -58,7 +59,7 @@ export const allFieldsQuery = (projectId: string, filter: ValuesFilter, { key, c
   queryOptions({
     queryKey: ['project', projectId, 'fields', key, filter, cells],
     queryFn: ({ signal }) => {
-      const params = { path: { projectId }, query: { ...filter, key, fields: 500 } };
+      const params = { path: { projectId }, query: { ...filter, key, fields: maxFieldsPerRow } };
       return dataOf(api.GET('/v1/projects/{projectId}/values', { params, signal }));
     },
   });

@@ -46,6 +46,8 @@ export interface FieldRequest {
 export interface Annotations {
   readonly published: JsonValue;
   readonly overrides: readonly FieldOverride[];
+  /** The paths that the base project has changed since the last promotion. */
+  readonly behindBase: readonly string[];
   readonly requests: readonly FieldRequest[];
   readonly environments: readonly OtherEnvironment[];
 }

@@ -13,7 +13,14 @@ import type { ErrorsByPointer } from './form-context';
 function renderForm(published: string, draft: string, facts: Partial<Annotations> = {}, isReadOnly = false) {
   const document = new EditedDocument(draft);
   const errors = new Subject<ErrorsByPointer>(new Map());
-  const annotations = { published: parseStored(published), overrides: [], requests: [], environments: [], ...facts };
+  const annotations = {
+    published: parseStored(published),
+    overrides: [],
+    behindBase: [],
+    requests: [],
+    environments: [],
+    ...facts,
+  };
   function Form() {
     const { root } = useSubject(document.view).parsed;
     return root && <ConfigForm {...{ document, root, errors, isReadOnly }} schema={undefined} />;

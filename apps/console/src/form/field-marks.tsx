@@ -28,7 +28,7 @@ const requestMarks = {
   temporary: { icon: 'clock', text: 'Temporary' },
 } as const;
 
-/** Marks a field as edited, overridden, temporary, or part of a change request. */
+/** Marks a field as edited, overridden, behind base, temporary, or part of a change request. */
 export function FieldMarks({ path, label, json, isGroup = false }: AnnotatedFieldProps) {
   const annotations = useAnnotations(path);
   const isPlainData = useIsPlainData();
@@ -44,7 +44,8 @@ export function FieldMarks({ path, label, json, isGroup = false }: AnnotatedFiel
   const base = overrides.length > 0 ? withoutOverrides(published, path, overrides) : undefined;
   const isOverride = overrides.length > 0 && !equalsDraft(base);
   const requests = annotations.requests.filter(({ pointers }) => pointers.some(isHere));
-  if (!isEdited && !isOverride && requests.length === 0) return null;
+  const isBehindBase = annotations.behindBase.some(isHere);
+  if (!isEdited && !isOverride && !isBehindBase && requests.length === 0) return null;
   const publishedText = isEdited ? describeValue(published, isPlainData) : '';
   return (
     <div className="field-marks">
@@ -58,6 +59,12 @@ export function FieldMarks({ path, label, json, isGroup = false }: AnnotatedFiel
           ) : (
             <RestoreButton {...{ path, label }} action="Reset to base" value={base} />
           )}
+        </span>
+      )}
+      {isBehindBase && (
+        <span className="field-mark" data-kind="behind-base" title="Changed in base since the last promotion">
+          <Icon name="arrowDown" size={12} />
+          Behind base
         </span>
       )}
       {requests.map(({ projectId, requestId, title, kind }) => (

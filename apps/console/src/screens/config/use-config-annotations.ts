@@ -7,6 +7,7 @@ import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
 import { findConfig } from '../../api/find-config';
 import { isActive } from '../../api/rollouts';
+import { maxFieldsPerRow } from '../../api/values';
 import type { Annotations, FieldRequest, OtherEnvironment } from '../../form/annotations';
 import { holdsPlainData } from '../../secrets/plain-data-context';
 import type { Project, ProjectFamily } from '../../shell/project-family';
@@ -105,15 +106,35 @@ function useFieldRequests(config: Config) {
   });
 }
 
+/** The paths that the table marks as behind base. The whole config is marked if they may not cover the change. */
+const behindBaseQuery = ({ projectId, key, version, baseVersion }: Config, parentId: string | undefined) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'behind base', key, version, baseVersion],
+    staleTime: 0,
+    retry: false,
+    refetchInterval: pollIntervalMs,
+    queryFn: async ({ signal }) => {
+      const query = { key, environments: `${projectId},${parentId}`, fields: maxFieldsPerRow };
+      const params = { path: { projectId }, query };
+      const [row] = (await dataOf(api.GET('/v1/projects/{projectId}/values', { params, signal }))).items;
+      const mark = row?.cells[0]?.marks.findIndex(({ type }) => type === 'behind-base') ?? -1;
+      if (!row || mark < 0) return [];
+      const pointers = row.fields.filter(({ values }) => values[0]?.marks.includes(mark)).map(({ pointer }) => pointer);
+      return pointers.length > 0 && row.fields.length >= row.differingCount ? pointers : ['', ...pointers];
+    },
+  });
+
 /** Loads the annotations of a config's form. `gaps` explains any marks that are missing. */
 export function useConfigAnnotations(config: Config, publishedText: string, family: ProjectFamily | undefined) {
   const { projectId, key, version } = config;
   const environments = useOtherEnvironments(family?.accessible.filter(({ id }) => id !== projectId) ?? [], key);
   const { requests, hasFailed, isTruncated } = useFieldRequests(config);
   const isEnvironment = Boolean(family?.current.parentId);
+  const enabled = isEnvironment && family?.parent !== undefined;
+  const behindBase = useQuery({ ...behindBaseQuery(config, family?.parent?.id), enabled });
   const { data: overrides, isError } = useQuery({
     queryKey: ['project', projectId, 'overrides', key, version, config.baseVersion],
-    enabled: isEnvironment && family?.parent !== undefined,
+    enabled,
     retry: false,
     queryFn: async ({ signal }) => {
       const params = { path: { projectId, key } };
@@ -122,18 +143,25 @@ export function useConfigAnnotations(config: Config, publishedText: string, fami
     },
   });
   const annotations = useMemo(
-    (): Annotations => ({ published: parseStored(publishedText), overrides: overrides ?? [], requests, environments }),
-    [publishedText, overrides, requests, environments],
+    (): Annotations => ({
+      published: parseStored(publishedText),
+      overrides: overrides ?? [],
+      behindBase: behindBase.data ?? [],
+      requests,
+      environments,
+    }),
+    [publishedText, overrides, behindBase.data, requests, environments],
   );
   const gaps = [
     isEnvironment && !family?.parent && 'Overrides are not marked, because that requires access to the base project.',
     isError && 'Could not load the overrides.',
+    behindBase.isError && 'Could not load which values are behind base.',
     hasFailed && 'Could not load all change requests, so some marks may be missing.',
     isTruncated && `Only ${maxMarkedRequests} of the change requests are marked.`,
   ].filter((gap) => gap !== false);
   return {
     annotations,
     gaps,
-    canRetry: isError || hasFailed || environments.some(({ status }) => status === 'failed'),
+    canRetry: isError || behindBase.isError || hasFailed || environments.some(({ status }) => status === 'failed'),
   };
 }
