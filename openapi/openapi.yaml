@@ -28065,7 +28065,7 @@ paths:
         - Changesets
   /v1/projects/{projectId}/values:
     get:
-      description: Returns a row for each config, in natural order, with a column for the base project and each environment in which you have a role. Secrets are not resolved.
+      description: Returns a row for each config, in natural order, with a column for the base project and each environment in which you have a role. A key that equals `q` comes first. Secrets are not resolved.
       operationId: listValues
       parameters:
         - name: projectId

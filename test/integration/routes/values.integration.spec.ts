@@ -142,6 +142,16 @@ describe('values by environment', () => {
     expect((await list('prefix=a.')).items.map((row) => row.folder)).toEqual([folder, folder, undefined]);
   });
 
+  it('lists an exact key first and only once, outside its folder', async () => {
+    await createEverywhere({ app: 'db.Main', 'db.backup': 'db.Main', 'db.Main': 1, 'db.main-2': 1 });
+    expect(await pagesOf('q=DB.main&limit=1')).toEqual([['db.Main'], ['app'], ['db.backup'], ['db.main-2']]);
+    expect((await list('q=db.main&collapsed=db.')).items.map(({ key, folder }) => [key, folder?.count])).toEqual([
+      ['db.Main', undefined],
+      ['app', undefined],
+      ['db.backup', 2],
+    ]);
+  });
+
   it('bounds the response for large configs, and finds a difference beyond the preview', async () => {
     const text = 'x'.repeat(900_000);
     const wide = Object.fromEntries(Array.from({ length: 9_000 }, (_, n) => [`f${n}`, 'y'.repeat(80)]));

@@ -9,7 +9,7 @@ import { sortNaturally } from './natural-keys';
 import type { ValueFolderDto, ValuesQuery } from './value-table.dto';
 
 export interface KeyListing {
-  /** The matching keys after the cursor, in natural order. */
+  /** The matching keys after the cursor: an exact match first, then in natural order. */
   readonly keys: Iterable<string>;
   readonly total: number;
   readonly folderOf: (key: string) => ValueFolderDto | undefined;
@@ -32,7 +32,10 @@ export async function listKeys(
   deadline: Deadline,
 ): Promise<KeyListing> {
   const after = cursor === undefined ? undefined : parseCursorKey(cursor);
-  const folderPrefixOf = (key: string): string => key.slice(0, key.indexOf('.', prefix.length) + 1);
+  const isExactMatch = (key: string): boolean => key.length === q.length && key.toLowerCase() === q.toLowerCase();
+  // An exact match leaves its folder, because the rows of a folder must be adjacent.
+  const folderPrefixOf = (key: string): string =>
+    isExactMatch(key) ? '' : key.slice(0, key.indexOf('.', prefix.length) + 1);
   const keys = new Set<string>();
   const counts = new Map<string, number>();
   const slicer = new TimeSlicer();
@@ -52,7 +55,7 @@ export async function listKeys(
     }
   }
   return {
-    keys: await sortNaturally(keys, after),
+    keys: await sortNaturally(keys, after, isExactMatch),
     total: keys.size,
     folderOf: (key) => {
       const count = counts.get(folderPrefixOf(key)) ?? 0;

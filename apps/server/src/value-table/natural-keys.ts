@@ -18,12 +18,20 @@ const sortKeyOf = (key: string): string =>
     })
     .join(' ');
 
-/** Sorts the keys that follow `after`. Short runs are sorted in time slices, and merged only as far as they are read. */
-export async function sortNaturally(keys: Iterable<string>, after?: string): Promise<Iterable<string>> {
-  const start = after === undefined ? '' : sortKeyOf(after);
+/**
+ * Sorts the keys that follow `after`, pinned ones first. Short runs are sorted in time slices, and merged only as far
+ * as they are read.
+ */
+export async function sortNaturally(
+  keys: Iterable<string>,
+  after?: string,
+  isPinned?: (key: string) => boolean,
+): Promise<Iterable<string>> {
+  const rankedKeyOf = (key: string): string => `${isPinned?.(key) ? 0 : 1}${sortKeyOf(key)}`;
+  const start = after === undefined ? '' : rankedKeyOf(after);
   const runs = await mapInSlices([...inBatches(keys, runLimits, () => 0)], (run) =>
     run
-      .map((key) => ({ key, sortKey: sortKeyOf(key) }))
+      .map((key) => ({ key, sortKey: rankedKeyOf(key) }))
       .filter(({ sortKey }) => sortKey > start)
       .sort((a, b) => (a.sortKey < b.sortKey ? 1 : -1)),
   );

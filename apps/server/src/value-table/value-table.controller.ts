@@ -22,7 +22,7 @@ export class ValueTableController {
     summary: 'List values by environment',
     description:
       'Returns a row for each config, in natural order, with a column for the base project and each environment ' +
-      'in which you have a role. Secrets are not resolved.',
+      'in which you have a role. A key that equals `q` comes first. Secrets are not resolved.',
   })
   @Reads(ValueTableDto, { list: true, problems: ['project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() query: ValuesQuery, @Ctx() context: RequestContext) {
