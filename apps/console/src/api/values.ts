@@ -24,6 +24,8 @@ export interface Folding {
 
 export const maxFieldsPerRow = 500;
 const pollIntervalMs = 2_000;
+const firstRowTopPx = 250;
+const rowHeightPx = 52;
 
 /**
  * The readable environments and their revision. A watch stream for each would use up the browser's six connections per
@@ -38,6 +40,12 @@ export const valuesRevisionQuery = (projectId: string) =>
       dataOf(api.GET('/v1/projects/{projectId}/values/revision', { params: { path: { projectId } }, signal })),
   });
 
+/** A search starts with about one window of rows, because the next keystroke usually replaces them. */
+function pageSizeOf({ q }: ValuesFilter, cursor: string | undefined): number {
+  if (cursor !== undefined) return q ? 30 : 100;
+  return q ? Math.min(30, Math.max(10, Math.ceil((innerHeight - firstRowTopPx) / rowHeightPx))) : 30;
+}
+
 /** `folding` is not part of the key, so that collapsing a folder keeps the loaded pages and the scroll position. */
 export const valuesQuery = (projectId: string, filter: ValuesFilter, folding: Folding) =>
   infiniteQueryOptions({
@@ -45,7 +53,7 @@ export const valuesQuery = (projectId: string, filter: ValuesFilter, folding: Fo
     staleTime: Infinity,
     initialPageParam: undefined as string | undefined,
     queryFn: async ({ pageParam: cursor, signal }) => {
-      const query = { ...filter, ...folding, cursor, limit: cursor === undefined ? 30 : 100 };
+      const query = { ...filter, ...folding, cursor, limit: pageSizeOf(filter, cursor) };
       const page = await dataOf(
         api.GET('/v1/projects/{projectId}/values', { params: { path: { projectId }, query }, signal }),
       );

@@ -27,6 +27,8 @@ export function readJson(text: string): unknown {
     copiedUpTo = valueEnd;
     offset = valueEnd - 1;
   }
+  // A reviver makes parsing several times slower.
+  if (values.length === 0) return JSON.parse(text);
   rewritten += text.slice(copiedUpTo);
   return JSON.parse(rewritten, (name, value: unknown) =>
     storedValueFields.has(name) && typeof value === 'number' ? values[value] : value,

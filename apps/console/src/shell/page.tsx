@@ -27,8 +27,8 @@ export function Page() {
   }, []);
   useEffect(watchHealth, []);
   useEffect(() => void (state.status === 'signedIn' && ssoResult.set(undefined)), [state.status]);
-  // Re-render on navigation, because the SSO link embeds the current URL.
-  useLocation();
+  // The SSO link of the sign-in screen embeds the current URL.
+  useLocation({ select: ({ href }) => state.status !== 'signedIn' && href });
   const retry = (): void => {
     setFailure(undefined);
     login.start().catch(setFailure);
@@ -47,7 +47,7 @@ export function Page() {
 
 function Shell({ expiredUser }: { expiredUser: User | undefined }) {
   const [isMenuOpen, menu] = useDisclosure();
-  const { pathname } = useLocation();
+  const pathname = useLocation({ select: (location) => location.pathname });
   useHotkeys([['/', () => document.querySelector<HTMLInputElement>('main [data-filter]')?.focus()]]);
   // oxlint-disable-next-line react/exhaustive-deps -- Close the menu on navigation; `menu.close` reads no props or state.
   useEffect(menu.close, [pathname]);

@@ -7,11 +7,19 @@ interface LoadMoreProps {
   readonly isFetchingNextPage: boolean;
   readonly isFetchNextPageError: boolean;
   readonly fetchNextPage: () => unknown;
+  /** How far below the window the end of the list may be for the next page to load. */
+  readonly marginPx?: number;
 }
 
 /** Loads the next page when the end of a list scrolls into view. Keyboard users can press its button. */
-export function LoadMore({ hasNextPage, isFetchingNextPage, isFetchNextPageError, fetchNextPage }: LoadMoreProps) {
-  const { ref, entry } = useIntersection({ rootMargin: '400px' });
+export function LoadMore({
+  hasNextPage,
+  isFetchingNextPage,
+  isFetchNextPageError,
+  fetchNextPage,
+  marginPx = 400,
+}: LoadMoreProps) {
+  const { ref, entry } = useIntersection({ rootMargin: `${marginPx}px` });
   const isInView = entry?.isIntersecting ?? false;
   useEffect(() => {
     // After a failure, only the button retries.
@@ -20,7 +28,7 @@ export function LoadMore({ hasNextPage, isFetchingNextPage, isFetchNextPageError
   if (!hasNextPage) return null;
   return (
     <Center ref={ref} py="sm">
-      {isFetchingNextPage ? (
+      {isFetchingNextPage && isInView ? (
         <Loader size="sm" aria-label="Loading more" />
       ) : (
         <Button variant="subtle" onClick={() => void fetchNextPage()}>

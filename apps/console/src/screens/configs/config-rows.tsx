@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { memo, useState } from 'react';
+import { memo, use, useState } from 'react';
 import { allFieldsQuery } from '../../api/values';
 import type { ValueField, ValueRow } from '../../api/values';
 import type { Draft } from '../../document/drafts';
@@ -9,7 +9,7 @@ import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 import { fieldNameOf } from './field-names';
 import { DraftConflict, FieldValue } from './field-value';
-import { useTable } from './table-context';
+import { FilterContext, useTable } from './table-context';
 import type { CellAddress } from './table-context';
 import { CellMenu } from './table-menu';
 import { useRowDrafts } from './use-row-drafts';
@@ -22,11 +22,11 @@ const isSingleValue = ({ fields }: ValueRow): boolean => fields[0]?.pointer === 
 
 /** A config's row and, if it is open, a row for each field. Memoized, because there can be thousands. */
 export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readonly Draft[] }) => {
-  const { projectId, filter, columns } = useTable();
+  const { projectId, isDiffering, columns } = useTable();
   const { key, folder, cells, fieldCount, differingCount } = row;
   const [choice, setChoice] = useState<boolean>();
   const canOpen = fieldCount > 0 && !isSingleValue(row);
-  const isOpen = canOpen && (choice ?? (filter.differing === true && differingCount > 0));
+  const isOpen = canOpen && (choice ?? (isDiffering && differingCount > 0));
   const rowDrafts = useRowDrafts(drafts);
   const isMissingHere = cells[columns.findIndex(({ id }) => id === projectId)]?.version === null;
   const linkedId = (isMissingHere && columns[cells.findIndex(({ version }) => version !== null)]?.id) || projectId;
@@ -51,7 +51,7 @@ export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readon
             <Link to="/projects/$projectId/configs/$key" params={{ projectId: linkedId, key }} title={key}>
               {key}
             </Link>
-            <small>{summarize(row, canOpen && !filter.differing)}</small>
+            <small>{summarize(row, canOpen && !isDiffering)}</small>
           </span>
         </th>
         {columns.map((column, position) => (
@@ -139,7 +139,8 @@ function ValueLine({
   ...address
 }: CellProps & { readonly field: ValueField; readonly showsName?: boolean }) {
   const { row, column, field, position } = address;
-  const marks = row.cells[position]?.marks.filter((_mark, index) => field.values[position]?.marks.includes(index));
+  const marks =
+    row.cells[position]?.marks.filter((_mark, index) => field.values[position]?.marks.includes(index)) ?? [];
   const edited = draft?.(field.pointer);
   const reference = field.values[row.cells.findIndex(({ version }) => version !== null)];
   const name = fieldNameOf(field.pointer);
@@ -156,9 +157,11 @@ function ValueLine({
           </span>
         )}
         <FieldValue {...address} edited={edited} />
-        <span className="cell-marks">
-          <ValueMarks projectId={column.id} marks={marks ?? []} isDraft={edited !== undefined} />
-        </span>
+        {(marks.length > 0 || edited) && (
+          <span className="cell-marks">
+            <ValueMarks projectId={column.id} marks={marks} isDraft={edited !== undefined} />
+          </span>
+        )}
       </div>
       <DraftConflict {...address} edited={edited} />
     </>
@@ -174,7 +177,8 @@ interface FieldRowsProps {
 }
 
 function FieldRows({ row: listed, drafts, loadsAll, onLoadAll }: FieldRowsProps) {
-  const { projectId, filter, columns } = useTable();
+  const { projectId, columns } = useTable();
+  const filter = use(FilterContext);
   const enabled = loadsAll && listed.fields.length < listed.fieldCount;
   const all = useQuery({ ...allFieldsQuery(projectId, filter, listed), enabled, placeholderData: keepPreviousData });
   const row = (enabled && all.data?.items[0]) || listed;

@@ -19,6 +19,7 @@ import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { defaultColumns } from './column-choices';
+import { FilterContext } from './table-context';
 import type { TableDialog, TableScope } from './table-context';
 import { ProjectMenu } from './table-menu';
 import { idsOf, TableToolbar } from './table-toolbar';
@@ -159,19 +160,26 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
                 )}
                 <MarkLegend types={markTypes} />
               </div>
-              <ValueTable
-                key={`${page.filter.environments} ${page.filter.differing}`}
-                {...{ projectId, rows, drafts, folders, hasEnvironments, readable, openDialog }}
-                filter={page.filter}
-                columns={page.environments}
-                targetIds={targets.map(({ id }) => id)}
-              />
+              <FilterContext value={page.filter}>
+                <ValueTable
+                  key={`${page.filter.environments} ${page.filter.differing}`}
+                  {...{ projectId, rows, drafts, folders, hasEnvironments, readable, openDialog }}
+                  isDiffering={page.filter.differing === true}
+                  columns={page.environments}
+                  targetIds={targets.map(({ id }) => id)}
+                />
+              </FilterContext>
             </div>
           )
         }
       </QueryView>
       {/* The key resets its visibility, which would otherwise load a second page before the first is laid out. */}
-      <LoadMore key={pages.length} {...list} isFetchingNextPage={list.isFetching || data !== list.data} />
+      <LoadMore
+        key={pages.length}
+        {...list}
+        {...((q || firstPage?.filter.q) && pages.length === 1 && { marginPx: 0 })}
+        isFetchingNextPage={list.isFetching || data !== list.data}
+      />
     </>
   );
 }

@@ -32,7 +32,7 @@ export type TableDialog =
 
 export interface TableScope {
   readonly projectId: string;
-  readonly filter: ValuesFilter;
+  readonly isDiffering: boolean;
   readonly columns: readonly ValueColumn[];
   /** All columns that the user can read, including hidden ones, in promotion order. */
   readonly readable: readonly ValueColumn[];
@@ -40,6 +40,9 @@ export interface TableScope {
 }
 
 export const TableContext = createContext<TableScope | undefined>(undefined);
+
+/** Separate from the scope, so that a new search does not render the rows that it leaves unchanged. */
+export const FilterContext = createContext<ValuesFilter>({ environments: '' });
 
 export function useTable(): TableScope {
   const scope = use(TableContext);

@@ -22,9 +22,7 @@ export const ProjectMenu = (props: ProjectMenuProps) => (
 );
 
 export const CellMenu = (cell: CellAddress) => (
-  <MenuButton className="cell-menu" aria-label={`Actions for ${labelOf(cell)}`} menu={<CellItems {...cell} />}>
-    <Icon name="more" size={14} />
-  </MenuButton>
+  <MenuButton className="cell-menu" aria-label={`Actions for ${labelOf(cell)}`} menu={<CellItems {...cell} />} />
 );
 
 function ProjectItems({ family: { current, parent }, readable, openDialog }: ProjectMenuProps) {

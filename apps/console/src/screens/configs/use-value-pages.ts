@@ -45,10 +45,17 @@ export function useFolders(filter: ValuesFilter): Folders {
   };
 }
 
+/** With a selector, equal rows keep their identity from one filter to the next, and are not rendered again. */
+const shareRows = <Data>(data: Data): Data => data;
+
 /** Loads the table's pages, and reloads them when a value or the collapsed folders change. */
 export function useValuePages(projectId: string, filter: ValuesFilter, folding: Folding) {
   const latest = useQuery(valuesRevisionQuery(projectId));
-  const list = useInfiniteQuery({ ...valuesQuery(projectId, filter, folding), placeholderData: keepPreviousData });
+  const list = useInfiniteQuery({
+    ...valuesQuery(projectId, filter, folding),
+    placeholderData: keepPreviousData,
+    select: shareRows,
+  });
   const { data, refetch, isFetching, isError } = list;
   // A page can be newer than the last poll, so only a later poll can show that it is outdated.
   const hasPolledSince = latest.dataUpdatedAt > Math.max(list.dataUpdatedAt, list.errorUpdatedAt);

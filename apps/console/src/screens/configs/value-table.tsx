@@ -24,7 +24,7 @@ const noDrafts: readonly Draft[] = [];
 
 export function ValueTable({
   projectId,
-  filter,
+  isDiffering,
   columns,
   readable,
   openDialog,
@@ -34,8 +34,8 @@ export function ValueTable({
   ...props
 }: ValueTableProps) {
   const scope = useMemo(
-    () => ({ projectId, filter, columns, readable, openDialog }),
-    [projectId, filter, columns, readable, openDialog],
+    () => ({ projectId, isDiffering, columns, readable, openDialog }),
+    [projectId, isDiffering, columns, readable, openDialog],
   );
   const draftsByKey = useMemo(
     () => new Map(drafts.map(({ key }) => [key, drafts.filter((draft) => draft.key === key)])),
@@ -115,7 +115,7 @@ export function ValueTable({
 
 function FolderRow({ folder, folders }: { folder: ValueFolder; folders: Folders }) {
   const { prefix, count } = folder;
-  const { filter, columns } = useTable();
+  const { isDiffering, columns } = useTable();
   return (
     <tbody className="values-folder">
       <tr>
@@ -138,7 +138,7 @@ function FolderRow({ folder, folders }: { folder: ValueFolder; folders: Folders 
             <Icon name="projects" size={14} />
             {prefix}*
           </Link>
-          {!filter.differing && <small>{count.toLocaleString('en')} configs</small>}
+          {!isDiffering && <small>{count.toLocaleString('en')} configs</small>}
         </th>
       </tr>
     </tbody>
