@@ -186,7 +186,7 @@ describe('cg apply of an imported folder', () => {
   });
 });
 
-it('warns at each step when a forced import turns secrets into plain text again', async () => {
+it('keeps secrets in a forced import, and warns at each step when an edit turns them into plain text', async () => {
   const importRepository = () => shell.cg('import', 'spring', 'repo', '--out', 'configs', '--force');
   const warnedPaths = async (...args: readonly string[]) => {
     const { code, err } = await shell.with({ EDITOR: 'cp plain.json', VISUAL: '' }, '', ...args);
@@ -206,6 +206,8 @@ it('warns at each step when a forced import turns secrets into plain text again'
   expect(await warnedPaths('promote', 'live')).toEqual([0]);
 
   await importRepository();
+  expect(await warnedPaths('diff', 'configs')).toEqual([0]);
+  shell.write('configs/a.yaml', 'password: {$secret: db}\nurl: u:pw@db\ntokens: [pw]\n');
   const paths = ['a#/url', 'a#/tokens/0'];
   expect(await warnedPaths('diff', 'configs')).toEqual([1, ...paths]);
   expect(await warnedPaths('apply', 'configs')).toEqual([0, ...paths]);

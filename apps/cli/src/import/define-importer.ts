@@ -65,10 +65,7 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
       '--api-key-file <file>',
       'With --verify: read the project as a service does, so that secrets are compared too',
     )
-    .option(
-      '--force',
-      'Overwrite edits, except $secret fields outside lists, or another import. Keeps copies in DIR/.cg',
-    )
+    .option('--force', 'Overwrite edits, except secrets, or another import. Keeps copies in DIR/.cg')
     .action(
       withContext(async (context, input: string, options: Options) => {
         const { out: directory, force = false, verify: url } = options;
@@ -142,7 +139,7 @@ function describeChanges(
     ...merged.map((name) => `Merged the source's changes with yours in ${join(directory, name)}.`),
     ...keptSecrets.map(
       ({ file, pointer, name }) =>
-        `Warning: ${join(directory, file)}#${pointer}: Kept the secret ${name}, which does not follow the source. ` +
+        `Warning: ${join(directory, file)}${pointer && `#${pointer}`}: Kept the secret ${name}, which does not follow the source. ` +
         `If the value has changed there, run: cg secret set ${quoteForShell(name)}`,
     ),
     written.length + removed.length === 0

@@ -102,6 +102,60 @@ describe('writeFolder', () => {
     expect(contents()).toEqual({ a: { port: 2, db: { password: { $secret: 'db' } } } });
   });
 
+  describe('when forced', () => {
+    const [a, b] = [{ $secret: 'a' }, { $secret: 'b' }];
+    const url = { $template: 'db://u:{{secret a | url}}@host?ssl' };
+    const user = (name: string, password: JsonValue) => ({ name, password });
+    function reimport(local: JsonValue, source: JsonValue) {
+      write({ app: {} });
+      edit('app.yaml', JSON.stringify({ value: local, extra: 1 }));
+      return write({ app: { value: source } }, true);
+    }
+
+    it.each<[string, JsonValue, JsonValue, JsonValue]>([
+      ['keeps a template', url, 'db://u:pw@host?ssl', url],
+      ['keeps the secrets of an unchanged list', [a, b, url], ['1', 2, 'db://u:pw@host?ssl'], [a, b, url]],
+      [
+        'moves secrets with their items',
+        [user('x', a), user('y', b)],
+        [user('y', '2'), user('z', '3'), user('x', '1')],
+        [user('y', b), user('z', '3'), user('x', a)],
+      ],
+      ['removes an item that the source no longer has', [a, 'x'], ['x'], ['x']],
+      ['follows the references of the source', [a, 'x'], ['y', b, a], ['y', b, a]],
+    ])('%s', (_name, local, source, expected) => {
+      reimport(local, source);
+      expect(contents()).toEqual({ app: { value: expected } });
+    });
+
+    it.each<[string, JsonValue, JsonValue, string]>([
+      ['a template no longer matches', url, 'db://u:pw@other?ssl', '/value'],
+      ['a secret has several lines', { $template: 'key={{secret a}}\n' }, 'key=-----BEGIN KEY-----\nMII\n', '/value'],
+      ['several items match a secret', [a], ['1', '2'], '/value/0'],
+      ['several secrets match an item', [a, b], ['1'], '/value/1'],
+      ['the item of a secret has changed', [user('x', a)], [user('y', '1')], '/value/0'],
+    ])('writes nothing if %s', (_name, local, source, pointer) => {
+      expect(() => reimport(local, source)).toThrow(`would overwrite: ${pointer}.`);
+      expect(contents()).toEqual({ app: { value: local, extra: 1 } });
+    });
+
+    it('keeps a text file a template, and takes its other lines from the source', () => {
+      write({ site: 'port 1\npassword pw\n' });
+      edit('files/site', 'port 5\npassword {{secret a}}\n');
+      edit('.files.yaml', 'files/site: { format: text, template: true }\n');
+      const source = { site: '# {{secret b}}\nport 2\npassword pw\n', motd: 'hi' };
+
+      expect(write(source, true).keptSecrets).toEqual([{ file: 'files/site', pointer: '', name: 'a' }]);
+      for (const force of [false, true]) {
+        write(source, force);
+        expect(contents()).toEqual({
+          site: { $template: '# {{"{{secret"}} b}}\nport 2\npassword {{secret a}}\n' },
+          motd: 'hi',
+        });
+      }
+    });
+  });
+
   it('replaces the import of another source or layout only when forced', () => {
     write({ a: { x: 1 } });
     const other = toFolderFiles('test', { configs: [], notes: [] }, ['--depth 2']);

@@ -7,13 +7,14 @@ import { abortCommand } from '../command-line/command-error';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
 import { backUpFile, backupDirectory } from '../gitops/backups';
-import { isAllowedPath, mappingsFileName, readMappings } from '../gitops/file-mappings';
+import { formatMappings, isAllowedPath, mappingsFileName, readMappings } from '../gitops/file-mappings';
 import { attributesFileName, keepLineEndings } from '../gitops/line-endings';
 import { describeBadTarget, listDirectory } from '../gitops/local-configs';
 import { importFolderName } from '../gitops/proposed-schemas';
 import type { FolderFiles } from './folder-files';
-import type { KeptSecret, MergedFile } from './merge-edits';
-import { keepSecrets, mergeEdits } from './merge-edits';
+import { keepSecrets } from './keep-secrets';
+import type { KeptSecret, MergeOutcome } from './merge-edits';
+import { mergeEdits } from './merge-edits';
 
 /** Lists what the last import wrote, in the format of `sha256sum`. It distinguishes edits from changes to the source. */
 const checksumsName = `${importFolderName}/checksums`;
@@ -47,10 +48,12 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
   const changed = new Map<string, Buffer | undefined>();
   const [kept, merged, replaced, conflicts]: [string[], string[], string[], string[]] = [[], [], [], []];
   const keptSecrets: FolderChanges['keptSecrets'][number][] = [];
-  const take = (file: string, { bytes, secrets }: MergedFile): void => {
-    changed.set(file, bytes);
-    keptSecrets.push(...secrets.map((secret) => ({ file, ...secret })));
+  const take = (file: string, outcome: MergeOutcome): void => {
+    if ('conflicts' in outcome) return void conflicts.push(describeConflict(join(directory, file), outcome.conflicts));
+    changed.set(file, outcome.bytes);
+    keptSecrets.push(...outcome.secrets.map((secret) => ({ file, ...secret })));
   };
+  const templates = findLocalTemplates(directory, folder);
   for (const name of names) {
     const path = join(directory, name);
     const [current, next, last] = [readIfExists(path), files.get(name), previous.get(name)];
@@ -60,23 +63,17 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
     else if (!isEdited || !current) changed.set(name, next);
     else if (force) {
       replaced.push(path);
-      if (next) take(name, keepSecrets(formatOf(name, folder), current, next));
+      if (next) take(name, keepSecrets(formatOf(name, folder), current, next, templates.has(name)));
       else changed.set(name, undefined);
     } else {
       const base = originals.get(last);
-      const result = base && next ? mergeEdits(formatOf(name, folder), base, current, next) : { conflicts: [] };
-      if ('bytes' in result) {
-        merged.push(name);
-        take(name, result);
-      } else conflicts.push(describeConflict(path, result.conflicts));
+      merged.push(name);
+      take(name, base && next ? mergeEdits(formatOf(name, folder), base, current, next) : { conflicts: [] });
     }
   }
-  if (conflicts.length > 0)
-    abortCommand('differs', [
-      ...conflicts,
-      "Nothing was written. Take the source's values there, use another --out, or add --force to overwrite your " +
-        `changes and keep copies in ${backupDirectory(directory)}.`,
-    ]);
+  if (conflicts.length > 0) abortCommand('differs', [...conflicts, describeRemedy(directory, force)]);
+  const keptTemplates = new Set(keptSecrets.map(({ file }) => file).filter((file) => templates.has(file)));
+  if (keptTemplates.size > 0) changed.set(mappingsFileName, renderMappings(folder, keptTemplates));
   const entries = [...files].map(([name, bytes]) => ({ name, bytes, checksum: checksumOf(bytes) ?? '' }));
   const checksums = `# ${command}\n${entries.map(({ name, checksum }) => `${checksum}  ${name}\n`).join('')}`;
   const texts = JSON.stringify(entries.map(({ bytes }) => bytes.toString()));
@@ -102,8 +99,27 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
   };
 }
 
+/** Returns the names of the text files that are templates in the directory, but not in the import. */
+function findLocalTemplates(directory: string, { configFiles }: FolderFiles): ReadonlySet<string> {
+  const names = new Set(readMappings(directory).files.flatMap(({ name, isTemplate }) => (isTemplate ? name : [])));
+  for (const { name, isTemplate } of configFiles) if (isTemplate) names.delete(name);
+  return names;
+}
+
+function renderMappings({ configFiles }: FolderFiles, templates: ReadonlySet<string>): Buffer {
+  const files = configFiles.map((file) => (templates.has(file.name) ? { ...file, isTemplate: true } : file));
+  return Buffer.from(formatMappings(files.filter(({ isMapped }) => isMapped)));
+}
+
+const describeRemedy = (directory: string, force: boolean): string =>
+  force
+    ? 'Nothing was written, because it is unclear which values of the source these secrets replace. Make each list ' +
+      'or template match the source except for its secrets, or delete the file to import it with plain values.'
+    : "Nothing was written. Take the source's values there, use another --out, or add --force to overwrite your " +
+      `changes and keep copies in ${backupDirectory(directory)}.`;
+
 const describeConflict = (path: string, locations: readonly string[]): string =>
-  `${path} has changes that the import would overwrite${locations.length > 0 ? `: ${locations.join(', ')}` : ''}.`;
+  `${path} has changes that the import would overwrite${locations.length > 0 ? `: ${[...new Set(locations)].join(', ')}` : ''}.`;
 
 const formatOf = (name: string, { configFiles }: FolderFiles): FormatName =>
   configFiles.find((file) => file.name === name)?.format ??
