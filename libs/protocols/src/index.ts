@@ -20,7 +20,8 @@ export type { Blocking, ConsulTarget, KeyRange, KvQuery } from './consul/request
 export { parseProfileDocumentKey, profileDocumentKey, resourceKey } from './spring/config-keys';
 export { effectiveProperties, springEnvironment } from './spring/environment';
 export type { SpringEnvironment, SpringPropertySource, SpringQuery } from './spring/environment';
-export { findDuplicateProperties, flattenProperties } from './spring/flatten';
+export { describeDuplicateProperties } from './spring/duplicate-properties';
+export { flattenProperties } from './spring/flatten';
 export type { SpringProperties } from './spring/flatten';
 export { parseSpringRequest } from './spring/request';
 export type { SpringRequest } from './spring/request';

@@ -136,3 +136,18 @@ it('the commands suggested for a conflict in production target production, not t
   for (const path of ['web#/port', 'mail#/port'])
     expect(await shell.cg('get', path)).toMatchObject({ code: 0, out: '1\n' });
 });
+
+it('promote warns if a dotted field hides an override from Spring clients', async () => {
+  await shell.cg('schema', 'create', `${schema}.any`, '{}');
+  await shell.cg('set', 'app', '{"retry": {"max": 1}}', '--schema', `${schema}.any`);
+  await shell.cg('env', 'create', 'live');
+  await shell.cg('promote', 'live');
+  await shell.cg('set', 'app#/retry/max', '9', '-p', `${project.name}/live`);
+  // The padding moves the check to the worker thread.
+  await shell.cg('set', 'app', JSON.stringify({ retry: { max: 1 }, 'retry.max': 2, padding: 'x'.repeat(20_000) }));
+  for (const flags of [['--dry-run'], []])
+    expect(await shell.cg('promote', 'live', ...flags)).toMatchObject({
+      code: 0,
+      err: like(/^Warning: In app, \/retry\/max and \/retry\.max .* get only \/retry\.max\./),
+    });
+});

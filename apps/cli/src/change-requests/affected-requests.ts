@@ -1,9 +1,9 @@
-import { ApiError } from '../api/api-error';
 import type { ApiSchemas } from '../api/api-schemas';
 import type { Context } from '../command-line/command';
 import type { ChangeOptions } from './change-options';
 import { shortId } from './change-request';
 import { confirmRevival, warnAboutExpiries } from './expiry-warnings';
+import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
 import { formatTime } from './time-arguments';
 
 type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
@@ -19,6 +19,7 @@ export interface PendingWrite {
 }
 
 const maxNamedTargets = 3;
+const checkSubject = 'affected change requests and temporary values';
 
 /** Prints one warning for each pending change request that a dry run or preview reports. */
 export function warnAboutAffectedRequests(
@@ -48,7 +49,7 @@ export function warnAboutAffectedRequests(
 export async function findSchedules({ api }: Pick<Context, 'api'>, config: Required<Scope>) {
   const active = await api
     .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...config, only: 'active' })
-    .catch(ignoreRejection);
+    .catch(ignoreUnsupported);
   return (active?.items ?? []).flatMap(({ id, title, state, publishAt, isBehind }) =>
     publishAt !== null && !isBehind && (state === 'open' || state === 'approved') ? { id, title, publishAt } : [],
   );
@@ -73,15 +74,19 @@ export async function reportSchedules(
   }
 }
 
-/** Returns the server's preview of the items, or nothing if it rejects the dry run. */
-export async function previewItems(
+/** Returns the server's preview of the items, or nothing if it does not support them. */
+export async function dryRunItems(
   { api }: Pick<Context, 'api'>,
   items: readonly ChangesetItem[],
 ): Promise<readonly ApiSchemas['DryRunItemDto'][]> {
   const body = { title: 'Preview', dryRun: true, items };
-  const result = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body).catch(ignoreRejection);
+  const result = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body).catch(ignoreUnsupported);
   return result?.items ?? [];
 }
+
+/** Like `dryRunItems`, for callers that only need warnings. */
+export const previewItems = async (context: Pick<Context, 'api' | 'out'>, items: readonly ChangesetItem[]) =>
+  (await dryRunItems(context, items).catch(warnAboutFailedCheck(context, checkSubject))) ?? [];
 
 /**
  * Warns about the pending change requests and temporary values that a write would touch. The dry run validates
@@ -92,7 +97,8 @@ export async function checkPendingRequests(
   options: ChangeOptions,
   { config, item, isRollback }: PendingWrite,
 ): Promise<void> {
-  if (!isRollback && !(await hasActiveRequests(context, config))) return;
+  if (!isRollback && !(await hasActiveRequests(context, config).catch(warnAboutFailedCheck(context, checkSubject))))
+    return;
   const previews = await previewItems(context, [await item()]);
   warnAboutAffectedRequests(context, previews);
   warnAboutExpiries(context, previews, options);
@@ -102,12 +108,6 @@ export async function checkPendingRequests(
 export async function hasActiveRequests({ api }: Pick<Context, 'api'>, scope: Scope): Promise<boolean> {
   const active = await api
     .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...scope, only: 'active', limit: 1 })
-    .catch(ignoreRejection);
+    .catch(ignoreUnsupported);
   return Boolean(active?.items.length);
-}
-
-/** Older servers reject these queries. Any other rejection is reported by the write that follows. */
-export function ignoreRejection(error: unknown): undefined {
-  if (error instanceof ApiError && !error.isTemporary) return undefined;
-  throw error;
 }

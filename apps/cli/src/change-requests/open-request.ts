@@ -16,6 +16,7 @@ import { opensChangeRequest, parseSchedule } from './change-options';
 import type { ChangeOptions, Schedule } from './change-options';
 import { shortId, showItems } from './change-request';
 import type { ChangeRequestDetails } from './change-request';
+import { warnAboutFailedCheck } from './failed-checks';
 import { confirmPartialUndo } from './partial-undo';
 import { formatTime } from './time-arguments';
 
@@ -126,7 +127,10 @@ export async function applyOneOrOpenRequest<Result>(
 ): Promise<Result | undefined> {
   await checkPendingRequests(context, options, { config, item, isRollback });
   const buildDraft = async () => ({ ...summary, items: [await item()], patches: [patch] });
-  const schedules = options.emergency === undefined ? [] : await findSchedules(context, config);
+  const schedules =
+    options.emergency === undefined
+      ? []
+      : await findSchedules(context, config).catch(warnAboutFailedCheck(context, 'scheduled changes'));
   const result = await applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
     if (!(error instanceof ApiError)) throw error;
     error.advice = missingSecretHints(error.errors, context.targetFlags);
@@ -148,7 +152,7 @@ export async function applyOneOrOpenRequest<Result>(
     if (first?.pointer === '/items/0') error.message = first.message;
     throw error;
   });
-  await reportSchedules(context, config, schedules);
+  await reportSchedules(context, config, schedules ?? []);
   return result;
 }
 

@@ -3,6 +3,7 @@ import type { ApiSchemas } from '../api/api-schemas';
 import { confirm } from '../auth/prompt';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
+import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
 
 interface Draft {
   readonly items?: readonly ApiSchemas['ChangesetItemRequestDto'][];
@@ -15,12 +16,15 @@ export async function confirmPartialUndo(
   buildDraft: BuildDraft,
   isConfirmed: boolean,
 ): Promise<void> {
-  const warnings = await findWarnings(api, buildDraft).catch((error: unknown) => {
-    // The write that follows reports any rejection.
-    if (error instanceof ApiError && !error.isTemporary) return [];
-    throw error;
-  });
-  if (warnings.length === 0) return;
+  const warnings = await findWarnings(api, buildDraft)
+    .catch(ignoreUnsupported)
+    .catch((error: unknown) => {
+      if (!(error instanceof ApiError) || error.isTemporary) throw error;
+      // The write that follows gets the same client errors, except for the size limit of a changeset.
+      if (error.status >= 500 || error.status === 413) warnAboutFailedCheck({ out }, 'a partial undo')(error);
+      return [];
+    });
+  if (!warnings?.length) return;
   out.message(warnings.map((warning) => `Warning: ${warning}`));
   if (!isConfirmed && process.stdin.isTTY === true && !(await confirm('Undo only this part?')))
     abortCommand('failed', 'Nothing was changed.');

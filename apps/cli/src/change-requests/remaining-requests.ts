@@ -1,19 +1,18 @@
 // Reports the change requests that a command has left as they were, or has affected as a side effect.
-import { ApiError } from '../api/api-error';
 import type { Context } from '../command-line/command';
 import { shortId } from './change-request';
 import type { ChangeRequest } from './change-request';
+import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
 import { listPending } from './find-request';
 import { formatTime } from './time-arguments';
 
 type ReportContext = Pick<Context, 'api' | 'out'>;
 
 /** The reports are advisory, so a server that cannot list change requests does not fail the command. */
-export const listPendingIfPossible = ({ api }: Pick<Context, 'api'>, projectId?: string) =>
-  listPending(api, projectId).catch((error: unknown): readonly ChangeRequest[] => {
-    if (error instanceof ApiError) return [];
-    throw error;
-  });
+export const listPendingIfPossible = async (context: ReportContext, projectId?: string) =>
+  (await listPending(context.api, projectId)
+    .catch(ignoreUnsupported)
+    .catch(warnAboutFailedCheck(context, 'pending change requests'))) ?? [];
 
 export const nameRequest = (request: ChangeRequest): string => `${shortId(request)} (${request.title})`;
 

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import { describeDuplicateProperties } from '@config-guardian/protocols';
 import {
   formatNames,
   hasTemplateConstructs,
@@ -18,7 +19,7 @@ import { defineCommand, withContext } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { hasTime, withChangeOptions } from '../change-requests/change-options';
-import { findSchedules, previewItems } from '../change-requests/affected-requests';
+import { dryRunItems, findSchedules } from '../change-requests/affected-requests';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
 import type { ChangesetItem } from '../change-requests/open-request';
 import { formatTime } from '../change-requests/time-arguments';
@@ -39,7 +40,7 @@ import { readValue } from './read-value';
 import type { StoredConfig } from './stored-config';
 import { describeDeletion, findConfig, configUrlPath, requireConfig } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
-import { describeDuplicateProperties, describeNewCiphers } from './spring-warnings';
+import { describeNewCiphers } from './spring-warnings';
 import type { ValueDestination } from './infer-types';
 import { wholeContent } from './infer-types';
 
@@ -225,7 +226,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const { note, emergency, confirm } = options;
   const content = withValue(current.content, configPath, value);
   if (!options.plain) await requireReferencesKept(context, project, current, content);
-  out.message(describeDuplicateProperties(key, content));
+  for (const warning of describeDuplicateProperties(key, content)) out.message(`Warning: ${warning}`);
   out.message(describeNewCiphers(key, content, current.content));
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
   const isEqual = !changesSchema && isSameJsonValue(current.content, content);
@@ -278,7 +279,7 @@ async function takesOverTemporaryValue(
   patch: ChangesetItem,
 ): Promise<boolean> {
   if (current.until === undefined) return false;
-  const [preview] = await previewItems(context, [patch]);
+  const [preview] = await dryRunItems(context, [patch]);
   return preview !== undefined && preview.version !== null && preview.version !== preview.previousVersion;
 }
 

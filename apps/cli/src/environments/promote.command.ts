@@ -3,10 +3,11 @@ import type { Command } from 'commander';
 import { ApiError } from '../api/api-error';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../api/policy-errors';
-import { ignoreRejection, warnAboutAffectedRequests } from '../change-requests/affected-requests';
-import { withChangeOptions } from '../change-requests/change-options';
+import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
+import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import { formatTime } from '../change-requests/time-arguments';
@@ -92,39 +93,35 @@ export const promoteCommand = (): Command =>
         const promote = (): Promise<Promotion> =>
           api.change('POST', path, { ...selection, note, dryRun, emergency, confirm });
         const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
-        // A change request does not report what it leaves out, so preview it.
-        let preview: Promotion | undefined;
-        const buildDraft = async () => {
-          preview = await api.change<Promotion>('POST', path, { ...selection, dryRun: true, confirm });
-          return { title, note, promotion: { projectId: environment.id, ...selection } };
-        };
+        const buildDraft = () => ({ title, note, promotion: { projectId: environment.id, ...selection } });
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
         const pending = await listPendingIfPossible(context, environment.id);
-        const usesSecrets = (await listSecrets(api, environment)).some(({ usedBy }) => usedBy.length > 0);
-        if (pending.length > 0 || usesSecrets) {
-          // A promotion can be valid although its preview exceeds the response limit.
-          const result = await api
-            .change<Promotion>('POST', path, { ...selection, dryRun: true, confirm })
-            .catch(ignoreRejection);
-          const previews = result?.changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items) ?? [];
-          warnAboutAffectedRequests(context, previews);
-          warnAboutExpiries(context, previews, options);
-          const targetItems = previews.filter(({ projectId }) => projectId === environment.id);
-          await warnAboutPlainReplacements(context, environment, targetItems);
-        }
-        const promotion = await (dryRun ? promote() : applyOrOpenRequest(context, options, buildDraft, promote)).catch(
+        // Only a dry run returns warnings, and a change request does not report what it leaves out.
+        const previewing = dryRun
+          ? promote()
+          : api.change<Promotion>('POST', path, { ...selection, dryRun: true, confirm });
+        const preview = await previewing.catch((error: unknown) => {
+          if (!(error instanceof ApiError) || opensChangeRequest(options)) throw error;
+          if (error.isTemporary && emergency === undefined) throw error;
+        });
+        if (preview) await printWarnings(context, environment, itemsOf(preview), options);
+        const promotion = await (dryRun ? previewing : applyOrOpenRequest(context, options, buildDraft, promote)).catch(
           (error: unknown) => {
             if (!(error instanceof ApiError)) throw error;
             error.advice = missingSecretHints(error.errors, ` -p ${projectArgument}`);
             if (error.code !== 'request-not-ready' || preview?.changesets.length !== 0) throw error;
           },
         );
+        // A rejected preview is reported only now, because the promotion usually fails with the same error.
+        await previewing.catch(
+          warnAboutFailedCheck(context, 'effects on secrets, temporary values, change requests and Spring properties'),
+        );
         const report = (result: Promotion): void => {
           reportUnpromoted(context, result, names);
           if (result.changesets.length === 0) reportRunningChanges(context, pending);
         };
         if (!promotion) return preview && report(preview);
-        const items = promotion.changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
+        const items = itemsOf(promotion);
         const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
         out.object(
           promotion,
@@ -157,6 +154,33 @@ export const promoteCommand = (): Command =>
           );
       }),
     );
+
+const itemsOf = ({ changesets }: Promotion): readonly PromotedItem[] =>
+  changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
+
+async function printWarnings(
+  context: Context,
+  environment: Project,
+  items: readonly PromotedItem[],
+  options: Options,
+): Promise<void> {
+  const { api, out } = context;
+  warnAboutAffectedRequests(context, items);
+  warnAboutExpiries(context, items, options);
+  const targetItems = items.filter(({ projectId }) => projectId === environment.id);
+  out.message(targetItems.flatMap(({ springWarnings = [] }) => springWarnings.map((text) => `Warning: ${text}`)));
+  await warnAboutPlainReplacements(context, environment, targetItems);
+  const cutItems = targetItems.filter(
+    ({ operation, changes }) => operation === 'update' && changes?.some(({ isCut }) => isCut),
+  );
+  if (cutItems.length === 0) return;
+  const keysWithSecrets = new Set((await listSecrets(api, environment)).flatMap(({ usedBy }) => usedBy));
+  for (const { key } of cutItems)
+    if (keysWithSecrets.has(key))
+      out.message(
+        `Warning: Could not check whether plain text replaces a secret in ${key}: the preview exceeds the response limit.`,
+      );
+}
 
 const maxListedOverrides = 20;
 

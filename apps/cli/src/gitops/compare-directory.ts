@@ -1,3 +1,4 @@
+import { describeDuplicateProperties } from '@config-guardian/protocols';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
@@ -7,7 +8,7 @@ import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
-import { describeDuplicateProperties, describeNewCiphers } from '../configs/spring-warnings';
+import { describeNewCiphers } from '../configs/spring-warnings';
 import { inferTypes, wholeContent } from '../configs/infer-types';
 import type { Project } from '../projects/find-project';
 import { describePlainPlaceholder } from '../secrets/templates';
@@ -153,7 +154,7 @@ export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
   for (const step of steps) {
     if (step.kind === 'delete') continue;
     const { key, path, format, value, warnings } = step.local;
-    for (const warning of describeDuplicateProperties(key, value)) out.message(warning);
+    for (const warning of describeDuplicateProperties(key, value)) out.message(`Warning: ${warning}`);
     for (const { line, message } of warnings) out.message(`${path}:${line}: ${message}`);
     const remedy =
       format === 'text' ? `add template: true to its entry in ${mappingsFileName}.` : 'write {"$template": "..."}.';

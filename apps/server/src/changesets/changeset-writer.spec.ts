@@ -45,6 +45,7 @@ describe('ChangesetWriter', () => {
       {} as ConfigHistory,
       {} as Settings,
       {} as ExpiryWarnings,
+      {} as ContentWorker,
     );
 
     let [turns, isWritten] = [0, false];

@@ -31,6 +31,7 @@ import {
 } from './changeset.rules';
 import type { ChangesetItem, PinnedItem } from './changeset.rules';
 import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
+import { ContentWorker } from './content-worker';
 import { targetSchema } from './dry-run-item';
 import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
 import { ExpiryWarnings } from './expiry-warnings';
@@ -39,6 +40,7 @@ import { baseVersionField, ItemValidator } from './item-validator';
 import { mapItems, asItemRejection } from './map-items';
 import { PatchQueue } from './patch-queue';
 import { PendingChanges } from './pending-changes';
+import { hasFlatNames } from './spring-warnings';
 
 export interface ChangesetInput extends ChangeIntent {
   readonly title: string;
@@ -69,6 +71,7 @@ export class ChangesetWriter {
     private readonly history: ConfigHistory,
     @Inject(SETTINGS) private readonly settings: Settings,
     private readonly expiryWarnings: ExpiryWarnings,
+    private readonly worker: ContentWorker,
   ) {}
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
@@ -244,6 +247,7 @@ export class ChangesetWriter {
           : {
               ...(await this.pending.affectedBy(item, currentContent, content, context)),
               ...(await this.expiryWarnings.find(item, simulated, context)),
+              ...(await this.#findSpringWarnings(key, content, budget)),
             };
       return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors, ...warnings } };
     } catch (error) {
@@ -252,5 +256,16 @@ export class ChangesetWriter {
       const errors = budget.fitErrors(pointer, limitErrors(errorsAt(pointer, rejection)));
       return { bytes: 0, item: { ...metadata, version: null, changes: new JsonText('[]'), errors } };
     }
+  }
+
+  async #findSpringWarnings(
+    key: string,
+    content: string | null,
+    budget: ResponseBudget,
+  ): Promise<Pick<DryRunItem, 'springWarnings'>> {
+    if (content === null || !hasFlatNames(content)) return {};
+    const warnings = await this.worker.run('findSpringWarnings', { key, content });
+    if (warnings.length === 0) return {};
+    return { springWarnings: budget.trySpend(warnings) ? warnings : [`${key} has duplicate Spring properties.`] };
   }
 }

@@ -414,6 +414,13 @@ export class DryRunItemDto {
   readonly expiryWarnings?: readonly ExpiryWarningDto[];
 
   @ApiPropertyOptional({
+    type: [String],
+    example: ['In web, /a/b and /a.b are the same Spring property, a.b. Spring clients get only /a.b.'],
+    description: 'Present if a field of the new content hides another one from Spring clients.',
+  })
+  readonly springWarnings?: readonly string[];
+
+  @ApiPropertyOptional({
     type: PartlyUndoneDto,
     description: 'Present if the items undo only part of an approved changeset, which needs no approval.',
   })

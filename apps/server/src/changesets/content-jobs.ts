@@ -1,10 +1,20 @@
 import { planExpiry, planUndo } from '../undo/core/undo-planner';
 import { findOwnedPaths } from './owned-paths';
 import { findOverlaps, patchContent } from './patch-content';
+import { findSpringWarnings } from './spring-warnings';
 import { findRevivedPath, findTakenPath } from './temporary-paths';
 
 /** The pure computations on contents that `ContentWorker` runs. */
-const jobs = { findOverlaps, findOwnedPaths, findRevivedPath, findTakenPath, patchContent, planExpiry, planUndo };
+const jobs = {
+  findOverlaps,
+  findOwnedPaths,
+  findRevivedPath,
+  findSpringWarnings,
+  findTakenPath,
+  patchContent,
+  planExpiry,
+  planUndo,
+};
 
 export type JobName = keyof typeof jobs;
 export type JobInput<Name extends JobName> = Parameters<(typeof jobs)[Name]>[0];

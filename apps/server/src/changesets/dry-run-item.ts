@@ -20,6 +20,7 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly errors: readonly InputError[];
   readonly affectedRequests?: readonly AffectedRequestDto[];
   readonly expiryWarnings?: readonly ExpiryWarningDto[];
+  readonly springWarnings?: readonly string[];
   readonly partlyUndoes?: PartlyUndoneDto;
 }
 

@@ -1,4 +1,4 @@
-import { isJsonArray, isJsonObject, pointerOf } from '@config-guardian/values';
+import { isJsonArray, isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { SizeBudget } from './size-budget';
 
@@ -19,17 +19,8 @@ export function flattenProperties(content: JsonValue, budget = new SizeBudget())
   return properties;
 }
 
-/** Finds properties that several fields define, such as `/a/b` and `/a.b`. The last pointer of each wins. */
-export function findDuplicateProperties(content: JsonValue): ReadonlyMap<string, readonly string[]> {
-  const pointersByName = new Map<string, string[]>();
-  visitProperties(content, (name, _value, tokens) => {
-    pointersByName.set(name, [...(pointersByName.get(name) ?? []), pointerOf(tokens)]);
-  });
-  return new Map([...pointersByName].filter(([, pointers]) => pointers.length > 1));
-}
-
 /** `tokens` is valid only during the call. */
-function visitProperties(
+export function visitProperties(
   content: JsonValue,
   onProperty: (name: string, value: JsonValue, tokens: readonly string[]) => void,
 ): void {

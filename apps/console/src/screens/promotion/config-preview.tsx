@@ -1,4 +1,4 @@
-import { Checkbox } from '@mantine/core';
+import { Alert, Checkbox } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
 import { formatContentError, formatErrorWithPath } from '../../form/format-error';
 import { changesBetween } from '../../json/json-changes';
@@ -7,6 +7,7 @@ import { isSafeguardError } from '../../rollouts/safeguard-notices';
 import { resolvesToString } from '../../json/secret-references';
 import { ChangeList, toChanges } from '../../ui/change-list';
 import { ErrorAlert } from '../../ui/error-alert';
+import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 
 type Item = ApiSchemas['ChangesetDryRunDto']['items'][number];
@@ -120,6 +121,11 @@ export function ConfigPreview({ item, isSelected, onSelect, isLocked = false }: 
       )}
       <div className={onSelect && 'chosen'}>
         {isLocked ? <RejectionReasons item={item} /> : <ItemChanges item={item} isSelected={isSelected} />}
+        {item.springWarnings?.map((warning) => (
+          <Alert key={warning} color="orange" icon={<Icon name="alert" />} role="status" mt="xs">
+            <UserText>{warning}</UserText>
+          </Alert>
+        ))}
       </div>
     </div>
   );

@@ -1,0 +1,23 @@
+import { describeDuplicateProperties } from './duplicate-properties';
+
+describe('describeDuplicateProperties', () => {
+  it('names the field that hides another, also if one references a secret', () => {
+    expect(describeDuplicateProperties('web', { db: { password: { $secret: 'db' } }, 'db.password': 'x' })).toEqual([
+      'In web, /db/password and /db.password are the same Spring property, db.password. ' +
+        'Spring clients get only /db.password.',
+    ]);
+  });
+
+  it('accepts a dotted name that cannot nest', () => {
+    expect(describeDuplicateProperties('web', { acme: 'DEBUG', 'acme.db': 'WARN', list: [1, 1] })).toEqual([]);
+  });
+
+  it('limits its output, and ignores content that Spring clients cannot read', () => {
+    const describeLists = (length: number) => {
+      const list = Array.from({ length }, () => 1);
+      return describeDuplicateProperties('web', { a: { b: list }, 'a.b': list });
+    };
+    expect(describeLists(30).slice(10)).toEqual(['In total, web has 30 duplicate Spring properties.']);
+    expect(describeLists(25_001)).toEqual([]);
+  });
+});
