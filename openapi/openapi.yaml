@@ -27357,7 +27357,7 @@ paths:
         - Configs
   /v1/projects/{projectId}/import:
     post:
-      description: 'Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. The whole file is validated first and then applied as a series of atomic changesets. Requires the `editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a system administrator imports them. A `$template` is a template only in a config with `"hasTemplates": true`, as an export writes it.'
+      description: 'Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. The whole file is validated first and then applied as a series of atomic changesets. Requires the `editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a system administrator imports them. A `$template` is a template only in a config with `"hasTemplates": true`, as an export writes it. A config with `expectedVersion`, such as the `previousVersion` of a dry run, replaces only that version. With null, it can only be created.'
       operationId: importConfigs
       parameters:
         - name: projectId
@@ -27482,7 +27482,7 @@ paths:
                 code: forbidden
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "404":
-          description: "`project-not-found`: Project not found. `schema-not-found`: Schema not found."
+          description: "`project-not-found`: Project not found. `config-not-found`: Config not found. `schema-not-found`: Schema not found."
           content:
             application/problem+json:
               schema:
@@ -36019,6 +36019,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ExpiryWarningDto"
+        springWarnings:
+          example:
+            - In web, /a/b and /a.b are the same Spring property, a.b. Spring clients get only /a.b.
+          description: Present if a field of the new content hides another one from Spring clients.
+          type: array
+          items:
+            type: string
         partlyUndoes:
           description: Present if the items undo only part of an approved changeset, which needs no approval.
           allOf:

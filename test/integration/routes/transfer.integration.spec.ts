@@ -10,7 +10,7 @@ beforeAll(async () => void (world = await sharedWorld()));
 
 type Format = 'json' | 'yaml';
 interface Configs {
-  readonly [key: string]: { readonly schema: string; readonly content: unknown };
+  readonly [key: string]: { readonly schema: string; readonly content: unknown; readonly expectedVersion?: unknown };
 }
 
 /** Returns the raw response body, regardless of its content type. */
@@ -155,6 +155,27 @@ describe('export and import', () => {
     expect(replaced.body.changesets).toMatchObject([{ note: 'From git', items: [{ key: 'other', version: 2 }] }]);
     expect(await contentOf(project, 'other')).toEqual({ a: 2, b: [1] });
     expect(await contentOf(project, 'kept')).toEqual({ a: 1, b: [1] });
+  });
+
+  it('replaces only the expected version of a config', async () => {
+    const [project, schema] = [await world.aProject(), unique('any')];
+    await world.aSchema({}, schema);
+    const send = (content: unknown, expectedVersion: unknown) =>
+      importFile(
+        project,
+        fileOf({ other: { schema, content }, a: { schema, content, expectedVersion } }),
+        '?onConflict=replace',
+      );
+    await send(1, null).expect(200);
+    await send(2, 1).expect(200);
+    // A retry skips the configs that are already imported.
+    expect((await send(2, 1).expect(200)).body.changesets).toEqual([]);
+    for (const content of [3, 'x'.repeat(300_000)]) expectProblem(await send(content, 1), 409, 'version-conflict');
+    expectProblem(await send(3, null), 409, 'key-taken');
+    for (const invalid of [0, -1, 1.5, '2']) expectProblem(await send(3, invalid), 400, 'validation-failed');
+    await world.asAdmin('delete', `/v1/projects/${project.id}/configs/a`).expect(204);
+    expectProblem(await send(3, 2), 409, 'version-conflict');
+    expect(await contentOf(project, 'other')).toBe(2);
   });
 
   it('never changes an existing schema, in any mode', async () => {

@@ -4,6 +4,7 @@ import type { ChangeItem } from '../api/change-requests';
 import type { ApiSchemas } from '../api/client';
 import { importConfigs } from '../api/import';
 import type { ImportOptions } from '../api/import';
+import { hasCode, Problem } from '../api/problem';
 import { JsonText } from '../json/json-text';
 import { findSchemaId, mentionsTemplate } from './project-file';
 import type { ProjectFile } from './project-file';
@@ -34,17 +35,26 @@ export async function planImport(input: ImportInput): Promise<ImportPlan> {
   };
 }
 
-const versionsOf = ({ batches }: ImportPlan): string =>
-  batches
+/** Sends only the configs that the preview lists, each with the version that the user has seen. */
+export async function applyImport(
+  { projectId, json, batches }: ImportPlan,
+  options: ImportOptions,
+): Promise<ApiSchemas['ImportDto']> {
+  const file = fieldsOf(parseStored(json));
+  const entries = batches
     .flat()
-    .map(({ key, previousVersion }) => `${key}@${previousVersion}`)
-    .join();
-
-/** An import takes no expected versions, so a second dry run checks that the user has seen what it overwrites. */
-export async function applyImport(plan: ImportPlan, options: ImportOptions): Promise<ApiSchemas['ImportDto']> {
-  if (versionsOf(await planImport(plan)) !== versionsOf(plan))
-    throw new Error('Some configs changed after you opened this preview. Go back and preview the import again.');
-  return importConfigs(plan.projectId, plan.json, { ...options, onConflict: plan.onConflict });
+    .map(
+      ({ key, previousVersion }) =>
+        [key, { ...fieldsOf(fieldsOf(file['configs'])[key]), expectedVersion: previousVersion }] as const,
+    );
+  const previewed = jsonText({ ...file, configs: Object.fromEntries(entries) });
+  try {
+    return await importConfigs(projectId, previewed, { ...options, onConflict: 'replace' });
+  } catch (error) {
+    if (!hasCode(error, 'version-conflict', 'key-taken')) throw error;
+    const message = 'Some configs changed after you opened this preview. Go back and preview the import again.';
+    throw new Problem(error.code, message, error.status, error.document && { ...error.document, errors: [] });
+  }
 }
 
 /** Returns the items of each change request. Creates the missing schemas, because a change request cannot. */

@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, waitFor } from '@testing-library/react';
-import { mockApi, problem, renderPage } from '../../test/render-page';
+import { mockApi, postedBodies, problem, renderPage } from '../../test/render-page';
 import type { ApiSchemas } from '../api/client';
 import { JsonText } from '../json/json-text';
 import { Notices } from '../ui/notices';
@@ -20,17 +20,15 @@ const update = (key: string, before = '"old"', after = '"new"'): ApiSchemas['Dry
 });
 
 function renderPreview(...batches: ImportPlan['batches']) {
-  const changesets = batches.map((items) => ({ valid: true, items: items.map((item) => ({ ...item, changes: [] })) }));
   mockApi({
     'GET /v1/projects/shop': { id: 'shop', name: 'shop', parentId: null, environment: null },
     'GET /v1/projects/shop/protection': { approvals: 0 },
     'GET /v1/projects/shop/instances': { items: [], unreachableNodes: [] },
-    'POST /v1/projects/shop/import?dryRun=true&onConflict=replace': { schemas: [], changesets },
     'POST /v1/projects/shop/import?onConflict=replace': problem(409, 'version-conflict', { changesets: ['first'] }),
   });
   const plan: ImportPlan = {
     projectId: 'shop',
-    json: '{}',
+    json: '{"format":1,"configs":{"a":{"content":1},"b":{"content":2},"unchanged":{"content":3}}}',
     warnings: [],
     onConflict: 'replace',
     batches,
@@ -59,6 +57,22 @@ describe('the preview of an import', () => {
     renderPreview([...others, update('db', secret), update('kept', secret, template), update('url', template)]);
     const warning = screen.getByRole('alert', { name: 'This replaces a secret with plain text' });
     expect(warning.textContent).toContain('value of db › password, url › password, and the history');
+  });
+
+  it('shows which field hides another from Spring clients', () => {
+    renderPreview([{ ...update('a'), springWarnings: ['Spring clients get only /a.b.'] }]);
+    expect(screen.queryByText('Spring clients get only /a.b.')).not.toBeNull();
+  });
+
+  it('sends only the previewed configs with their versions, and explains a conflict', async () => {
+    const { user } = renderPreview([update('a'), { ...update('b'), operation: 'create', previousVersion: null }]);
+    const button = () => screen.getByRole('button', { name: 'Import' });
+    await waitFor(() => expect(button()).toHaveProperty('disabled', false));
+    await user.click(button());
+    await screen.findByText(/^Some configs changed after you opened this preview/);
+    expect(postedBodies('/import?onConflict=replace')).toEqual([
+      { format: 1, configs: { a: { content: 1, expectedVersion: 1 }, b: { content: 2, expectedVersion: null } } },
+    ]);
   });
 
   it('reports a partial import and stays open', async () => {

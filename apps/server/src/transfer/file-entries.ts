@@ -6,19 +6,25 @@ import type { InputError } from '../common/problems/rejected';
 import { Rejected, reject } from '../common/problems/rejected';
 import { keyPattern } from '../configs/config.rules';
 import { largeBodyParser, largeBodyBytes } from '../common/json/large-body-parser';
+import { maxVersion } from '../schemas/expected-version';
 import type { FilePart } from './file-part';
+
+export interface ConfigEntry {
+  readonly key: string;
+  /** The name of the schema. */
+  readonly schema: string;
+  readonly content: JsonValue;
+  readonly hasTemplates?: true;
+  /** The only version that the import may replace, or null if it may only create the config. */
+  readonly expectedVersion?: number | null;
+}
 
 /** A schema or config from an import file. */
 export type FileEntry =
   | { readonly kind: 'schema'; readonly name: string; readonly content: JsonValue }
-  | {
-      readonly kind: 'config';
-      readonly key: string;
-      readonly schema: string;
-      readonly content: JsonValue;
-      readonly hasTemplates?: true;
-    };
+  | ({ readonly kind: 'config' } & ConfigEntry);
 
+const configFields: ReadonlySet<string> = new Set(['schema', 'content', 'hasTemplates', 'expectedVersion']);
 const fileFieldsHint = 'the top-level fields are format, project, schemas and configs';
 const maxNameLength = 200;
 /** The limit on entries per file, because the names of all entries are held in memory while the file is read. */
@@ -106,13 +112,15 @@ function toConfigEntry(key: string, value: JsonValue): FileEntry {
     );
   if (!isJsonObject(value)) return rejectField('', `must be an object: ${configFieldsHint}`);
   const errors: InputError[] = Object.keys(value)
-    .filter((name) => name !== 'schema' && name !== 'content' && name !== 'hasTemplates')
+    .filter((name) => !configFields.has(name))
     .map((name) => ({
       pointer: pointerOf([name]),
       keyword: 'unknown',
       message: `is an unknown field; ${configFieldsHint}`,
     }));
-  const { schema, content, hasTemplates } = value;
+  const { schema, content, hasTemplates, expectedVersion } = value;
+  if (expectedVersion !== undefined && !isVersionOrNull(expectedVersion))
+    errors.push({ pointer: '/expectedVersion', message: 'must be a positive integer or null' });
   if (hasTemplates !== undefined && hasTemplates !== true)
     errors.push({ pointer: '/hasTemplates', message: 'must be true, or be left out' });
   if (typeof schema !== 'string')
@@ -120,8 +128,18 @@ function toConfigEntry(key: string, value: JsonValue): FileEntry {
   if (content === undefined) errors.push({ pointer: '/content', keyword: 'required', message: 'is required' });
   if (errors.length > 0 || typeof schema !== 'string' || content === undefined)
     return reject('validation-failed', { errors });
-  return { kind: 'config', key, schema, content, ...(hasTemplates === true && { hasTemplates }) };
+  return {
+    kind: 'config',
+    key,
+    schema,
+    content,
+    ...(hasTemplates === true && { hasTemplates }),
+    ...(isVersionOrNull(expectedVersion) && { expectedVersion }),
+  };
 }
+
+const isVersionOrNull = (value: unknown): value is number | null =>
+  value === null || (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= maxVersion);
 
 const rejectField = (pointer: string, message: string): never =>
   reject('validation-failed', { errors: [{ pointer, message }] });

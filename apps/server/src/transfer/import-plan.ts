@@ -81,7 +81,10 @@ export class ImportPlan {
 
   #stepFor(config: SpooledConfig, onConflict: ConflictRule): number {
     const current = this.state().of(configs).get(this.projectId, config.key);
-    if (!current) return createStep;
+    // The changeset checks the version when it is applied, so no concurrent change is overwritten.
+    const { expectedVersion = current?.version } = config;
+    const writeStep = expectedVersion ?? createStep;
+    if (!current) return writeStep;
     const hasOtherSchema = current.schemaId !== this.#schemaIdOf(config);
     const activatesTemplates = config.hasTemplates && !hasTemplates(current) && templatesIn(config.content).length > 0;
     if (!hasOtherSchema && !activatesTemplates && isSameValue(current.content, config.content)) return skipStep;
@@ -93,7 +96,7 @@ export class ImportPlan {
       const message = `${conflict} (version ${current.version})`;
       this.#conflicts.push({ pointer: pointerOf(['configs', config.key]), message, currentVersion: current.version });
     }
-    return current.version;
+    return writeStep;
   }
 
   /**

@@ -115,7 +115,7 @@ export class ProjectImport {
       // The content is nested one level deep in its config entry.
       for await (const entry of parseEntries(parts, { maxDepth: this.settings.maxDepth, outerLevels: 1 })) {
         if (entry.kind === 'schema') schemas.add(entry.name, entry.content, this.checks.schemaText(entry.content));
-        else await configs.add(entry.key, entry.schema, entry.content, entry.hasTemplates);
+        else await configs.add(entry);
         await timeSlicer.next();
       }
     } catch (error) {

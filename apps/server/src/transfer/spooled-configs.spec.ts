@@ -15,7 +15,7 @@ describe('SpooledConfigs', () => {
       text: 'ü\t\n"😀'.repeat(length / 10) + 'x'.repeat(length),
     }));
     const file = await SpooledConfigs.create(directory);
-    for (const content of contents) await file.add(`key-${content.index}`, 'a\tschema', content);
+    for (const content of contents) await file.add({ key: `key-${content.index}`, schema: 'a\tschema', content });
     await file.flush();
     const expected = contents.map((content) => ({
       key: `key-${content.index}`,

@@ -3,15 +3,11 @@ import { open, rm } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { canonicalText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import type { ConfigEntry } from './file-entries';
 
-export interface SpooledConfig {
-  readonly key: string;
-  /** The name of the schema. */
-  readonly schema: string;
+export interface SpooledConfig extends ConfigEntry {
   /** Canonical JSON. */
   readonly content: string;
-  readonly hasTemplates?: true;
 }
 
 const bufferBytes = 256 * 1024;
@@ -35,9 +31,9 @@ export class SpooledConfigs {
     return new SpooledConfigs(path, await open(path, 'wx+', 0o600));
   }
 
-  async add(key: string, schema: string, content: JsonValue, hasTemplates = false): Promise<void> {
+  async add({ key, schema, content, hasTemplates, expectedVersion }: ConfigEntry): Promise<void> {
     // JSON text contains no raw tabs, so a tab is a safe separator.
-    const line = `${JSON.stringify([key, schema, hasTemplates])}\t${canonicalText(content)}\n`;
+    const line = `${JSON.stringify({ key, schema, hasTemplates, expectedVersion })}\t${canonicalText(content)}\n`;
     const length = Buffer.byteLength(line);
     if (this.#bufferedBytes + length > bufferBytes) await this.flush();
     if (length > bufferBytes) await this.file.appendFile(line);
@@ -54,9 +50,8 @@ export class SpooledConfigs {
   async *[Symbol.asyncIterator](): AsyncGenerator<SpooledConfig, void> {
     for await (const line of this.#lines()) {
       const tabAt = line.indexOf(tab);
-      const [key, schema, hasTemplates] = JSON.parse(line.toString('utf8', 0, tabAt)) as [string, string, boolean];
-      const content = line.toString('utf8', tabAt + 1);
-      yield hasTemplates ? { key, schema, content, hasTemplates } : { key, schema, content };
+      const fields = JSON.parse(line.toString('utf8', 0, tabAt)) as Omit<ConfigEntry, 'content'>;
+      yield { content: line.toString('utf8', tabAt + 1), ...fields };
     }
   }
 

@@ -57,7 +57,8 @@ export class TransferController {
       'The whole file is validated first and then applied as a series of atomic changesets. Requires the ' +
       '`editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a ' +
       'system administrator imports them. A `$template` is a template only in a config with `"hasTemplates": true`, ' +
-      'as an export writes it.',
+      'as an export writes it. A config with `expectedVersion`, such as the `previousVersion` of a dry run, replaces ' +
+      'only that version. With null, it can only be created.',
   })
   @AcceptsStream(['application/json', 'application/yaml'], ImportDto, {
     problems: [
@@ -67,6 +68,7 @@ export class TransferController {
         'value-not-representable',
         'import-differs',
         'project-not-found',
+        'config-not-found',
         ...writePolicyProblems,
         'too-many-emergencies',
       ] as const),
