@@ -34,7 +34,8 @@ async function measureDelays(target: Target, receivers: readonly WebhookReceiver
     };
   const change = async (n: number): Promise<void> => {
     const headers = { ...json, authorization, 'if-match': '*' };
-    const body = JSON.stringify({ content: sampleConfig(n) });
+    // Config N starts as sample N, and an unchanged content would send no event.
+    const body = JSON.stringify({ content: sampleConfig(configs + n) });
     const response = await fetch(`${url}${path}/config-${n % configs}`, { method: 'PUT', headers, body });
     respondedAt.set(((await response.json()) as { modIndex: number }).modIndex, performance.now());
   };
