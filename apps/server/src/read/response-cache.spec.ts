@@ -1,6 +1,6 @@
 import type { ConfigEntity } from '../configs/config.entity';
 import type { LargeResponse } from './large-response';
-import { ResponseCache } from './response-cache';
+import { ResponseCache, toSpringTarget } from './response-cache';
 
 const aRow = (version: number) => ({ key: 'app', version, content: '{"port":80}', modIndex: version }) as ConfigEntity;
 
@@ -29,6 +29,18 @@ describe('ResponseCache', () => {
     expect(cache.cachedProject(revision)).toBe(first);
     expect(rows).toHaveBeenCalledTimes(1);
     expect(cache.project(next, '"2"', { index: 2 }, rows)).not.toBe(first);
+  });
+
+  it('rejects a Spring request without rendering it again, until one of its configs changes', () => {
+    const cache = new ResponseCache();
+    const target = toSpringTarget({ names: ['app'], profiles: ['default'] });
+    const respond = (row: ConfigEntity) => cache.spring('shop', target, (key) => (key === 'app' ? row : undefined));
+    const readContent = jest.fn(() => JSON.stringify({ ['n'.repeat(10_001)]: 1 }));
+    const row = Object.defineProperty(aRow(1), 'content', { get: readContent });
+    expect(() => respond(row)).toThrow('10,000 characters');
+    expect(() => respond(row)).toThrow('10,000 characters');
+    expect(readContent).toHaveBeenCalledTimes(1);
+    expect(String(respond(aRow(2)).body)).toContain('{"port":80}');
   });
 
   it('uses a single buffer for up to 8 MiB of content, not counting the envelope', () => {

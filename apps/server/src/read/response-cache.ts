@@ -1,4 +1,4 @@
-import { springResponse } from '@config-guardian/protocols';
+import { SpringError, springResponse } from '@config-guardian/protocols';
 import type { SpringRequest } from '@config-guardian/protocols';
 import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
@@ -20,6 +20,8 @@ export interface CachedResponse {
   readonly isText?: boolean;
   /** For a Spring response, each key that was looked up to build it, with the serial number of the row that it had. */
   readonly lookups?: Lookups;
+  /** The body is the reason why a Spring response cannot be rendered. Such requests cost the most, and clients retry them. */
+  readonly isRejection?: boolean;
 }
 
 type Lookups = readonly (readonly [key: string, rowSerial: number])[];
@@ -34,6 +36,8 @@ export const toSpringTarget = (request: SpringRequest): SpringTarget => ({ reque
 
 /** The fields of a config that appear in responses. */
 export type ServedConfig = Pick<ConfigEntity, 'key' | 'version' | 'content' | 'modIndex'>;
+
+type FindConfig = (key: string) => ServedConfig | undefined;
 
 /** `plain` wraps the content in an object with its key and version. `raw` is the content alone. */
 type JsonRepresentation = 'plain' | 'raw';
@@ -72,13 +76,19 @@ class BoundedCache<Key extends object | string> {
     return this.#entries.get(key);
   }
 
-  add(key: Key, etag: string, body: Buffer, isText = false, lookups?: Lookups): CachedResponse {
+  add(
+    key: Key,
+    etag: string,
+    body: Buffer,
+    isText = false,
+    spring?: Pick<CachedResponse, 'lookups' | 'isRejection'>,
+  ): CachedResponse {
     const onGrown = (): void => {
       // lru-cache recomputes the size only when it is given a new object.
       if (this.#entries.peek(key)?.body === body) this.#entries.set(key, { ...response });
     };
     const compressed = new CompressedBodies(body, this.compressor, onGrown);
-    const response = { etag, body, compressed, isText, ...(lookups && { lookups }) };
+    const response = { etag, body, compressed, isText, ...spring };
     this.#entries.set(key, response);
     return response;
   }
@@ -134,14 +144,16 @@ export class ResponseCache {
    * same row or is still missing, so it survives changes to the configs of other applications. `find` must throw for a
    * config that exists but cannot be served.
    */
-  spring(
-    projectId: string,
-    { request, id }: SpringTarget,
-    find: (key: string) => ServedConfig | undefined,
-  ): CachedResponse {
-    const cacheKey = projectId + id;
-    const cached = this.#springResponses.get(cacheKey);
-    if (cached?.lookups?.every(([key, serial]) => this.#serialOf(find(key)) === serial)) return cached;
+  spring(projectId: string, target: SpringTarget, find: FindConfig): CachedResponse {
+    const cached = this.#springResponses.get(projectId + target.id);
+    const response = cached?.lookups?.every(([key, serial]) => this.#serialOf(find(key)) === serial)
+      ? cached
+      : this.#buildSpring(projectId, target, find);
+    if (response.isRejection) throw new SpringError('config-not-renderable', String(response.body));
+    return response;
+  }
+
+  #buildSpring(projectId: string, { request, id }: SpringTarget, find: FindConfig): CachedResponse {
     const rows = new Map<string, ServedConfig | undefined>();
     const get = (key: string) => {
       const row = find(key);
@@ -150,9 +162,18 @@ export class ResponseCache {
     };
     const version = (): string =>
       shortHash([projectId, ...[...rows].flatMap(([key, row]) => (row ? [key, row.modIndex] : []))].join());
-    const body = unpooledFromString(springResponse({ get }, request, version));
-    const lookups = [...rows].map(([key, row]) => [key, this.#serialOf(row)] as const);
-    return this.#springResponses.add(cacheKey, `"${shortHash(version() + id)}"`, body, !!request.resource, lookups);
+    const add = (text: string, isRejection = false): CachedResponse => {
+      const body = unpooledFromString(text);
+      const lookups = [...rows].map(([key, row]) => [key, this.#serialOf(row)] as const);
+      const etag = `"${shortHash(version() + id)}"`;
+      return this.#springResponses.add(projectId + id, etag, body, !!request.resource, { lookups, isRejection });
+    };
+    try {
+      return add(springResponse({ get }, request, version));
+    } catch (error) {
+      if (error instanceof SpringError && error.code === 'config-not-renderable') return add(error.message, true);
+      throw error;
+    }
   }
 
   #serialOf(row: ServedConfig | undefined): number {

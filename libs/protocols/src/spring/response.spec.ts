@@ -81,8 +81,14 @@ describe('a source', () => {
     );
   });
 
+  it('is rejected if a property name is too long', () => {
+    expect(sourceNames('orders/a', { orders: { ['n'.repeat(9_998)]: { a: 0 } } })).toEqual(['orders']);
+    const orders = { ['n'.repeat(9_999)]: { a: 0 } };
+    expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '10,000 characters'));
+  });
+
   it('is rejected if its names expand beyond the size limit', () => {
-    const orders = { ['n'.repeat(100_000)]: Array(50_000).fill(0) };
+    const orders = { ['n'.repeat(1_000)]: Array(50_000).fill(0) };
     expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '16 million'));
   });
 
