@@ -82,7 +82,7 @@ describe('a source', () => {
   });
 
   it('is rejected if a property name is too long', () => {
-    expect(sourceNames('orders/a', { orders: { ['n'.repeat(9_998)]: { a: 0 } } })).toEqual(['orders']);
+    expect(sourceNames('orders/a', { orders: { ['n'.repeat(9_998)]: { a: 0 } } })).toBe('orders');
     const orders = { ['n'.repeat(9_999)]: { a: 0 } };
     expect(() => sourceNames('orders/a', { orders })).toThrow(failure('config-not-renderable', '10,000 characters'));
   });
