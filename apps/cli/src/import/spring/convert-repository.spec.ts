@@ -12,12 +12,12 @@ let directory: string;
 beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), 'spring-repository-'))));
 afterEach(() => rmSync(directory, { recursive: true }));
 
-function convert(files: Readonly<Record<string, string | Buffer>>, searchPaths?: readonly string[]) {
+function convert(files: Readonly<Record<string, string | Buffer>>, searchPaths?: readonly string[], ciphers?: string) {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(directory, path)), { recursive: true });
     writeFileSync(join(directory, path), text);
   }
-  const result = convertRepository(directory, searchPaths);
+  const result = convertRepository(directory, searchPaths, ciphers);
   return {
     ...result,
     contents: Object.fromEntries(result.configs.map(({ key, content }) => [key, content])),
@@ -172,6 +172,43 @@ describe('the conversion of a Spring config repository', () => {
     const { contents } = convert({ 'a.yml': `${on('p, q')}"x y": "{cipher}01"\nx-y: "{cipher}02"\n` });
     const names = [...findSecretReferences(contents)].map(({ name }) => name);
     expect(names).toEqual(['a.on.p.x-y', 'a.on.p.x-y-2', 'a.on.p.x-y', 'a.on.p.x-y-2']);
+  });
+
+  describe('when imported again', () => {
+    let ciphers: string;
+    beforeEach(() => void (ciphers = ''));
+
+    function secretsOf(text: string): readonly string[] {
+      // Git may convert the line endings.
+      const { contents, extraFiles } = convert({ 'a.yml': text }, [], ciphers.replaceAll('\n', '\r\n'));
+      ciphers = extraFiles?.['ciphers'] ?? '';
+      expect(convert({}, [], ciphers)).toMatchObject({ contents, extraFiles });
+      return [...findSecretReferences(contents)].map(({ name }) => name);
+    }
+    const tenants = (tokens: Readonly<Record<string, string>>): string =>
+      `t: ${JSON.stringify(Object.entries(tokens).map(([name, token]) => ({ name, key: `{cipher}${token}` })))}`;
+
+    it.each([
+      ['different', '02', '03'],
+      ['equal', '01', '01'],
+    ])('moves secrets with list items that have %s ciphertexts', (_name, globex, first) => {
+      expect(secretsOf(tenants({ acme: '01', globex }))).toEqual(['a.t.0.key', 'a.t.1.key']);
+      expect(secretsOf(tenants({ first, acme: '01', globex }))).toEqual(['a.t.0.key-2', 'a.t.0.key', 'a.t.1.key']);
+      expect(secretsOf(tenants({ globex }))).toEqual(['a.t.1.key']);
+    });
+
+    it('keeps a secret when its document gains a profile or is split, or its property is renamed', () => {
+      const x = 'x: "{cipher}01"\n';
+      secretsOf(on('p | q') + x);
+      expect(secretsOf(on('ci | p | q') + x)).toEqual(['a.on.p.x', 'a.on.p.x', 'a.on.p.x']);
+      expect(secretsOf(on('p') + x + on('q') + x)).toEqual(['a.on.p.x', 'a.on.p.x']);
+      expect(secretsOf('z: "{cipher}01"')).toEqual(['a.on.p.x']);
+    });
+
+    it('never gives the name of one ciphertext to another, even after it was removed', () => {
+      const values = ['{cipher}01', '{cipher}02', 'plain', '{cipher}03', '{cipher}01'];
+      expect(values.flatMap((value) => secretsOf(`x: "${value}"`))).toEqual(['a.x', 'a.x-2', 'a.x-3', 'a.x']);
+    });
   });
 
   it('verifies each application with each profile, and with the profiles that interact', () => {

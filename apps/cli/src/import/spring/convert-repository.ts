@@ -2,7 +2,7 @@ import type { JsonValue } from '@config-guardian/values';
 import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';
 import type { FileOwner } from './applications';
 import { findOwners } from './applications';
-import type { SourcedProperty, SpringDocument } from './documents';
+import type { SpringDocument } from './documents';
 import { readDocuments } from './documents';
 import type { MergedConfig, ProfileConflict } from './merge-documents';
 import { mergeDocuments } from './merge-documents';
@@ -10,14 +10,9 @@ import { nestProperties } from './properties';
 import { readRepository } from './repository';
 import type { Resource } from './resources';
 import { readResources } from './resources';
+import type { EncryptedValue } from './secret-names';
+import { ciphersName, nameSecrets } from './secret-names';
 import { writeWithComments } from './yaml-comments';
-
-/** A `{cipher}` value, which the configs reference as a secret. */
-export interface EncryptedValue {
-  readonly secretName: string;
-  readonly propertyName: string;
-  readonly property: SourcedProperty;
-}
 
 export interface SpringImport extends ImportResult {
   /** Includes the documents that could not be imported. */
@@ -25,24 +20,29 @@ export interface SpringImport extends ImportResult {
   readonly owners: ReadonlyMap<string, FileOwner>;
   readonly conflicts: readonly ProfileConflict[];
   readonly resources: readonly Resource[];
+  /** One for each secret. */
   readonly encryptedValues: readonly EncryptedValue[];
 }
 
-export function convertRepository(directory: string, searchPaths: readonly string[] = []): SpringImport {
+export function convertRepository(
+  directory: string,
+  searchPaths: readonly string[] = [],
+  earlierCiphers = '',
+): SpringImport {
   const notes: ImportNote[] = [];
   const repository = readRepository(directory, searchPaths, notes);
   const documents = readDocuments(repository.propertyFiles, notes);
   const owners = findOwners(documents);
   const { configs: mergedConfigs, conflicts } = mergeDocuments(documents, owners, notes);
   const claimKey = keyClaimer(notes);
-  const encryptedValues = new Map<SourcedProperty, EncryptedValue>();
-  const configs = mergedConfigs
-    .filter((config) => claimKey(config.key, sourceOf(config)))
-    .map((config) => toConfig(config, encryptedValues));
+  const validConfigs = mergedConfigs.filter((config) => claimKey(config.key, sourceOf(config)));
+  const { values, ciphers } = nameSecrets(validConfigs, earlierCiphers);
+  const configs = validConfigs.map((config) => toConfig(config, values));
+  const encryptedValues = [...new Map(values.map((value) => [value.secretName, value])).values()];
   const resources = readResources(repository, notes).filter(({ key, source }) => claimKey(key, source));
   notes.push(
     ...conflicts.map(describeConflict),
-    ...[...encryptedValues.values()].map(({ secretName, propertyName, property: { file, line } }) => ({
+    ...encryptedValues.map(({ secretName, propertyName, property: { file, line } }) => ({
       kind: 'decision' as const,
       subject: `${file.path}:${line}`,
       message: `${propertyName} is encrypted, and became a reference to the secret ${secretName}.`,
@@ -62,7 +62,8 @@ export function convertRepository(directory: string, searchPaths: readonly strin
     owners,
     conflicts,
     resources,
-    encryptedValues: [...encryptedValues.values()],
+    encryptedValues,
+    extraFiles: ciphers === '' ? {} : { [ciphersName]: ciphers },
   };
 }
 
@@ -87,32 +88,17 @@ function keyClaimer(notes: ImportNote[]): (key: string, source: string) => boole
   };
 }
 
-function toConfig(config: MergedConfig, encryptedValues: Map<SourcedProperty, EncryptedValue>): ImportedConfig {
+function toConfig(config: MergedConfig, encryptedValues: readonly EncryptedValue[]): ImportedConfig {
   const { key, properties, documents } = config;
-  const values = [...properties].map(([propertyName, property]) => {
-    if (typeof property.value !== 'string' || !property.value.startsWith('{cipher}'))
-      return [propertyName, property] as const;
-    const takenNames = [...encryptedValues.values()].map(({ secretName }) => secretName);
-    const secretName = encryptedValues.get(property)?.secretName ?? nameSecret(`${key}.${propertyName}`, takenNames);
-    if (!encryptedValues.has(property)) encryptedValues.set(property, { secretName, propertyName, property });
-    return [propertyName, { value: { $secret: secretName } }] as const;
-  });
-  const content = nestProperties(new Map<string, { readonly value: JsonValue }>(values));
+  const values = new Map<string, { readonly value: JsonValue }>(properties);
+  for (const { propertyName, secretName } of encryptedValues.filter((value) => value.key === key))
+    values.set(propertyName, { value: { $secret: secretName } });
+  const content = nestProperties(values);
   const original = writeWithComments(
     content,
     documents.flatMap(({ comments }) => [...comments]),
   );
   return { key, content, format: 'yaml', original, source: sourceOf(config) };
-}
-
-function nameSecret(path: string, takenNames: readonly string[]): string {
-  const preferred = path
-    .replace(/\[(\d+)\]/g, '.$1')
-    .replace(/[^\w.-]+/g, '-')
-    .slice(0, 240);
-  let name = preferred;
-  for (let number = 2; takenNames.includes(name); number++) name = `${preferred}-${number}`;
-  return name;
 }
 
 const describeConflict = ({ fileKey, winner, loser }: ProfileConflict): ImportNote => ({

@@ -1,16 +1,18 @@
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import type { Context } from '../../command-line/command';
 import { defineCommand } from '../../command-line/command';
 import { abortCommand } from '../../command-line/command-error';
 import { formatCount } from '../../command-line/output';
+import { importFolderName } from '../../gitops/proposed-schemas';
 import type { ImportOptions } from '../define-importer';
 import { withImporter } from '../define-importer';
-import { ciphersName, compareCiphers, formatCiphers } from './cipher-checksums';
+import { readIfExists } from '../write-folder';
 import { ConfigServer } from './config-server';
 import type { SpringImport } from './convert-repository';
 import { convertRepository } from './convert-repository';
 import { putSecrets } from './put-secrets';
+import { ciphersName, parseCiphers } from './secret-names';
 import { verifySpring } from './verify';
 
 interface Options extends ImportOptions {
@@ -46,17 +48,18 @@ export const importSpringCommand = (): Command =>
     {
       read(context, directory, options) {
         requireValidOptions(context, directory, options);
-        const result = convertRepository(directory, options.searchPaths);
-        const ciphers = formatCiphers(result.encryptedValues);
-        return { ...result, extraFiles: { ...result.extraFiles, ...(ciphers !== '' && { [ciphersName]: ciphers }) } };
+        const ciphers = readIfExists(join(options.out, importFolderName, ciphersName))?.toString();
+        return convertRepository(directory, options.searchPaths, ciphers);
       },
       async afterWrite(context, { encryptedValues }, options, earlier) {
-        const { created, changed } = compareCiphers(earlier.get(ciphersName) ?? '', encryptedValues);
-        for (const name of changed)
-          context.out.message(
-            `Warning: The {cipher} value of the secret ${name} has changed since the last import. An import never ` +
-              `overwrites a secret. To rotate it, run: cg secret set ${name}${context.targetFlags}`,
-          );
+        const earlierNames = new Set(parseCiphers(earlier.get(ciphersName) ?? '').map(({ secretName }) => secretName));
+        const created = encryptedValues.filter(({ secretName }) => !earlierNames.has(secretName));
+        if (earlierNames.size > 0)
+          for (const { key, propertyName, secretName } of created)
+            context.out.message(
+              `${key}: ${propertyName} has a new {cipher} value, and references the new secret ${secretName}. ` +
+                'Each environment needs this secret before you promote the config.',
+            );
         const server = secretsServerOf(context, options);
         if (server) await putSecrets(context, server, encryptedValues);
         else if (created.length > 0 && options.verify === undefined)

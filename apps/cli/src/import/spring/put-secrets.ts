@@ -8,8 +8,8 @@ import { formatCount } from '../../command-line/output';
 import { listSecrets, secretsPath } from '../../secrets/secrets';
 import { activationOf } from './activation';
 import type { ConfigServer } from './config-server';
-import type { EncryptedValue } from './convert-repository';
 import { suffixAfter } from './repository';
+import type { EncryptedValue } from './secret-names';
 
 /** Creates the missing secrets, or none if one of them cannot be decrypted. Existing ones may have been rotated. */
 export async function putSecrets(

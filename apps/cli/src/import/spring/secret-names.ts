@@ -1,0 +1,101 @@
+// An import never overwrites a secret, so a name must stand for the same {cipher} value in every import.
+import { jsonText } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { checksumOf } from '../write-folder';
+import type { SourcedProperty } from './documents';
+import type { MergedConfig } from './merge-documents';
+
+export const ciphersName = 'ciphers';
+
+/** A `{cipher}` value, which the config `key` references as a secret. */
+export interface EncryptedValue {
+  readonly key: string;
+  readonly secretName: string;
+  readonly propertyName: string;
+  readonly property: SourcedProperty;
+}
+
+/** `path` and `item` distinguish copies of one ciphertext, whose secrets may have been rotated separately. */
+interface Fingerprint {
+  /** The checksum of the ciphertext. */
+  readonly cipher: string;
+  /** The config and the property, as a valid secret name. */
+  readonly path: string;
+  /** The checksum of the path and the enclosing list item, without list indexes. */
+  readonly item: string;
+}
+
+type Usage = Fingerprint & Omit<EncryptedValue, 'secretName'>;
+type Entry = Fingerprint & { readonly secretName: string };
+
+/** `earlierCiphers` is the `ciphers` of the last import. It includes unused names, because their secrets may still exist. */
+export function nameSecrets(
+  configs: readonly MergedConfig[],
+  earlierCiphers: string,
+): { readonly values: readonly EncryptedValue[]; readonly ciphers: string } {
+  const earlier = parseCiphers(earlierCiphers);
+  const usages = configs.flatMap(findUsages);
+  const keptNames = matchEntries(usages, earlier);
+  const namesByProperty = new Map([...keptNames].map(([{ property }, name]) => [property, name]));
+  const usedNames = new Set(keptNames.values());
+  const earlierNames = new Set(earlier.map(({ secretName }) => secretName));
+  const isUnused = ({ secretName }: Entry): boolean => !usedNames.has(secretName);
+  const newName = (path: string): string => {
+    let name = path;
+    for (let number = 2; usedNames.has(name) || earlierNames.has(name); number++) name = `${path}-${number}`;
+    return name;
+  };
+  const values = usages.map((usage) => {
+    const secretName =
+      keptNames.get(usage) ??
+      namesByProperty.get(usage.property) ??
+      earlier.find((entry) => entry.cipher === usage.cipher && isUnused(entry))?.secretName ??
+      newName(usage.path);
+    namesByProperty.set(usage.property, secretName);
+    usedNames.add(secretName);
+    return { ...usage, secretName };
+  });
+  return { values, ciphers: [...values, ...earlier.filter(isUnused)].map(formatEntry).join('') };
+}
+
+/** Pairs each usage with an entry for the same ciphertext, the closest matches first. */
+function matchEntries(usages: readonly Usage[], entries: readonly Entry[]): ReadonlyMap<Usage, string> {
+  const names = new Map<Usage, string>();
+  const remaining = [...entries];
+  for (const fields of [['item', 'path'], ['item'], ['path']] as const)
+    for (const usage of usages.filter((candidate) => !names.has(candidate))) {
+      const match = remaining.find(
+        (entry) => entry.cipher === usage.cipher && fields.every((field) => entry[field] === usage[field]),
+      );
+      if (!match) continue;
+      names.set(usage, match.secretName);
+      remaining.splice(remaining.indexOf(match), 1);
+    }
+  return names;
+}
+
+const hash = (value: JsonValue): string => checksumOf(Buffer.from(jsonText(value))) ?? '';
+
+const withoutIndexes = (name: string): string => name.replace(/\[\d+\]/g, '[]');
+
+const findUsages = ({ key, properties }: MergedConfig): readonly Usage[] =>
+  [...properties].flatMap(([propertyName, property]) => {
+    if (typeof property.value !== 'string' || !property.value.startsWith('{cipher}')) return [];
+    const path = `${key}.${propertyName}`
+      .replace(/\[(\d+)\]/g, '.$1')
+      .replace(/[^\w.-]+/g, '-')
+      .slice(0, 240);
+    const [itemName] = /^.*\[\d+\]/.exec(propertyName) ?? [];
+    const siblings = itemName === undefined ? [] : [...properties].filter(([name]) => name.startsWith(itemName));
+    const item = hash([key, withoutIndexes(propertyName), ...siblings.map(([, { value }]) => value)]);
+    return { key, propertyName, property, cipher: hash(property.value), path, item };
+  });
+
+const formatEntry = ({ cipher, secretName, path, item }: Entry): string =>
+  `${cipher}  ${secretName}  ${path}  ${item}\n`;
+
+export const parseCiphers = (text: string): readonly Entry[] =>
+  text.split(/\r?\n/).flatMap((line) => {
+    const [cipher = '', secretName, path = '', item = ''] = line.split('  ');
+    return secretName === undefined ? [] : { cipher, secretName, path, item };
+  });
