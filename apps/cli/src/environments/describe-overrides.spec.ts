@@ -35,3 +35,10 @@ it('shows an overridden template as a diff by lines', () => {
   ]);
   expect(describeLeftBehind(override)).toEqual(['app.conf', ...diff]);
 });
+
+it('lists only the differing fields of a config that both projects created', () => {
+  const override = { key: 'app', pointer: '', value: { a: 1, port: 9 }, parentValue: { a: 1, port: 2 } };
+  expect(describeKeptOverride('production', override)).toEqual([
+    'production keeps its override of app/port: 9, not 2.',
+  ]);
+});

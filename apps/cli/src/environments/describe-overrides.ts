@@ -1,4 +1,5 @@
-import { textOf } from '@config-guardian/values';
+import { overridesIn, textOf } from '@config-guardian/values';
+import type { MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from '../command-line/output';
 import type { Lines } from '../command-line/terminal-text';
@@ -10,13 +11,19 @@ import { describeChanges } from '../configs/describe-changes';
  */
 export type Override = ApiSchemas['OverrideOfConfigDto'];
 
+interface OverrideValues {
+  readonly pointer: string;
+  readonly value?: MaybeJson;
+  readonly parentValue?: MaybeJson;
+}
+
 const describeCount = (count: number): string =>
   count === 1 ? '1 override, not listed' : `${count} overrides, too many to list`;
 
 const maxDiffLines = 40;
 
 /** Returns the diff from the base project's multiline text to the override. Undefined for any other value. */
-function describeTextOverride({ pointer, value, parentValue }: Override) {
+function describeTextOverride({ pointer, value, parentValue }: OverrideValues) {
   const texts = [parentValue, value].map(textOf);
   if (texts.includes(undefined) || !texts.some((text) => text?.includes('\n'))) return undefined;
   const lines = describeChanges([{ pointer: '', kind: 'changed', before: parentValue, after: value }]);
@@ -25,12 +32,19 @@ function describeTextOverride({ pointer, value, parentValue }: Override) {
 }
 
 /** Describes an override that survives a promotion. */
-export function describeKeptOverride(environment: string, override: Override): Lines {
+export function describeKeptOverride(
+  environment: string,
+  override: Omit<Override, 'value' | 'parentValue'> & OverrideValues,
+): Lines {
   const { key, pointer, value, parentValue, combines, isCut } = override;
   const text = describeTextOverride(override);
   if (text)
     return [`${environment} keeps its override of ${key}${text.pointer}, which differs from the base:`, ...text.diff];
   if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${describeCount(combines)}.`;
+  // If both projects created the config, the server reports it as a whole, but only the differing fields are overrides.
+  const fields = pointer === '' ? overridesIn(parentValue, value) : [];
+  if (fields.some((field) => field.pointer !== ''))
+    return fields.flatMap((field) => describeKeptOverride(environment, { key, ...field }));
   const values = isCut ? '(values omitted)' : formatShortValuePair(value, parentValue).join(', not ');
   return `${environment} keeps its override of ${key}${pointer}${isCut ? '' : ':'} ${values}.`;
 }
