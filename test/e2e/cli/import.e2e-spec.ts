@@ -37,6 +37,27 @@ const base64 = (text: string): string => Buffer.from(text).toString('base64');
 describe('cg import consul', () => {
   const command = ['import', 'consul', 'export.json', '--out', 'configs', '--depth', '2'];
 
+  it('turns a document with fields into text only on request', async () => {
+    const importText = (text: string, ...args: readonly string[]) => {
+      shell.write('export.json', JSON.stringify([{ key: 'config/bill/data', value: base64(text) }]));
+      return shell.cg(...command, ...args);
+    };
+    const ambiguous = '# Billing\ncurrency: EUR\ncache: off\nport: 80\n';
+    await importText('currency: EUR\n');
+    await shell.cg('apply', 'configs');
+
+    expect(await importText(ambiguous, '--force')).toMatchObject({
+      code: 1,
+      err: like(/config\/bill\/data was imported as yaml.*line 3.*\nNothing was written/),
+    });
+    shell.write('configs/.import/forms.json', '{"config/bill/data": "text"}');
+    expect(await importText(ambiguous)).toMatchObject({ code: 0, err: like(/restart the agents/) });
+    expect(await shell.cg('apply', 'configs')).toMatchObject({
+      code: 1,
+      err: like(/The text must be object.*\n.*cg schema change/),
+    });
+  });
+
   it('imports keys that the agent serves again, and verifies them against Consul', async () => {
     const values = new Map([
       ['config/', ''],

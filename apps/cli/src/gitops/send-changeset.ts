@@ -111,16 +111,16 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     if (step === undefined || step.kind === 'delete') return `${step?.stored.key ?? pointer} ${message}`;
     const { path, format, bytes, value } = step.local;
     if (field !== 'content') return `${path}: ${message}`;
-    // An error in a text concerns no particular line.
-    if (format === 'text') return `${path}: The text ${message}`;
-    const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-    const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
     // In a project without any secret, the server validates a reference as an ordinary object.
     const secret = message.endsWith('is object') ? referencedSecretName(valueAt(value, tokens)) : undefined;
     const hint =
       secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
     if (secret === undefined && /^must be .*, is \w+$/.test(message) && hasProposedSchema(step.local))
       typeHints.add(proposedTypeHint);
+    // An error in a text concerns no particular line.
+    if (format === 'text') return `${path}: The text ${message}`;
+    const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
+    const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
     return `${path}:${line}: ${location} ${message}${hint}`;
   });
   return [...lines, ...typeHints, ...missingSecretHints(errors, targetFlags), nothingChanged];

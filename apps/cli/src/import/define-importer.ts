@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Context } from '../command-line/command';
@@ -9,14 +10,17 @@ import { FormatError } from '../files/file-format';
 import { parseConfigFile, parseDirectory } from '../gitops/local-configs';
 import { importFolderName } from '../gitops/proposed-schemas';
 import type { EarlierKeys } from './config-keys';
+import type { EntryForms } from './entry-forms';
+import { formsName, parseForms } from './entry-forms';
+import { readExport } from './export-file';
 import type { FolderFiles } from './folder-files';
-import { keysInReport, reportName, toFolderFiles } from './folder-files';
+import { formatCommand, keysInReport, reportName, toFolderFiles } from './folder-files';
 import type { ImportedConfig, ImportNote, ImportResult } from './import-result';
 import { warnAboutPlainPasswords } from './plain-passwords';
 import type { Verification, VerifyTarget } from './verification';
 import { readVerifyTarget, reportVerification } from './verification';
 import type { FolderChanges } from './write-folder';
-import { readIfExists, writeFolder } from './write-folder';
+import { readIfExists, readLastCommand, writeFolder } from './write-folder';
 
 export interface ImportOptions {
   readonly out: string;
@@ -27,9 +31,14 @@ export interface ImportOptions {
 
 type EarlierFiles = ReadonlyMap<string, string | undefined>;
 
+interface LastImport {
+  readonly keys: EarlierKeys;
+  readonly forms: EntryForms;
+}
+
 export interface Importer<Options, Result extends ImportResult> {
   /** Converts the command's argument. It must not write files. */
-  read(context: Context, input: string, options: Options, earlierKeys: EarlierKeys): Result | Promise<Result>;
+  read(context: Context, input: string, options: Options, last: LastImport): Result | Promise<Result>;
   /** Runs after the folder was written and before the verification. `earlier` has the previous `extraFiles`. */
   afterWrite?(context: Context, result: Result, options: Options, earlier: EarlierFiles): void | Promise<void>;
   /** Compares the old server, which `--verify` names, with the target. */
@@ -69,8 +78,7 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
     .action(
       withContext(async (context, input: string, options: Options) => {
         const { out: directory, force = false, verify: url } = options;
-        const earlierKeys = keysInReport(readIfExists(join(directory, reportName))?.toString() ?? '');
-        const result = await importer.read(context, input, options, earlierKeys);
+        const result = await importer.read(context, input, options, await readLastImport(directory, command));
         const notes = [...result.notes, ...warnAboutPlainPasswords(result.configs)];
         if (result.configs.length === 0)
           abortCommand('differs', [...describeNotes(notes), `Nothing was written: ${input} has nothing to import.`]);
@@ -98,6 +106,15 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
         reportVerification(context, target, await importer.verify(context, url, target, result, options));
       }),
     );
+
+async function readLastImport(directory: string, command: Command): Promise<LastImport> {
+  const formsPath = join(directory, formsName);
+  const hasSameLayout = readLastCommand(directory) === formatCommand(command.name(), describeLayout(command));
+  return {
+    keys: keysInReport(readIfExists(join(directory, reportName))?.toString() ?? ''),
+    forms: hasSameLayout && existsSync(formsPath) ? await readExport(formsPath, parseForms) : new Map(),
+  };
+}
 
 /** Returns the configs as the folder has them now, where passwords may have been replaced with secrets. */
 const withEdits = (directory: string, folder: FolderFiles, { configs }: ImportResult): readonly ImportedConfig[] =>

@@ -17,7 +17,10 @@ import type { JsonValue } from '@config-guardian/values';
 import { guessTypes, parseProperties, readProperties } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
 import { renderDocument } from '../agent/consul/render-document';
+import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
+import type { EntryForm } from './entry-forms';
+import { formsName } from './entry-forms';
 import type { ImportedConfig } from './import-result';
 
 type ValueForm = 'json' | 'yaml' | 'properties';
@@ -38,29 +41,69 @@ const documentName = /^(?:data|config|configuration|settings)$/i;
 
 export const isMultiline = (text: string): boolean => text.trim().includes('\n');
 
-/** Returns undefined for a plain value. `name` is the last part of the key. */
-export function recognizeDocument(name: string, text: string, keepsText: boolean): ImportedDocument | undefined {
+/** Returns undefined for a plain value. An entry keeps its `earlier` form, and the import fails if it cannot. */
+export function recognizeDocument(
+  source: string,
+  text: string,
+  keepsText: boolean,
+  earlier?: EntryForm,
+): ImportedDocument | undefined {
+  if (earlier === 'value' || earlier === 'string') return undefined;
+  const name = source.slice(source.lastIndexOf('/') + 1);
   const namedFormat = formatOfFileName(name);
   const isNamed = namedFormat !== undefined || documentName.test(name);
-  // A client may use one line of JSON as a string, for example in a header.
-  if (!isNamed && !isMultiline(text)) return undefined;
   const form = guessForm(namedFormat, text);
-  const content = form && attempt(() => readValues(form, text));
-  const isStructured = isJsonObject(content) || isJsonArray(content);
-  if (!form || !isStructured) return isMultiline(text) ? asText(text, describeUnreadable(form)) : undefined;
+  if (earlier !== undefined && earlier !== 'text') {
+    const kept = (form ?? earlier) === earlier ? convert(earlier, text, isNamed) : `it now looks like ${form}`;
+    if (typeof kept === 'object') return kept;
+    const line = locateSyntaxError(earlier, text);
+    return rejectFormChange(source, earlier, `${kept ?? describeUnreadable(earlier)}${line ? ` (line ${line})` : ''}`);
+  }
+  // A client may use one line of JSON as a string, for example in a header.
+  const result = form && (isNamed || isMultiline(text)) ? convert(form, text, isNamed) : undefined;
+  if (result === undefined) {
+    if (isMultiline(text)) return asText(text, describeUnreadable(form));
+    return earlier && asText(text, 'it has no fields');
+  }
   if (keepsText) return asText(text, 'of --keep-text');
-  if (hasReservedField(content)) return asText(text, 'it has a field named $secret or $template');
+  if (typeof result === 'string') return asText(text, result);
+  return earlier ? asText(text, `${formsName} lists it as text`) : result;
+}
+
+const rejectFormChange = (source: string, form: ValueForm, reason: string): never =>
+  abortCommand('differs', [
+    `${source} was imported as ${form} with fields, but cannot keep them, because ${reason}.`,
+    `Nothing was written. Change it in the source${form === 'yaml' ? ': for example, quote dates and numeric keys, and write false or "off" instead of off' : ''}.`,
+    `To import it as text instead, set it to "text" in ${formsName}. Its schema and its agents then need updating too.`,
+  ]);
+
+/** Returns the document with fields, or the reason why it must stay text, or undefined if it has no fields. */
+function convert(form: ValueForm, text: string, isNamed: boolean): ImportedDocument | string | undefined {
+  const content = attempt(() => readValues(form, text));
+  if (!isJsonObject(content) && !isJsonArray(content)) return undefined;
+  if (hasReservedField(content)) return 'it has a field named $secret or $template';
   const rendered = tryRenderDocument(form, jsonText(content));
   if (rendered === undefined || !isSameDocument(form, text, rendered))
-    return asText(text, `a parser could read it differently after it is rewritten as ${form}`);
+    return `a parser could read it differently after it is rewritten as ${form}`;
   // Many texts happen to be valid YAML or properties.
-  if (!isNamed && form !== 'json' && rendered !== text) return asText(text, `its name does not say that it is ${form}`);
+  if (!isNamed && form !== 'json' && rendered !== text) return `its name does not say that it is ${form}`;
   const layout = rendered === text ? 'the same bytes' : 'the same values, without the original layout and comments';
   return {
     form,
     file: { content, format: form === 'json' ? 'json' : 'yaml', ...(form === 'yaml' && { original: text }) },
     decision: `Read as ${form}. Services get ${layout}.`,
   };
+}
+
+/** Omits the parser's message, which may quote a value. */
+function locateSyntaxError(form: ValueForm, text: string): number | undefined {
+  try {
+    readValues(form, text);
+    return undefined;
+  } catch (error) {
+    if (error instanceof MalformedJson) return error.position?.line;
+    return error instanceof YamlSyntaxError || error instanceof FileFormatError ? error.line : undefined;
+  }
 }
 
 /** Returns the text that the agent delivers, or undefined if the form cannot represent the config. */

@@ -8,6 +8,7 @@ import { formatMappings, mappingsFileName } from '../gitops/file-mappings';
 import { parseConfigFile } from '../gitops/local-configs';
 import { importFolderName, proposedSchemaName } from '../gitops/proposed-schemas';
 import type { EarlierKeys } from './config-keys';
+import { formsName } from './entry-forms';
 import type { ImportedConfig, ImportNote, ImportResult } from './import-result';
 
 export const reportName = `${importFolderName}/report.md`;
@@ -19,6 +20,9 @@ export interface FolderFiles {
   readonly files: ReadonlyMap<string, Buffer>;
   readonly configFiles: readonly FileMapping[];
 }
+
+export const formatCommand = (importer: string, layoutFlags: readonly string[]): string =>
+  ['cg import', importer, ...layoutFlags].join(' ');
 
 export function toFolderFiles(
   importer: string,
@@ -36,8 +40,9 @@ export function toFolderFiles(
   if (mappedFiles.length > 0) files.set(mappingsFileName, Buffer.from(formatMappings(mappedFiles)));
   for (const [name, text] of Object.entries(result.extraFiles ?? {}))
     files.set(`${importFolderName}/${name}`, Buffer.from(text));
+  if (result.entryForms) files.set(formsName, renderConfigFile('json', Object.fromEntries(result.entryForms)));
   files.set(reportName, Buffer.from(formatReport(importer, result, configFiles)));
-  return { command: ['cg import', importer, ...layoutFlags].join(' '), files, configFiles };
+  return { command: formatCommand(importer, layoutFlags), files, configFiles };
 }
 
 /** Uses the requested format only if `cg apply` will read the same content from the file. */

@@ -1,4 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
+import type { EntryForms } from './entry-forms';
 
 export interface ImportedConfig {
   /** A valid config key, unique even on a file system that ignores case. See `ConfigKeys`. */
@@ -26,6 +27,7 @@ export interface ImportResult {
   readonly configs: readonly ImportedConfig[];
   /** Warnings about plain-text passwords are added for every importer, and so is the list of referenced secrets. */
   readonly notes: readonly ImportNote[];
+  readonly entryForms?: EntryForms;
   /** Further files by name. They are written to `.import`, which `cg apply` does not search for configs. */
   readonly extraFiles?: Readonly<Record<string, string>>;
 }

@@ -41,6 +41,17 @@ export function keepSecrets(format: FormatName, edited: Buffer, imported: Buffer
   }
 }
 
+/** Returns the pointers of a file's secret references. */
+export function locateSecrets(format: FormatName, bytes: Buffer, isTemplate: boolean): readonly string[] {
+  try {
+    const content = isTemplate ? { $template: bytes.toString() } : readConfigFile('', bytes, format).value;
+    return [...findSecretReferences(content)].map(({ pointer }) => pointer);
+  } catch (error) {
+    if (error instanceof FormatError) return [];
+    throw error;
+  }
+}
+
 const hasSecrets = (value: JsonValue): boolean => !findSecretReferences(value).next().done;
 
 function combine(source: JsonValue, local: MaybeJson, pointer: string, conflicts: string[]): JsonValue {

@@ -139,6 +139,14 @@ describe('writeFolder', () => {
       expect(contents()).toEqual({ app: { value: local, extra: 1 } });
     });
 
+    it('writes nothing if the value of a secret may have moved to another file', () => {
+      reimport(a, 'pw');
+
+      expect(() => write({ app: 'value: pw\n' }, true)).toThrow('would overwrite: /value.');
+      expect(contents()).toEqual({ app: { value: a } });
+      expect(write({}, true).removed).toContain('app.yaml');
+    });
+
     it('keeps a text file a template, and takes its other lines from the source', () => {
       write({ site: 'port 1\npassword pw\n' });
       edit('files/site', 'port 5\npassword {{secret a}}\n');

@@ -12,7 +12,7 @@ import { attributesFileName, keepLineEndings } from '../gitops/line-endings';
 import { describeBadTarget, listDirectory } from '../gitops/local-configs';
 import { importFolderName } from '../gitops/proposed-schemas';
 import type { FolderFiles } from './folder-files';
-import { keepSecrets } from './keep-secrets';
+import { keepSecrets, locateSecrets } from './keep-secrets';
 import type { KeptSecret, MergeOutcome } from './merge-edits';
 import { mergeEdits } from './merge-edits';
 
@@ -54,6 +54,7 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
     keptSecrets.push(...outcome.secrets.map((secret) => ({ file, ...secret })));
   };
   const templates = findLocalTemplates(directory, folder);
+  const hasNewConfigs = configFiles.some(({ name }) => !previous.has(name));
   for (const name of names) {
     const path = join(directory, name);
     const [current, next, last] = [readIfExists(path), files.get(name), previous.get(name)];
@@ -64,7 +65,12 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
     else if (force) {
       replaced.push(path);
       if (next) take(name, keepSecrets(formatOf(name, folder), current, next, templates.has(name)));
-      else changed.set(name, undefined);
+      else {
+        // The values that these secrets replace may have moved to a new file.
+        const secrets = hasNewConfigs ? locateSecrets(formatOf(name, folder), current, templates.has(name)) : [];
+        if (secrets.length > 0) take(name, { conflicts: secrets.filter((pointer) => pointer !== '') });
+        else changed.set(name, undefined);
+      }
     } else {
       const base = originals.get(last);
       merged.push(name);
@@ -126,9 +132,12 @@ const formatOf = (name: string, { configFiles }: FolderFiles): FormatName =>
   (['json', 'yaml'] as const).find((format) => name.endsWith(`.${format}`)) ??
   'text';
 
+export const readLastCommand = (directory: string): string | undefined =>
+  /^# ([^\r\n]+)/.exec(readIfExists(join(directory, checksumsName))?.toString() ?? '')?.[1];
+
 /** Another source or layout replaces all files, and the next `cg apply --prune` would then delete their configs. */
 function requireSameCommand(directory: string, command: string): void {
-  const [, last] = /^# ([^\r\n]+)/.exec(readIfExists(join(directory, checksumsName))?.toString() ?? '') ?? [];
+  const last = readLastCommand(directory);
   if (last !== undefined && last !== command)
     abortCommand('failed', [
       `${directory} was written by "${last}", but this is "${command}".`,

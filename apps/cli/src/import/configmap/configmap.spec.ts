@@ -142,3 +142,14 @@ describe('compareWithConfigMaps', () => {
     ]);
   });
 });
+
+it('keeps variables and files in their configs when it imports again', () => {
+  const manifestsOf = (data: Readonly<Record<string, string>>) =>
+    parseManifests(JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'web' }, data }), 'default');
+  const { entryForms, forms } = convertConfigMaps(manifestsOf({ motd: 'a', hosts: 'a\nb', 'app.yaml': 'a: 1\n' }), {});
+  const reimport = (yaml: string) =>
+    convertConfigMaps(manifestsOf({ motd: 'a\nb', hosts: 'a', 'app.yaml': yaml }), {}, undefined, entryForms);
+
+  expect(reimport('a: 2\n').forms).toEqual(forms);
+  expect(() => reimport('a: off\n')).toThrow('default/web/app.yaml was imported as yaml');
+});

@@ -3,6 +3,7 @@ import type { EarlierKeys } from '../config-keys';
 import { ConfigKeys } from '../config-keys';
 import type { DocumentForm } from '../documents';
 import { asText, recognizeDocument } from '../documents';
+import type { EntryForm, EntryForms } from '../entry-forms';
 import { isExcluded, toText } from '../export-file';
 import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';
 import type { Manifest } from './manifests';
@@ -65,6 +66,7 @@ export function convertConfigMaps(
   manifests: readonly Manifest[],
   options: ConfigMapOptions,
   earlierKeys?: EarlierKeys,
+  earlierForms?: EntryForms,
 ): ImportedConfigMaps {
   const notes: ImportNote[] = [];
   const configMaps = selectConfigMaps(manifests, options, notes);
@@ -79,6 +81,7 @@ export function convertConfigMaps(
   const keys = new ConfigKeys(notes, earlierKeys);
   const configs: ImportedConfig[] = [];
   const forms = new Map<string, DocumentForm | 'variables'>();
+  const entryForms = new Map<string, EntryForm>();
   for (const { name, path, texts } of configMaps) {
     const baseName = namespaces.length > 1 ? path : name;
     const decide = (subject: string, message: string): void => void notes.push({ kind: 'decision', subject, message });
@@ -86,16 +89,19 @@ export function convertConfigMaps(
     const variables: (readonly [string, string])[] = [];
     for (const { entry, text, isBinaryData } of texts) {
       const source = `${path}/${entry}`;
+      const earlier = earlierForms?.get(source);
       if (text === undefined)
         notes.push({
           kind: 'skipped',
           subject: source,
           message: 'It is binary. Keep it in the ConfigMap, or store it as Base64.',
         });
-      else if (!isBinaryData && isVariable(entry, text)) variables.push([entry, text]);
-      else {
+      else if (!isBinaryData && (earlier ? earlier === 'value' : isVariable(entry, text))) {
+        variables.push([entry, text]);
+        entryForms.set(source, 'value');
+      } else {
         const { form, file, decision } =
-          recognizeDocument(entry, text, options.keepText === true) ?? asText(text, 'it has no fields');
+          recognizeDocument(source, text, options.keepText === true, earlier) ?? asText(text, 'it has no fields');
         // As with `.files.yaml`, text keeps its extension.
         const key = keys.claim(
           `${baseName}/${form === 'text' ? entry : entry.replace(/\.(?:json|ya?ml|properties)$/i, '')}`,
@@ -103,6 +109,7 @@ export function convertConfigMaps(
         );
         configs.push({ key, source, ...file });
         forms.set(key, form);
+        entryForms.set(source, form);
         decide(
           source,
           `A file. ${decision} Deliver it with \`cg agent --write ${key}=${entry}:${form === 'properties' ? 'spring' : form}\`.`,
@@ -119,7 +126,7 @@ export function convertConfigMaps(
       `Variables: ${variables.map(([entry]) => `\`${entry}\``).join(', ')}. Deliver them with \`cg agent --keys ${key} --restart --safe-env -- COMMAND\`.`,
     );
   }
-  return { configs, notes, forms, namespaces };
+  return { configs, notes, forms, entryForms, namespaces };
 }
 
 /** A ConfigMap does not say how pods use an entry, so its name and value have to. */

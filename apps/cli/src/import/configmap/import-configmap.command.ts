@@ -45,9 +45,9 @@ export const importConfigMapCommand = (): Command =>
         (source) => (isUrl(source) ? parseHttpUrl(source) : source),
       ),
     {
-      async read(_context, file, options, earlierKeys) {
+      async read(_context, file, options, last) {
         const manifests = await readManifests(file, options);
-        return withStableKeys(earlierKeys, (keys) => convertConfigMaps(manifests, options, keys));
+        return withStableKeys(last.keys, (keys) => convertConfigMaps(manifests, options, keys, last.forms));
       },
       async verify(_context, source, { contents }, result, options) {
         const manifests = isUrl(source)

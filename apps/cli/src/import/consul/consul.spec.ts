@@ -99,11 +99,34 @@ describe('cutTree', () => {
         const served = consulEntries(toConfigSet(contentsOf(result)), map, renderDocument);
 
         expect(new Map(served.map((entry) => [entry.key, entry.value]))).toEqual(new Map(entries));
+        expect(
+          cutTree(
+            entries.map(([name, text]) => pair(name, text)),
+            { depth },
+            new Map(result.configs.map((config) => [config.source, config.key])),
+            result.entryForms,
+          ),
+        ).toEqual(result);
         expect(new Set(result.configs.map((config) => config.key.toLowerCase())).size).toBe(result.configs.length);
         expect(result.configs.flatMap(({ content }) => [...findSecretReferences(content)])).toEqual([]);
       }),
       { numRuns: 300 },
     );
+  });
+
+  it.each([
+    ['a/motd', 'hello', 'hello\nworld'],
+    ['a/motd', 'hello\nworld', 'hello'],
+    ['a/data', 'cache: off\nport: 1\n', 'cache: false\nport: 1\n'],
+    ['a/limits', 'burst: 5\nrate: 2\n', 'rate: 2\n'],
+    ['top', 'auto', '5'],
+    ['top', '5', 'a\nb'],
+  ])('lets a running agent serve %s after it changes from %j to %j', (key, before, after) => {
+    const { map, entryForms } = cutTree([pair(key, before)], { depth: 1 });
+    const result = cutTree([pair(key, after)], { depth: 1 }, undefined, entryForms);
+
+    expect(result.map).toEqual(map);
+    expect(consulEntries(toConfigSet(contentsOf(result)), map, renderDocument)).toEqual([{ key, value: after }]);
   });
 
   it('reports what it skips or cannot serve exactly', () => {

@@ -7,6 +7,7 @@ import { guessType } from '@config-guardian/values/formats';
 import type { EarlierKeys } from '../config-keys';
 import { ConfigKeys } from '../config-keys';
 import { asText, recognizeDocument } from '../documents';
+import type { EntryForm, EntryForms } from '../entry-forms';
 import { isExcluded, toText } from '../export-file';
 import type { ImportedConfig, ImportNote } from '../import-result';
 import type { ConsulPair } from './consul-export';
@@ -26,6 +27,7 @@ export interface CutTree {
   readonly configs: readonly ImportedConfig[];
   readonly notes: readonly ImportNote[];
   readonly map: ConsulMap;
+  readonly entryForms: EntryForms;
 }
 
 type Folder = Map<string, Folder | string>;
@@ -35,7 +37,12 @@ const maxNesting = 40;
 /** The default of `MAX_CONTENT_BYTES`. */
 const maxContentBytes = 1024 ** 2;
 
-export function cutTree(pairs: readonly ConsulPair[], options: CutOptions, earlierKeys?: EarlierKeys): CutTree {
+export function cutTree(
+  pairs: readonly ConsulPair[],
+  options: CutOptions,
+  earlierKeys?: EarlierKeys,
+  earlierForms?: EntryForms,
+): CutTree {
   const { depth, keepText } = options;
   const notes: ImportNote[] = [];
   const note = (kind: ImportNote['kind'], subject: string, message: string): void =>
@@ -43,6 +50,7 @@ export function cutTree(pairs: readonly ConsulPair[], options: CutOptions, earli
   const values = selectValues(pairs, options, notes);
   const parents = new Set([...values.keys()].flatMap(parentsOf));
   const folders = new Map<string, Folder>();
+  const entryForms = new Map<string, EntryForm>();
   const folderKeys: string[] = [];
   const singleKeys: (Omit<ConsulMapping, 'config'> & { readonly file: Omit<ImportedConfig, 'key'> })[] = [];
   for (const [key, text] of values) {
@@ -53,9 +61,12 @@ export function cutTree(pairs: readonly ConsulPair[], options: CutOptions, earli
     const parts = key.split('/');
     if (parents.has(key)) note('warning', key, 'Is both a value and a folder. Both are imported and served.');
     if (key.endsWith('/')) note('warning', key, 'Is a folder key with a value. It is imported and served.');
+    // As a document, the value of a folder key would have the same source as the folder's config.
+    const form = key.endsWith('/') && parts.length > depth ? 'value' : earlierForms?.get(key);
     const document = parts.some((part) => part === '$secret' || part === '$template')
       ? asText(text, 'a field with this name would be a reference to a secret')
-      : recognizeDocument(parts.at(-1) ?? '', text, keepText === true);
+      : recognizeDocument(key, text, keepText === true, form);
+    entryForms.set(key, document?.form ?? 'value');
     if (document) {
       note('decision', key, document.decision);
       singleKeys.push({ path: key, form: document.form, file: { ...document.file, source: key } });
@@ -68,11 +79,12 @@ export function cutTree(pairs: readonly ConsulPair[], options: CutOptions, earli
     } else {
       note('decision', key, `Is not inside a folder at depth ${depth}, so it is a config with a single value.`);
       // Only `leaves` serves a number or a boolean, but it also claims the folder of the same name.
-      const content = parents.has(key) ? text : guessType(text);
-      const mapping =
-        typeof content === 'string'
-          ? ({ path: key, form: 'text' } as const)
-          : ({ path: `${key}/`, form: 'leaves' } as const);
+      const isString = parents.has(key) || (form ? form === 'string' : typeof guessType(text) === 'string');
+      if (isString) entryForms.set(key, 'string');
+      const content = isString ? text : guessType(text);
+      const mapping = isString
+        ? ({ path: key, form: 'text' } as const)
+        : ({ path: `${key}/`, form: 'leaves' } as const);
       singleKeys.push({ ...mapping, file: { content, format: 'yaml', source: key } });
     }
   }
@@ -111,7 +123,7 @@ export function cutTree(pairs: readonly ConsulPair[], options: CutOptions, earli
           'writes. Move the key, or import with a greater --depth.',
       );
   }
-  return { configs, notes, map };
+  return { configs, notes, map, entryForms };
 }
 
 /** Returns the values that a config can hold, in Consul's order, and reports the others. */

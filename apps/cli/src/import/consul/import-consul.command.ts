@@ -57,10 +57,10 @@ export const importConsulCommand = (): Command =>
         parseHttpUrl,
       ),
     {
-      async read(_context, file, options, earlierKeys) {
+      async read(_context, file, options, last) {
         const pairs = await readExport(file, parseConsulExport);
-        const { configs, notes, map } = withStableKeys(earlierKeys, (keys) => cutTree(pairs, options, keys));
-        return { configs, notes, extraFiles: { [settingsName]: formatSettings(map) } };
+        const { map, ...result } = withStableKeys(last.keys, (keys) => cutTree(pairs, options, keys, last.forms));
+        return { ...result, extraFiles: { [settingsName]: formatSettings(map) } };
       },
       afterWrite({ out }, _result, options, earlier) {
         const path = join(options.out, importFolderName, settingsName);
