@@ -1,6 +1,7 @@
 import { useWriteDisabledReason } from '../../api/node-health';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../document/edit-session';
+import { compact } from '../../json/json-tree';
 import type { DraftState } from './use-draft-state';
 
 /** The edit bar renders this reason as a link to the newer-version notice, which may be scrolled out of view. */
@@ -12,7 +13,9 @@ export function useDisabledReason({ document }: EditSession, state: DraftState):
   const incompleteFields = useSubject(document.incompleteFields);
   if (incompleteFields.size > 0) return 'Some fields have incomplete input';
   if (state.changes?.length === 0)
-    return document.text === state.base.text ? 'No changes' : 'No changes: field order and formatting are ignored';
+    return document.text === state.base.text || compact(document.text) === compact(state.base.text)
+      ? 'No changes'
+      : 'No changes: field order is ignored';
   if (state.errors.length > 0) return 'Fix the errors first';
   if (state.isOutdated) return newerVersionReason;
   return outage;
