@@ -29,9 +29,9 @@ export const stageOf = (project: Pick<Project, 'environment'>): number =>
 const stageRank = (project: Pick<Project, 'environment'>): number =>
   project.environment === null ? 0 : stageOf(project) || 0.5;
 
-/** Base project first, then environments with no recognizable stage, then the stages up to production. */
+/** Base project first, then environments with no recognizable stage, then the stages up to production. Ties go by name. */
 export const byStage = (a: Pick<Project, 'environment'>, b: Pick<Project, 'environment'>): number =>
-  stageRank(a) - stageRank(b);
+  stageRank(a) - stageRank(b) || environmentNameOf(a).localeCompare(environmentNameOf(b), 'en', { numeric: true });
 
 export const isProduction = (project: Pick<Project, 'environment'>): boolean => colourOf(project) === 'red';
 

@@ -82,21 +82,23 @@ function ProjectRow({
         <Link className="home-link" to="/projects/$projectId/configs" params={{ projectId: project.id }}>
           <UserText>{listedNameOf(project)}</UserText>
         </Link>
-        {badges.map((status) => (
-          <span key={status.id} className="home-environment">
-            <EnvironmentBadge project={status} />
-            {status.isProtected && (
-              <span role="img" aria-label="Protected" title="Protected: changes need approval">
-                <Icon name="protection" size={14} />
-              </span>
-            )}
-            {status.requiresRollouts && (
-              <span role="img" aria-label="Rollouts required" title="Rollouts required">
-                <Icon name="rollouts" size={14} />
-              </span>
-            )}
-          </span>
-        ))}
+        <span className="home-line">
+          {badges.map((status) => (
+            <span key={status.id} className="home-environment">
+              <EnvironmentBadge project={status} />
+              {status.isProtected && (
+                <span role="img" aria-label="Protected" title="Protected: changes need approval">
+                  <Icon name="protection" size={14} />
+                </span>
+              )}
+              {status.requiresRollouts && (
+                <span role="img" aria-label="Rollouts required" title="Rollouts required">
+                  <Icon name="rollouts" size={14} />
+                </span>
+              )}
+            </span>
+          ))}
+        </span>
       </div>
       {project.description && (
         <div className="home-description clipped">
