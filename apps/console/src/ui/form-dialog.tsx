@@ -1,4 +1,4 @@
-import { Button, Group, Modal, Stack } from '@mantine/core';
+import { Button, Modal, Stack } from '@mantine/core';
 import type { FormEvent, ReactNode } from 'react';
 import { ErrorAlert } from './error-alert';
 
@@ -40,12 +40,12 @@ export function DialogForm({ submitLabel, canSubmit = true, mutation, onSubmit, 
     <form onSubmit={submit}>
       <Stack>
         {children}
-        {mutation.error && <ErrorAlert error={mutation.error} />}
-        <Group justify="flex-end">
-          <Button type="submit" loading={mutation.isPending} disabled={!canSubmit}>
+        <Stack className="foot">
+          {mutation.error && <ErrorAlert error={mutation.error} />}
+          <Button type="submit" ms="auto" loading={mutation.isPending} disabled={!canSubmit}>
             {submitLabel}
           </Button>
-        </Group>
+        </Stack>
       </Stack>
     </form>
   );
