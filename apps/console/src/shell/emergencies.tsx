@@ -62,24 +62,26 @@ function Emergency({ projectId, heading, request, otherCount }: EmergencyProps) 
       <Icon name="alert" />
       <span>
         <strong>{heading}</strong>{' '}
-        <TextLink
-          to="/projects/$projectId/requests/$requestId"
-          params={{ projectId, requestId }}
-          underline="always"
-          inherit
-        >
-          <UserText>{title}</UserText>
-        </TextLink>{' '}
-        by <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
-        <UserText>{shorten(emergency ?? '', maxReasonLength)}</UserText>
-        {otherCount > 0 && (
-          <>
-            {' '}
-            <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
-              {otherCount === 1 ? '1 more' : `${otherCount} more`}
-            </TextLink>
-          </>
-        )}
+        <span>
+          <TextLink
+            to="/projects/$projectId/requests/$requestId"
+            params={{ projectId, requestId }}
+            underline="always"
+            inherit
+          >
+            <UserText>{title}</UserText>
+          </TextLink>{' '}
+          by <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
+          <UserText>{shorten(emergency ?? '', maxReasonLength)}</UserText>
+          {otherCount > 0 && (
+            <>
+              {' '}
+              <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
+                {otherCount === 1 ? '1 more' : `${otherCount} more`}
+              </TextLink>
+            </>
+          )}
+        </span>
       </span>
       <ChangeButton
         size="xs"
