@@ -23,6 +23,7 @@ export type { SpringEnvironment, SpringPropertySource, SpringQuery } from './spr
 export { describeDuplicateProperties } from './spring/duplicate-properties';
 export { flattenProperties } from './spring/flatten';
 export type { SpringProperties } from './spring/flatten';
+export { activeProfiles } from './spring/profiles';
 export { parseSpringRequest } from './spring/request';
 export type { SpringRequest } from './spring/request';
 export { springResponse } from './spring/response';

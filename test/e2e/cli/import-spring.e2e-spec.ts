@@ -55,6 +55,7 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
     changeOldSource('vault-docker.properties', { 'db.password': 'rotated-s3cret' });
     changeOldSource('scalars.yml', { 'floats[1]': 1, unicode: undefined });
     recording.resources['logback.xml'] += '\n';
+    expect(await shell.cg('set', 'vault-asia', '{"a":1}', '--infer-schema')).toMatchObject({ code: 0 });
     const differing = await importWith('--verify', oldServer.url, '--api-key-file', 'api-key');
     expect(differing.code).toBe(1);
     expect(differing.out.split('\n')).toEqual(
@@ -62,6 +63,7 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
         '~ vault/docker db.password: the values differ',
         '~ scalars/default floats[1]: the values differ',
         like(/^\+ scalars\/default unicode: only in/),
+        like(/^\+ vault-asia: only in/),
         '~ logback.xml: the values differ',
       ]),
     );

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { findSecretReferences, jsonText } from '@config-guardian/values';
 import { flattenProperties } from '@config-guardian/protocols';
 import { convertRepository } from './convert-repository';
+import { readProfileGroups } from './profile-groups';
 import { nestProperties } from './properties';
 import { listRequests } from './requests';
 
@@ -209,6 +210,18 @@ describe('the conversion of a Spring config repository', () => {
       const values = ['{cipher}01', '{cipher}02', 'plain', '{cipher}03', '{cipher}01'];
       expect(values.flatMap((value) => secretsOf(`x: "${value}"`))).toEqual(['a.x', 'a.x-2', 'a.x-3', 'a.x']);
     });
+  });
+
+  it('leaves out an order of profiles that conflicts through a group', () => {
+    const result = convert({
+      'application.yml': 'spring.profiles.group.prod: [proddb]',
+      'orders.yml': `${on('proddb')}x: 1\n${on('dev')}x: 2\n`,
+      'orders-prod.yml': 'x: 3',
+    });
+    const lists = listRequests(result, []).map(({ profiles }) => profiles.join());
+    expect(lists).toContain('prod,dev');
+    expect(lists).not.toContain('dev,prod');
+    expect(readProfileGroups(result.configs, 'orders').groupsOf('proddb')).toEqual(['prod']);
   });
 
   it('verifies each application with each profile, and with the profiles that interact', () => {

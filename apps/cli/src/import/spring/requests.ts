@@ -1,5 +1,6 @@
 import type { SpringImport } from './convert-repository';
 import type { SpringDocument } from './documents';
+import { readProfileGroups } from './profile-groups';
 import { overriddenBy } from './properties';
 
 export interface SpringRequest {
@@ -12,7 +13,7 @@ export interface SpringRequest {
  * It leaves out the orders of profiles that the report warns about, unless they are among `extraProfiles`.
  */
 export function listRequests(
-  { documents, owners, conflicts }: SpringImport,
+  { configs, documents, owners, conflicts }: SpringImport,
   extraProfiles: readonly (readonly string[])[],
 ): readonly SpringRequest[] {
   const fileProfilesOf = ({ fileKey }: SpringDocument): readonly string[] =>
@@ -40,9 +41,10 @@ export function listRequests(
       conflicts
         .filter(isLoaded)
         .some(({ winner, loser }) => list.includes(winner) && list.indexOf(winner) < list.indexOf(loser));
+    const groups = readProfileGroups(configs, application);
     const combinations = overlaps
       .map((list) => [...new Set(list)])
-      .filter((list) => !list.includes('default') && !isReversed(list));
+      .filter((list) => !list.includes('default') && !isReversed(groups.expand(list)));
     const lists = [['default'], ...profiles.map((profile) => [profile]), ...combinations, ...extraProfiles];
     return [...new Map(lists.map((list) => [list.join(), list])).values()].map((list) => ({
       application,

@@ -10,6 +10,8 @@ import { compareTexts, maskSecrets, toConfigSet } from '../verification';
 import { isActivationProperty } from './activation';
 import type { ConfigServer } from './config-server';
 import type { SpringImport } from './convert-repository';
+import type { ProfileConflict } from './merge-documents';
+import { readProfileGroups } from './profile-groups';
 import { overlay } from './properties';
 import { listRequests } from './requests';
 
@@ -25,6 +27,7 @@ export async function verifySpring(
   const configs = toConfigSet(contents);
   const requests = listRequests(result, extraProfiles);
   const comparisons: Verification[] = [];
+  const coveredKeys = new Set(result.configs.map(({ key }) => key));
   const failures: string[] = [];
   const compare = (label: string, oldTexts: Texts | number, ourTexts: Texts): void => {
     if (typeof oldTexts !== 'number') return void comparisons.push(compareTexts(oldTexts, ourTexts, Object.is));
@@ -35,6 +38,7 @@ export async function verifySpring(
     const label = `${application}/${profiles.join()}`;
     const oldSources = await oldServer.environment(application, profiles);
     const { propertySources } = springEnvironment(configs, { names: [application], profiles });
+    for (const { name } of propertySources) coveredKeys.add(name);
     compare(label, typeof oldSources === 'number' ? oldSources : bind(label, oldSources), bind(label, propertySources));
   }
   if (failures.length === requests.length)
@@ -44,6 +48,9 @@ export async function verifySpring(
     const ourTexts = new Map(ourText === undefined ? [] : [[path, ourText]]);
     compare(path, typeof oldText === 'number' ? oldText : new Map([[path, oldText]]), ourTexts);
   }
+  // The requests are derived from the repository, so they miss applications, profiles and files that only the target has.
+  for (const key of [...contents.keys()].sort())
+    if (!coveredKeys.has(key)) comparisons.push({ count: 1, differences: [{ path: key, kind: 'extra' }] });
   out.message([
     ...failures,
     `Compared ${formatCount(requests.length, 'combination')} of application and profiles, and ` +
@@ -53,12 +60,17 @@ export async function verifySpring(
     count: comparisons.reduce((sum, { count }) => sum + count, 0),
     differences: comparisons.flatMap(({ differences }) => differences),
     // These are not differences, because most such profiles, such as dev and prod, are never active together.
-    exceptions: result.conflicts.map(
-      ({ fileKey, winner, loser }) =>
-        `${fileKey}: a service that lists the profile ${winner} before ${loser} gets different values. ` +
-        `To see which, add --profiles ${winner},${loser}.`,
-    ),
+    exceptions: result.conflicts.map((conflict) => describeException(result, conflict)),
   };
+}
+
+function describeException({ configs, owners }: SpringImport, { fileKey, winner, loser }: ProfileConflict): string {
+  const groups = readProfileGroups(configs, owners.get(fileKey)?.application ?? fileKey);
+  const withGroups = (profile: string): string => [profile, ...groups.groupsOf(profile)].join(' or its group ');
+  return (
+    `${fileKey}: a service that lists the profile ${withGroups(winner)} before ${withGroups(loser)} gets different values. ` +
+    `To see which, add --profiles ${winner},${loser}.`
+  );
 }
 
 /** Comparable forms of values, by the path that is printed. */
