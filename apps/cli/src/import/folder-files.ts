@@ -33,7 +33,7 @@ export function toFolderFiles(
   const configFiles = result.configs.map((config) => {
     const { file, bytes } = renderConfig(config);
     files.set(file.name, bytes);
-    files.set(proposedSchemaName(config.key), renderConfigFile('json', inferSchema(config.content)));
+    files.set(proposedSchemaName(config.key), renderConfigFile('json', config.schema ?? inferSchema(config.content)));
     return file;
   });
   const mappedFiles = configFiles.filter(({ isMapped }) => isMapped);

@@ -9,6 +9,8 @@ export interface ImportedConfig {
   readonly format: 'json' | 'yaml' | 'text';
   /** The text to write if it reads as the content, because it has the author's comments. */
   readonly original?: string;
+  /** The schema to propose. By default, it is inferred from the content. */
+  readonly schema?: JsonValue;
   /** Where the content came from, such as a file or a key prefix. */
   readonly source: string;
 }

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { findSecretReferences, jsonText } from '@config-guardian/values';
 import { flattenProperties } from '@config-guardian/protocols';
+import { toFolderFiles } from '../folder-files';
 import { convertRepository } from './convert-repository';
 import { readProfileGroups } from './profile-groups';
 import { nestProperties } from './properties';
@@ -222,6 +223,19 @@ describe('the conversion of a Spring config repository', () => {
     expect(lists).toContain('prod,dev');
     expect(lists).not.toContain('dev,prod');
     expect(readProfileGroups(result.configs, 'orders').groupsOf('proddb')).toEqual(['prod']);
+  });
+
+  it('proposes no type for a log level, because OFF is a boolean', () => {
+    const { files } = toFolderFiles('spring', convert({ 'a.yml': 'logging.level.sql: OFF\ncache: off\n' }));
+    const schema: unknown = JSON.parse(String(files.get('.import/schemas/a.json')));
+    expect(schema).toHaveProperty('properties.logging.properties.level.properties.sql', {});
+    expect(schema).toHaveProperty('properties.cache', { type: 'boolean' });
+  });
+
+  it('explains the effect of a byte order mark in properties', () => {
+    const { report } = convert({ 'a.properties': '\ufeffretries=3\n' });
+    expect(report).toContain('a.properties:1: The file starts with a byte order mark');
+    expect(report).not.toContain('garbled');
   });
 
   it('verifies each application with each profile, and with the profiles that interact', () => {

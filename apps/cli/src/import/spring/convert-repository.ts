@@ -1,4 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
+import { inferSchema } from '@config-guardian/values/formats';
 import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';
 import type { FileOwner } from './applications';
 import { findOwners } from './applications';
@@ -98,7 +99,14 @@ function toConfig(config: MergedConfig, encryptedValues: readonly EncryptedValue
     content,
     documents.flatMap(({ comments }) => [...comments]),
   );
-  return { key, content, format: 'yaml', original, source: sourceOf(config) };
+  return { key, content, format: 'yaml', original, schema: proposeSchema(values), source: sourceOf(config) };
+}
+
+/** YAML reads the log level OFF as false, but the other levels are strings. A null sample allows both. */
+function proposeSchema(values: ReadonlyMap<string, { readonly value: JsonValue }>): JsonValue {
+  const samples = new Map(values);
+  for (const name of values.keys()) if (/^logging\.level[.[]/.test(name)) samples.set(name, { value: null });
+  return inferSchema(nestProperties(samples));
 }
 
 const describeConflict = ({ fileKey, winner, loser }: ProfileConflict): ImportNote => ({

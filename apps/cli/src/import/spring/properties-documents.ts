@@ -12,10 +12,19 @@ export function readPropertiesDocuments(bytes: Buffer): ParsedFile {
     throw new FormatError('The file is UTF-16 or binary, but Spring reads it as ISO-8859-1. Save it in that encoding.');
   const text = bytes.toString('latin1');
   const notes: ParsedFile['notes'][number][] = [];
-  if (/[\x80-\xff]/.test(text) && !isLatin1(bytes))
+  const body = text.replace(/^\xef\xbb\xbf/, '');
+  if (body !== text)
     notes.push({
       kind: 'warning',
-      line: splitLines(text.slice(0, text.search(/[\x80-\xff]/))).length,
+      line: 1,
+      message:
+        'The file starts with a byte order mark (BOM), which Spring reads as part of a property name, so the first line ' +
+        'has no effect. It was imported as Spring serves it. Save the file without the mark.',
+    });
+  if (/[\x80-\xff]/.test(body) && !isLatin1(bytes))
+    notes.push({
+      kind: 'warning',
+      line: splitLines(body.slice(0, body.search(/[\x80-\xff]/))).length,
       message:
         'The file is UTF-8, but Spring reads it as ISO-8859-1, so services get garbled non-ASCII characters. ' +
         'They were imported as Spring serves them.',
