@@ -73,6 +73,19 @@ it('activity filters by environment, config and time, and shows emergencies', as
   });
 });
 
+it('activity groups the values of a change by project, and does not repeat its title', async () => {
+  const other = await world.aProject();
+  const [here, there] = [new ValueChanges(world, project), new ValueChanges(world, other)];
+  const { id: schemaId } = await world.aSchema({});
+  for (const menu of [here, there]) await menu.create({ n: 1 }, schemaId);
+  const items = [there.item(replace('/n', 3)), here.item(replace('/n', 2))];
+  await world.asAdmin('post', '/v1/changesets').send({ title: 'Raise', note: 'Raise', items }).expect(201);
+  const { out } = await shell.cg('activity', '-n', '1');
+  expect(out).toContain(`    in ${project.name}:\n      menu/n 1 → 2\n`);
+  expect(out).toContain(`    in ${other.name}:\n      menu/n 1 → 3\n`);
+  expect(out.match(/Raise/g)).toHaveLength(1);
+});
+
 it('activity marks a temporary change, but not its expiry', async () => {
   const menu = new ValueChanges(world, project);
   await menu.create({ n: 1 }, (await world.aSchema({})).id);

@@ -128,24 +128,32 @@ function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
   // `places` are the projects and environments that the change affected, and `configs` is the number of changed
   // configs.
   const { index, at, places, title, note, items, configs, hasMore, isUndone, isPartlyUndone } = change;
-  const descriptions = [title, note, formatOrigin(change, nameOf), formatExpiry(change)].flatMap((text) =>
-    text ? [text.replace(/\s+/g, ' ')] : [],
-  );
+  const descriptions = [
+    title,
+    note === title ? null : note,
+    formatOrigin(change, nameOf),
+    formatExpiry(change),
+  ].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
   const moreLines = hasMore ? [`… and more (${formatCount(configs, 'config')} in total)`] : [];
   const entry = [
     `${index}  ${at}  ${nameOf(actorOf(change)) ?? 'the server'}  ${places.map(formatProject).join(', ')}`,
     ...descriptions,
     ...(isUndone ? ['(undone)'] : isPartlyUndone ? ['(partly undone)'] : []),
-    ...items.flatMap(({ key, operation, changes, contentRemoved }) => {
-      const label = `${operationLabels[operation]}${key}`;
-      if (contentRemoved) return [`${label} ${describeMissingChanges(contentRemoved)}`];
-      return changes.length === 0
-        ? [label]
-        : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown)));
-    }),
+    ...(places.length > 1 ? places.flatMap((place) => formatItemsIn(place, items)) : items.flatMap(formatItem)),
     ...moreLines,
   ];
   return hangingIndent(entry, 4);
+}
+
+function formatItemsIn(place: ApiSchemas['AuditPlaceDto'], items: Activity['items']): readonly string[] {
+  const lines = items.filter(({ projectId }) => projectId === place.projectId).flatMap(formatItem);
+  return lines.length === 0 ? [] : hangingIndent([`in ${formatProject(place)}:`, ...lines]);
+}
+
+function formatItem({ key, operation, changes, contentRemoved }: Activity['items'][number]): readonly string[] {
+  const label = `${operationLabels[operation]}${key}`;
+  if (contentRemoved) return [`${label} ${describeMissingChanges(contentRemoved)}`];
+  return changes.length === 0 ? [label] : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown)));
 }
 
 /** Puts the config's key in front of a change. The lines of a text diff follow below it. */
