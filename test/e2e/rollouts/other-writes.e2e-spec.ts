@@ -68,6 +68,16 @@ describe('during a rollout', () => {
     expect(await suite.served()).toEqual(initial);
   });
 
+  it('the preview of an undo reports a missing approval, but no conflict with the rollout', async () => {
+    const { menu, requests, shop } = suite;
+    await menu.patch(title('Lunch')).expect(201);
+    const index = await menu.lastIndex();
+    const id = await suite.roll();
+    expect((await menu.planUndo(index)).preview).toMatchObject([{ errors: [], affectedRequests: [{ id }] }]);
+    await requests.protect(shop).expect(200);
+    expect((await menu.planUndo(index)).preview).toMatchObject([{ errors: [{ keyword: 'approval-required' }] }]);
+  });
+
   it('an expiry halts it, and a new attempt builds on the restored value', async () => {
     const { menu, rollouts } = suite;
     await menu.open(title('Sale'), { until: inSeconds(5) });

@@ -194,7 +194,8 @@ export class ChangesetWriter {
         if (current !== state.of(configs).get(projectId, key) && item.operation === 'patch') reject('schema-changed');
         // The command runs the write policy, so the preview cannot disagree with the write.
         const policy = previewPolicy(intent, (attempted) => {
-          const payload = Object.assign({}, validated, toCommandFields(state, attempted, item));
+          const isUndoPreview = item.planned !== undefined;
+          const payload = Object.assign({ isUndoPreview }, validated, toCommandFields(state, attempted, item));
           const outcome = this.consensus.dryRun(commandByOperation[operation] as never, payload, context);
           return outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : undefined;
         });

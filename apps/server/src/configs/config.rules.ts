@@ -3,7 +3,7 @@ import type { IntentFields } from '../change-requests/core/change-intent.rules';
 import { enforceProtection } from '../change-requests/core/enforce-protection.rules';
 import type { AuthorizedContext } from '../change-requests/core/enforce-protection.rules';
 import type { OwnershipFields } from '../change-requests/core/temporary-values.rules';
-import type { ExactUndoField } from '../change-requests/core/write-policy.rules';
+import type { UndoFields } from '../change-requests/core/write-policy.rules';
 import { checkPrecondition } from '../common/http/precondition';
 import type { Precondition } from '../common/http/precondition';
 import { reject } from '../common/problems/rejected';
@@ -26,7 +26,7 @@ import { requireKeptSources } from './removed-versions.rules';
 export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'> & { readonly hasTemplates?: true };
 
 /** The optional fields of every command that writes a config. */
-export interface WriteOptions extends IntentFields, BaseVersionField, OwnershipFields, ExactUndoField {}
+export interface WriteOptions extends IntentFields, BaseVersionField, OwnershipFields, UndoFields {}
 
 /** Content that was validated before proposing, with the schema versions used. */
 export interface ValidatedContent extends WriteOptions {
@@ -134,6 +134,7 @@ export function appendRevision(
     releases,
     restores,
     isExactUndo,
+    isUndoPreview: change.isUndoPreview,
     ...policyFieldsOf(change),
   };
   enforceProtection(state, write, context);

@@ -21,12 +21,14 @@ export type ChangeAuthorization = 'request' | 'emergency' | 'end' | 'secret' | '
 /** A config's schema and content, or undefined if the config does not exist. */
 type ConfigValue = { readonly schemaId: string; readonly content: string } | undefined;
 
-export interface ExactUndoField {
+export interface UndoFields {
   /** Set by the undo planner if the write reverses the config's last change. */
   readonly isExactUndo?: boolean;
+  /** Stands in for `isUndo` in a dry run, which simulates each item without its changeset. It is never in the log. */
+  readonly isUndoPreview?: boolean;
 }
 
-export interface ProposedWrite extends ExactUndoField, PolicyFields {
+export interface ProposedWrite extends UndoFields, PolicyFields {
   readonly projectId: string;
   readonly key: string;
   /** The version that the write creates. */
@@ -93,7 +95,7 @@ export function decideWrite(
   if (authorization === 'end' || authorization === 'secret' || authorization === 'rollout') return authorization;
   const [rules, safeguards] = [writeRulesOf(state, projectId), safeguardsOf(state, projectId)];
   const isFreeUndo = rules && !takeover?.keepsTemporaryValue && isUndoInWindow(state, rules, write, circumstances.atMs);
-  const isUndo = isFreeUndo || circumstances.isUndo;
+  const isUndo = isFreeUndo || circumstances.isUndo || write.isUndoPreview;
   const isUpdate = before !== undefined && after !== undefined && before.content !== after.content;
   if (safeguards?.sizeGuard && isUpdate && !isUndo && !confirm) {
     const rejection = findSuspiciousChange(key, before.content, after.content);
