@@ -17,7 +17,10 @@ export type ContentInput = JsonValue | JsonText;
 
 /** Only the undo planner sets these fields. Requests that contain them are rejected. */
 export interface PlannedFields {
-  readonly planned?: Pick<WriteOptions, 'isExactUndo' | 'releases' | 'restores'>;
+  readonly planned?: Pick<WriteOptions, 'isExactUndo' | 'releases' | 'restores'> & {
+    /** The version that the undone change created. Only previews use it. */
+    readonly undoneVersion?: number;
+  };
 }
 
 /** A requested change to one config, before validation. */

@@ -37,6 +37,8 @@ const endsSql = `SELECT revision.version, revision.mod_index AS index, ended.id 
   ORDER BY revision.version DESC LIMIT 100`;
 const sameContentSql = `SELECT version, mod_index AS index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version >= $3 AND content = $4 ORDER BY version DESC LIMIT 1`;
+const revisionSql = `SELECT version, mod_index AS index FROM config_revisions
+  WHERE project_id = $1 AND key = $2 AND version = $3`;
 const contentSql = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = $3';
 const takenSql = `SELECT inverse FROM takeovers
   WHERE project_id = $1 AND key = $2 AND request_id = $3 AND index = $4 AND content_removed IS NULL`;
@@ -97,7 +99,7 @@ export class ExpiryWarnings {
     return warnings;
   }
 
-  /** Checks the temporary changes that were running when the config last had the new content. */
+  /** Checks the temporary changes that were running before the undone change, or else when the config last had the new content. */
   async #findRevivals(
     transaction: EntityManager,
     item: ChangeInput,
@@ -108,7 +110,12 @@ export class ExpiryWarnings {
     const contentAt = async (at: number): Promise<string | null> =>
       (await query<{ content: string | null }>(contentSql, at))[0]?.content ?? null;
     const ends = await query<End>(endsSql, version - maxVersionsBack);
-    const [target] = ends.length === 0 ? [] : await query<Revision>(sameContentSql, version - maxVersionsBack, after);
+    if (ends.length === 0) return [];
+    // An undo keeps later changes, so its content need not equal any earlier version.
+    const undoneVersion = item.planned?.undoneVersion;
+    const [target] = undoneVersion
+      ? await query<Revision>(revisionSql, undoneVersion - 1)
+      : await query<Revision>(sameContentSql, version - maxVersionsBack, after);
     if (!target) return [];
     const warnings = new Map<string, ExpiryWarningDto>();
     for (const { requestId, title, index, isTakeover, ...ended } of ends) {

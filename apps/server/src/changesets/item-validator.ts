@@ -48,7 +48,8 @@ export class ItemValidator {
     context: RequestContext,
     items: readonly PinnedItem[],
   ): Promise<ChangesetItem> {
-    const { operation, planned } = item;
+    const { operation } = item;
+    const planned = plannedWriteOptions(item);
     requireValidBaseVersion(this.consensus.state, item, items);
     const precondition = { expectedVersion: item.expectedVersion ?? null, ifMatch: null };
     const options = { ...baseVersionField(item), ...planned };
@@ -83,7 +84,7 @@ export class ItemValidator {
   /** Validates a change of the undo planner without checking any role. */
   async validateAsSystem(item: ChangeInput): Promise<ChangesetItem> {
     const { projectId, key, expectedVersion = null } = item;
-    const common = { projectId, key, expectedVersion, ...baseVersionField(item), ...item.planned };
+    const common = { projectId, key, expectedVersion, ...baseVersionField(item), ...plannedWriteOptions(item) };
     if (item.operation !== 'create' && item.operation !== 'update')
       return { operation: 'delete', ...common, ifMatch: null };
     const schemaId = item.schemaId ?? requireConfig(this.consensus.state, projectId, key).schemaId;
@@ -138,3 +139,8 @@ export const baseVersionField = ({ baseVersion }: BaseVersionField): BaseVersion
 const throwMissingContent = (): never => {
   throw new Error('a create or update item has no content');
 };
+
+function plannedWriteOptions({ planned = {} }: ChangeInput) {
+  const { undoneVersion: _undoneVersion, ...options } = planned;
+  return options;
+}

@@ -236,6 +236,7 @@ export class UndoPlans {
     });
     const releasesValues = ownsValues && leftAlone.length === 0;
     const planned = {
+      undoneVersion: item.version,
       ...(isExactUndo && { isExactUndo }),
       ...((releasesValues || holdsConfig) && { releases: changesetId }),
       ...(restores.length > 0 && { restores }),
