@@ -99,8 +99,8 @@ describeConsole('pending and temporary changes in the console', () => {
     await user.navigate(`/projects/${project.id}/requests/${id}`);
     await button('Make permanent').click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByText('The schema of menu: change the schema again.').waitFor();
-    await dialog.getByText('The deletion of old: delete the config again.').waitFor();
+    await dialog.getByText('The schema of menu').waitFor();
+    await dialog.getByText('The deletion of old').waitFor();
     expect(await dialog.getByRole('button', { name: 'Make permanent', exact: true }).isDisabled()).toBe(true);
     await inDialog('Back').click();
   });

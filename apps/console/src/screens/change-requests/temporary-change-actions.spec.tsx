@@ -19,7 +19,7 @@ it('says why the lines of a shared text cannot be made permanent', async () => {
   const { user } = renderPage(<TemporaryChangeActions request={request as unknown as Request} />);
   await user.click(screen.getByRole('button', { name: 'Make permanent' }));
   expect((await screen.findAllByRole('listitem')).map(({ textContent }) => textContent)).toEqual([
-    expect.stringMatching(/^The lines of site, because another temporary change shares this text/),
-    expect.stringMatching(/^The values of prices, which are too many/),
+    'The lines of site, because another temporary change shares this text',
+    'The values of prices, which are too many',
   ]);
 });

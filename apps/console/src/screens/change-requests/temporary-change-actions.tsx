@@ -73,17 +73,14 @@ async function buildTakeover({ projectId, key, operation, currentVersion, owned 
   return [{ projectId, key, operation: 'patch', patch, expectedVersion: currentVersion }];
 }
 
-/** Names what a patch cannot take over in one config, and how to repeat it after the expiry. */
+/** Names what a patch cannot take over in one config. */
 function describeRest({ key, operation, owned, content }: RequestItem): readonly string[] {
   if (!owned) return [];
-  if (operation === 'delete') return [`The deletion of ${key}: delete the config again.`];
+  if (operation === 'delete') return [`The deletion of ${key}`];
   const values = parseTextValue(content.text)
     ? `The lines of ${key}, because another temporary change shares this text`
     : `The values of ${key}, which are too many`;
-  return [
-    ...(owned.schema ? [`The schema of ${key}: change the schema again.`] : []),
-    ...(owned.paths === null ? [`${values}: edit the config again.`] : []),
-  ];
+  return [...(owned.schema ? [`The schema of ${key}`] : []), ...(owned.paths === null ? [values] : [])];
 }
 
 async function planTakeover(requestId: string) {
@@ -145,8 +142,6 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
       </QueryView>
       {rest.length > 0 && (
         <Alert color="orange" role="status" title={`This cannot be ${isExtension ? 'extended' : 'made permanent'}`}>
-          Choose “{labels.expire}”, then repeat the change {isExtension ? 'with the new expiry' : 'without an expiry'}.
-          Services read the original config in between.
           <ul className="changes">
             {[...new Set(rest)].map((line) => (
               <li key={line}>
@@ -154,6 +149,8 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
               </li>
             ))}
           </ul>
+          Choose “{labels.expire}”, then repeat the change {isExtension ? 'with the new expiry' : 'without an expiry'}.
+          Services read the original config in between.
         </Alert>
       )}
       <NoteInput value={note} onChange={setNote} />
