@@ -1,8 +1,9 @@
-import { Alert } from '@mantine/core';
+import { Alert, Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ChangeItem } from '../api/change-requests';
 import { api, dataOf } from '../api/client';
 import type { ApiSchemas } from '../api/client';
+import { messageOf } from '../api/problem';
 import { formatPointer } from '../json/pointer-labels';
 import { Icon } from '../ui/icons';
 import { ScheduledTime } from '../ui/scheduled-time';
@@ -52,9 +53,17 @@ export function PartialUndoWarning({ previews }: { previews: readonly ApiSchemas
   ));
 }
 
-/** Previews the items. Its warnings are advisory, so a failure returns nothing and does not block publishing. */
-export function useDryRun(items: readonly ChangeItem[]): readonly ApiSchemas['DryRunItemDto'][] {
-  const { data } = useQuery({
+interface DryRun {
+  readonly previews: readonly ApiSchemas['DryRunItemDto'][];
+  /** Also set between automatic retries, because the user can publish in the meantime. */
+  readonly error: Error | null;
+  /** Undefined while an attempt is in progress. */
+  readonly retry: (() => void) | undefined;
+}
+
+/** Previews the items. Its warnings are advisory, so a failure does not block publishing. */
+export function useDryRun(items: readonly ChangeItem[]): DryRun {
+  const { data, failureReason, isFetching, refetch } = useQuery({
     queryKey: ['dry run', items],
     enabled: items.length > 0,
     gcTime: 0,
@@ -63,14 +72,31 @@ export function useDryRun(items: readonly ChangeItem[]): readonly ApiSchemas['Dr
       return (await dataOf(api.POST('/v1/changesets', { body, signal }))) as ApiSchemas['ChangesetDryRunDto'];
     },
   });
-  return data?.items ?? [];
+  return { previews: data?.items ?? [], error: failureReason, retry: isFetching ? undefined : () => void refetch() };
+}
+
+export function DryRunFailure({ dryRun: { error, retry } }: { dryRun: DryRun }) {
+  if (!error) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} role="status" title="Could not check this change for warnings">
+      <div>
+        <UserText>{messageOf(error)}</UserText>
+      </div>
+      <div>It may affect temporary values or pending change requests, or undo part of an approved change.</div>
+      <Button mt="xs" size="xs" variant="default" loading={!retry} onClick={retry}>
+        Check again
+      </Button>
+    </Alert>
+  );
 }
 
 /** Shows all warnings of one dry run. */
 export function DryRunWarnings({ items }: { items: readonly ChangeItem[] }) {
-  const previews = useDryRun(items);
+  const dryRun = useDryRun(items);
+  const { previews } = dryRun;
   return (
     <>
+      <DryRunFailure dryRun={dryRun} />
       <PartialUndoWarning previews={previews} />
       <AffectedRequestsWarning previews={previews} />
       <ExpiryWarnings previews={previews} />

@@ -86,7 +86,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
   const approvals = useQueries({ queries: targets.map(({ id }) => projectProtectionQuery(id)) }).map(
     ({ data }) => data?.approvals ?? 0,
   );
-  const previews = useDryRun(selectedDrafts.map(toItem));
+  const { previews } = useDryRun(selectedDrafts.map(toItem));
   const stageErrorsIn = (projectId: string) =>
     previews
       .flatMap((item) => (item.projectId === projectId ? item.errors : []))

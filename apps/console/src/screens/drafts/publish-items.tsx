@@ -11,7 +11,12 @@ import type { ApiSchemas } from '../../api/client';
 import { hasCode, messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
-import { AffectedRequestsWarning, PartialUndoWarning, useDryRun } from '../../publishing/dry-run-warnings';
+import {
+  AffectedRequestsWarning,
+  DryRunFailure,
+  PartialUndoWarning,
+  useDryRun,
+} from '../../publishing/dry-run-warnings';
 import { ExpiryWarnings } from '../../publishing/expiry-warnings';
 import { PublishActions } from '../../publishing/publish-actions';
 import type { WriteIntent } from '../../publishing/publish-actions';
@@ -236,7 +241,7 @@ function ItemSelection({
   const protections = useQueries({
     queries: (isSubset && !isUndo ? affectedProjectIds : []).map(projectProtectionQuery),
   });
-  const subsetPreviews = useDryRun(protections.some(({ data }) => data?.approvals) ? (selectedBatches[0] ?? []) : []);
+  const subsetDryRun = useDryRun(protections.some(({ data }) => data?.approvals) ? (selectedBatches[0] ?? []) : []);
   const report = ({ changes, publishedItems, error }: Outcome): void => {
     const subject = describeItems(publishedItems);
     const failedCount = selectedItems.length - publishedItems.length;
@@ -320,7 +325,8 @@ function ItemSelection({
       <DeletionWarning items={selectedItems} />
       <AffectedRequestsWarning previews={selectedItems} />
       <ExpiryWarnings previews={selectedItems} />
-      <PartialUndoWarning previews={isSubset ? subsetPreviews : previews} />
+      <DryRunFailure dryRun={subsetDryRun} />
+      <PartialUndoWarning previews={isSubset ? subsetDryRun.previews : previews} />
       {isUndo && omittedCount > 0 && selectedItems.length > 0 && (
         <p className="error">
           This undoes only a part of the change. The result is a combination that was never published or approved.
