@@ -34305,6 +34305,33 @@ components:
       required:
         - id
         - name
+    ReplacingChangeDto:
+      type: object
+      properties:
+        index:
+          type: integer
+          example: 42
+          description: The log index of the change.
+          format: int64
+        at:
+          type: string
+          format: date-time
+          example: 2026-01-31T09:00:00+01:00
+        title:
+          type: string
+          nullable: true
+          example: "Extend: Sale"
+          description: Null for a single-config change.
+        requestId:
+          type: string
+          nullable: true
+          example: null
+          description: The change request that it published, if any.
+      required:
+        - index
+        - at
+        - title
+        - requestId
     ProjectApprovalsDto:
       type: object
       properties:
@@ -34406,6 +34433,10 @@ components:
           description: Present if a user withdrew the change request.
           allOf:
             - $ref: "#/components/schemas/PersonDto"
+        replacedBy:
+          description: Present if a temporary change ended without expiring, because this later change extended its last values, made them permanent or overwrote them. Services may still read those values.
+          allOf:
+            - $ref: "#/components/schemas/ReplacingChangeDto"
         commentCount:
           type: integer
           example: 2
@@ -35023,6 +35054,10 @@ components:
           description: Present if a user withdrew the change request.
           allOf:
             - $ref: "#/components/schemas/PersonDto"
+        replacedBy:
+          description: Present if a temporary change ended without expiring, because this later change extended its last values, made them permanent or overwrote them. Services may still read those values.
+          allOf:
+            - $ref: "#/components/schemas/ReplacingChangeDto"
         commentCount:
           type: integer
           example: 2

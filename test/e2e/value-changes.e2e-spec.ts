@@ -204,6 +204,28 @@ describe('a temporary change', () => {
     expect(await menu.content()).toEqual(initial);
   });
 
+  it('names the change that replaced it, also after its planned expiry', async () => {
+    const first = await menu.open(discount(50), { until: inMinutes(1) });
+    const second = await menu.open(discount(50), { title: 'Extend', until: inMinutes(5) });
+    const [{ index, at }] = await menu.activity();
+    const replacedBy = { index, at, title: 'Extend', requestId: second };
+    expect(await menu.request(first)).toMatchObject({ replacedBy });
+    await menu.put({ ...initial, discount: 30 });
+    skipMinutes(1);
+    await eventually(async () => (await menu.request(first)).events.at(-1).type === 'ended');
+    const { body } = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}`).expect(200);
+    expect(body.items).toMatchObject([{ replacedBy: { title: null, requestId: null } }, { replacedBy }]);
+  });
+
+  it('is not reported as replaced if its last value expires', async () => {
+    const id = await menu.open([...discount(50), ...addDish('cake')], { until: inMinutes(1) });
+    await menu.patch(discount(30)).expect(201);
+    expect((await menu.request(id)).replacedBy).toBeUndefined();
+    skipMinutes(1);
+    await menu.waitForState(id, 'ended');
+    expect((await menu.request(id)).replacedBy).toBeUndefined();
+  });
+
   it('gets its value back when the takeover is undone, or the original if it is overdue', async () => {
     const id = await menu.open(discount(50), { until: inMinutes(5) });
     await menu.patch(discount(50)).expect(201);

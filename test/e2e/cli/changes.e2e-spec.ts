@@ -95,7 +95,7 @@ it('activity marks a temporary change, but not its expiry', async () => {
   await menu.expire(id).expect(200);
   const [expiry, change] = await menu.activity();
   expect([expiry.temporary, change.temporary]).toEqual([undefined, { until, isLive: false }]);
-  expect((await shell.cg('activity')).out).toContain('temporary change, ended');
+  expect((await shell.cg('activity')).out).toContain('temporary change, expired or replaced');
 });
 
 it('history and activity name a deleted user until the user is erased', async () => {

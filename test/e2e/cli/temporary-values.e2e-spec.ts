@@ -39,6 +39,11 @@ it('extends a temporary list entry instead of adding a copy', async () => {
   expect(await menu.content()).toEqual({ ...initial, allow: ['a', 'b'] });
 });
 
+it('shows an extended change as replaced, and names its successor', async () => {
+  const [first, second] = [await setTemporarily('db.spare'), await setTemporarily('db.spare')];
+  expect((await shell.cg('requests', 'show', first)).out).toContain(`replaced by change request ${second.slice(0, 8)}`);
+});
+
 it('warns that a deletion and a restore lose an expiry, and restores only once', async () => {
   await setTemporarily('db.spare');
   expect(await cg('delete', 'menu', '--yes')).toContain('Deleting menu ends the temporary change');

@@ -34,7 +34,7 @@ describeConsole('pending and temporary changes in the console', () => {
   const openRequest = async (body: object) => (await world.asAdmin('post', '/v1/requests').send(body).expect(201)).body;
 
   it('extends a temporary change, expires it, and makes another one permanent', async () => {
-    await openRequest({ title: 'Ramp up', items: setPct(50), until: inHours(1) });
+    const { id } = await openRequest({ title: 'Ramp up', items: setPct(50), until: inHours(1) });
     await openRequest({ title: 'Full rollout', items: setPct(100), publishAt: inHours(48) });
     await user.navigate(`/projects/${project.id}/requests`);
     await page.getByRole('heading', { name: 'Running temporary changes' }).waitFor();
@@ -50,7 +50,10 @@ describeConsole('pending and temporary changes in the console', () => {
     await button('Extend').click();
     await page.getByLabel('Expires at').fill('2099-01-31T09:00');
     await inDialog('Extend').click();
-    await page.getByRole('link', { name: 'Extend: Ramp up' }).click();
+    await page.getByRole('link', { name: 'Extend: Ramp up' }).waitFor();
+    await user.navigate(`/requests/${id}`);
+    await page.getByText('Replaced', { exact: true }).waitFor();
+    await page.getByRole('link', { name: '“Extend: Ramp up”' }).click();
     expect(await readConfig()).toMatchObject({ content: { pct: 50 }, until: expect.stringMatching(/^2099-/) });
     await page.getByText('Set /pct to 50').waitFor();
     await button('Expire now').click();

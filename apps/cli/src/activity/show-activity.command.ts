@@ -121,7 +121,7 @@ function formatOrigin(change: Activity, nameOf: NameOf): string | null {
 
 function formatExpiry({ temporary }: Activity): string | null {
   if (!temporary) return null;
-  return `temporary change, ${temporary.isLive ? 'due' : 'ended, was due'} to expire ${formatTime(temporary.until)}`;
+  return `temporary change, ${temporary.isLive ? 'due' : 'expired or replaced, was due'} to expire ${formatTime(temporary.until)}`;
 }
 
 function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {

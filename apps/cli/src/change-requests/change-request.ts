@@ -78,7 +78,8 @@ function describeHiddenSteps(
 }
 
 /** The state of a change request. A running temporary change is `published`, or `failed` if it cannot expire. */
-export const describeState = ({ state, isLive, rollout }: ChangeRequest): string => {
+export const describeState = ({ state, isLive, rollout, replacedBy }: ChangeRequest): string => {
+  if (replacedBy) return 'replaced';
   if (isLive) return state === 'failed' ? 'failed to expire' : 'running';
   return rollout && state === 'approved' ? `rollout ${rollout.state}` : state;
 };
@@ -109,16 +110,26 @@ function describeNextAction(request: ChangeRequestDetails): readonly string[] {
     : [];
 }
 
+function explainState(request: ChangeRequest): string {
+  const { state, problem, replacedBy } = request;
+  if (replacedBy) {
+    const { index, title, requestId: id } = replacedBy;
+    const change = id === null ? `change ${index}` : `change request ${shortId({ id })}`;
+    return `replaced by ${change}${title === null ? '' : ` (${title})`} before it expired. Its values may still be live.`;
+  }
+  // The server starts the reason for a rejection with "Rejected: ", which would repeat the state.
+  const reason = state === 'rejected' ? problem?.replace(/^Rejected: /, '') : problem;
+  return `${describeState(request)}${reason ? `: ${withFlagNames(reason)}` : ''}`;
+}
+
 export async function describeRequest(api: Api, request: ChangeRequestDetails): Promise<readonly string[]> {
   const projectLabels = new Map<string, string>();
   for (const id of request.projectIds)
     projectLabels.set(id, await qualifiedName(api, await api.get<Project>(`/v1/projects/${id}`)));
-  const { title, state, problem, emergency, note, events } = request;
+  const { title, emergency, note, events } = request;
   const authorOf = await loadUserNames(api, request.authors, ({ id, name }) => [id, name]);
   const actorOf = await loadUserNames(api, events, ({ actorId, actorName }) => [actorId, actorName]);
   const { publishAt, until, timeZone } = request;
-  // The server starts the reason for a rejection with "Rejected: ", which would repeat the state.
-  const reason = state === 'rejected' ? problem?.replace(/^Rejected: /, '') : problem;
   const lines = [
     `${title} (${shortId(request)})`,
     `  in ${[...projectLabels.values()].join(', ')}, by ${request.authors.map(authorOf).join(', ')}, ${request.createdAt}`,
@@ -126,7 +137,7 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
     ...(publishAt === null ? [] : [`  from ${formatTime(publishAt, timeZone)}`]),
     ...(until === null ? [] : [`  until ${formatTime(until, timeZone)}`]),
     ...describeStaging(request).map((line) => `  ${line}`),
-    `  ${describeState(request)}${reason ? `: ${withFlagNames(reason)}` : ''}`,
+    `  ${explainState(request)}`,
     ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
     ...describeNextAction(request).map((line) => `  ${line}`),
     // Expiry events have no actor. Edit events repeat the change request's note, so omit it.

@@ -29,8 +29,18 @@ const rolloutStatuses: Readonly<Record<RolloutSummary['state'], Status>> = {
   finished: ['Published', 'green'],
 };
 
-function statusOf({ state, emergency, publishAt, isLive, isInvalid, needsAuthor, rollout }: ChangeRequest): Status {
+function statusOf({
+  state,
+  emergency,
+  publishAt,
+  isLive,
+  isInvalid,
+  needsAuthor,
+  rollout,
+  replacedBy,
+}: ChangeRequest): Status {
   if (emergency !== null) return ['Emergency', 'red'];
+  if (replacedBy) return ['Replaced', 'gray'];
   if (isLive) return state === 'failed' ? ['Failed to expire', 'red'] : ['Live, temporary', 'violet'];
   if (state !== 'open' && state !== 'approved') return requestStatuses[state];
   if (rollout) return rolloutStatuses[rollout.state];

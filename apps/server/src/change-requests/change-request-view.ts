@@ -13,7 +13,7 @@ import { checksOf, stagesOf } from '../rollouts/core/stages.rules';
 import type { Check, Stage } from '../rollouts/core/stages.rules';
 import { requireActor } from '../users/users.permissions';
 import { mayEdit, mayReopen, mayWithdraw } from './author-access.rules';
-import type { ProjectApprovalsDto, PublicChangeRequestState } from './change-request.dto';
+import type { ProjectApprovalsDto, PublicChangeRequestState, ReplacingChangeDto } from './change-request.dto';
 import type { ChangeRequestEntity } from './core/change-request.entity';
 import {
   approversOf,
@@ -63,6 +63,7 @@ export interface ChangeRequestView {
   readonly approvals: readonly Person[];
   readonly rejectedBy?: Person;
   readonly withdrawnBy?: Person;
+  readonly replacedBy?: ReplacingChangeDto;
   readonly commentCount?: number;
   readonly approvalsNeeded: number;
   readonly projectApprovals: readonly ProjectApprovalsDto[];

@@ -60,6 +60,30 @@ export class RequestRolloutDto {
   readonly reason: string | null;
 }
 
+export class ReplacingChangeDto {
+  @ApiProperty({ type: 'integer', example: 42, description: 'The log index of the change.' })
+  readonly index: number;
+
+  @ApiProperty(timestampProperty)
+  readonly at: string;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: 'Extend: Sale',
+    description: 'Null for a single-config change.',
+  })
+  readonly title: string | null;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The change request that it published, if any.',
+  })
+  readonly requestId: string | null;
+}
+
 export class RequestDto {
   @ApiProperty({
     example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2',
@@ -106,6 +130,14 @@ export class RequestDto {
 
   @ApiPropertyOptional({ type: PersonDto, description: 'Present if a user withdrew the change request.' })
   readonly withdrawnBy?: PersonDto;
+
+  @ApiPropertyOptional({
+    type: ReplacingChangeDto,
+    description:
+      'Present if a temporary change ended without expiring, because this later change extended its last values, ' +
+      'made them permanent or overwrote them. Services may still read those values.',
+  })
+  readonly replacedBy?: ReplacingChangeDto;
 
   @ApiPropertyOptional({ type: 'integer', example: 2, description: 'Present if it has comments that you can read.' })
   readonly commentCount?: number;

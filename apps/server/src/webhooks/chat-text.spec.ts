@@ -111,3 +111,8 @@ it.each(['😀', '👩‍🚀', '🇩🇪', '👍🏽'])('does not truncate a lo
     expect(text).toMatch(new RegExp(`“a+(${emoji})*…”$`, 'u'));
   }
 });
+
+it('does not announce the end of a temporary change whose expiry restored nothing', () => {
+  expect(textOf({ type: 'request.ended', request })).toContain('has ended');
+  expect(textOf({ type: 'request.ended', request, changes: [] })).toContain('may still be live');
+});

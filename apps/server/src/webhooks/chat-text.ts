@@ -67,7 +67,9 @@ function describeEvent(
         ? `${requestLabel} could not expire, so services still read its temporary values`
         : `${requestLabel} could not be published`;
     case 'request.ended':
-      return `${requestLabel} has ended${changes.length === 0 ? '' : `, which changed ${keys}`}`;
+      return changes.length === 0
+        ? `${requestLabel} was closed without restoring any value, so its values may still be live`
+        : `${requestLabel} has ended, which changed ${keys}`;
     case 'rollout.started':
       return `${actorLabel} started ${rolloutLabel}, which changes ${keys} ${rollout?.isUnstaged ? 'without stages' : `in ${pluralize(rollout?.stageCount ?? 0, 'stage')}`}`;
     case 'rollout.halted':

@@ -6,7 +6,7 @@ import { ChangeSummary } from './change-summary';
 
 it.each([
   [true, /^Temporary Due to expire .*2030/],
-  [false, /^Temporary Ended\. It was due to expire .*2030/],
+  [false, /^Temporary Expired or replaced\. It was due to expire .*2030/],
 ])('marks a temporary change with isLive %s', (isLive, text) => {
   const temporary = { until: '2030-06-15T12:00:00.000Z', isLive };
   const change: Partial<Activity> = { title: 'Sale', note: null, places: [], items: [], temporary };

@@ -68,7 +68,7 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
       {temporary && (
         <div>
           <StatusBadge tone={temporary.isLive ? 'violet' : 'gray'}>Temporary</StatusBadge>{' '}
-          {temporary.isLive ? 'Due' : 'Ended. It was due'} to expire{' '}
+          {temporary.isLive ? 'Due' : 'Expired or replaced. It was due'} to expire{' '}
           <ScheduledTime time={temporary.until} timeZone={null} />
         </div>
       )}

@@ -2,6 +2,7 @@ import { Alert } from '@mantine/core';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { isActive } from '../../api/rollouts';
 import { Icon } from '../../ui/icons';
+import { TextLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { UserText } from '../../ui/user-text';
 import { RequestApprovers } from './approvers';
@@ -12,7 +13,8 @@ import { RolloutFacts } from './request-rollout';
 
 /** Explains why the change request cannot be published right now, if there is a reason. */
 export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
-  const { state, isBehind } = request;
+  const { state, isBehind, replacedBy } = request;
+  if (replacedBy) return <ReplacedNotice change={replacedBy} />;
   const problem = blockingReasonOf(request);
   if (request.rollout && (problem === null || isActive(request.rollout))) return null;
   if (problem === null && isAwaitingPublication(request))
@@ -32,6 +34,30 @@ export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
       role="status"
     >
       <UserText>{problem}</UserText>
+    </Alert>
+  );
+}
+
+function ReplacedNotice({ change: { title, requestId } }: { change: NonNullable<ChangeRequestDetail['replacedBy']> }) {
+  const name =
+    title === null ? (
+      'a later change'
+    ) : (
+      <>
+        “<UserText>{title}</UserText>”
+      </>
+    );
+  return (
+    <Alert py="xs" icon={<Icon name="clock" />} role="status">
+      Replaced by{' '}
+      {requestId === null ? (
+        name
+      ) : (
+        <TextLink to="/requests/$requestId" params={{ requestId }}>
+          {name}
+        </TextLink>
+      )}{' '}
+      before it expired. Its values may still be live.
     </Alert>
   );
 }
@@ -82,7 +108,7 @@ export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
       )}
       {until !== null && (
         <>
-          <dt>Expires at</dt>
+          <dt>{state === 'ended' ? 'Planned expiry' : 'Expires at'}</dt>
           <dd>
             <ScheduledTime time={until} timeZone={timeZone} />
           </dd>

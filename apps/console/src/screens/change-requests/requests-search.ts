@@ -7,7 +7,7 @@ export const stateNames: Readonly<Record<ChangeRequestState, string>> = {
   published: 'Published',
   rejected: 'Rejected',
   failed: 'Failed',
-  ended: 'Expired',
+  ended: 'Expired or replaced',
   withdrawn: 'Withdrawn',
 };
 

@@ -37,14 +37,20 @@ export function requestEntries({
   events,
   note: description,
   emergency,
+  replacedBy,
 }: ChangeRequestDetail): readonly TimelineEntry[] {
   const publishedIndex = events.find(({ type }) => type === 'published')?.index ?? Infinity;
-  return events.map(({ type, note, ...event }) => ({
+  // The server still closes a replaced change at its planned time, but nothing expires then.
+  const shown = replacedBy ? events.filter(({ type }) => type !== 'ended') : events;
+  const entries = shown.map(({ type, note, ...event }): TimelineEntry => ({
     ...event,
     look: type === 'failed' && publishedIndex < event.index ? ['Failed to expire', 'alert', 'red'] : requestLooks[type],
     text:
       note === description || note === emergency ? null : note && type === 'failed' ? localizeTimestamps(note) : note,
   }));
+  if (!replacedBy) return entries;
+  const { index, at, title: text } = replacedBy;
+  return [...entries, { index, at, text, look: ['Replaced', 'changes', 'gray'], actorId: null, actorName: null }];
 }
 
 export const rolloutEntries = ({ events }: Rollout): readonly TimelineEntry[] =>
