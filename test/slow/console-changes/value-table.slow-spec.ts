@@ -174,6 +174,26 @@ describeConsole('the table of values by environment', () => {
     expect(await contents()).toMatchObject([checkout, { host: 'theirs', timeout: 7 }, { timeout: 60 }]);
   });
 
+  it('merges a version that is published while the drafts are reviewed', async () => {
+    await world.asAdmin('put', `/v1/projects/${production.id}/protection`).send({ approvals: 1 }).expect(200);
+    await user.open(`/projects/${base.id}/configs`);
+    for (const environment of ['staging', 'production']) {
+      await button(`Edit checkout › timeout in ${environment}: 5`).click();
+      await page.keyboard.type('7\n');
+    }
+    await page.getByText('2 unpublished drafts').waitFor();
+    const dryRunWith = (text: string) =>
+      page.waitForResponse(
+        (response) => response.url().endsWith('/v1/changesets') && String(response.request().postData()).includes(text),
+      );
+    await Promise.all([dryRunWith('timeout'), button('Review drafts').click()]);
+    await update(staging, { host: 'theirs' });
+    await Promise.all([dryRunWith('theirs'), button('Request approval').click()]);
+    await page.getByText('Some configs changed after you opened this preview').waitFor();
+    await button('Request approval').click();
+    await page.getByRole('link', { name: 'View change request' }).waitFor();
+  });
+
   it('names nested fields in full, opens the editor for a missing secret, and calls a removal a removal', async () => {
     await world
       .asAdmin('put', `/v1/projects/${production.id}/secrets/db`)

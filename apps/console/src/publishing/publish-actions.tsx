@@ -47,6 +47,8 @@ interface PublishActionsProps {
   readonly isPublishing?: boolean;
   /** The error from the last attempt, if any. */
   readonly error?: unknown;
+  /** Refreshes the preview after a write or a change request has failed with a version conflict. */
+  readonly onOutdated?: () => void;
   /** Builds a change request for the same change. */
   readonly buildRequest: () => RequestInputs | Promise<RequestInputs>;
   /** The kinds of change, which decide who can approve. Defaults to an update in this project. */
@@ -123,6 +125,11 @@ export function PublishActions({
     onSuccess: (request) => request && onRequested(request),
   });
   const failure = submitRequest.error ?? error;
+  const isOutdated = (each: unknown): boolean => props.onOutdated !== undefined && hasCode(each, 'version-conflict');
+  const hasConflict = [error, submitRequest.error].some(isOutdated);
+  // oxlint-disable-next-line react/exhaustive-deps -- Refresh once per failed attempt; `onOutdated` is new on every render.
+  useEffect(() => void (hasConflict && props.onOutdated?.()), [error, submitRequest.error]);
+  const needsAlert = (each: unknown): boolean => Boolean(each) && !isExplained(each) && !isOutdated(each);
   const safeguardErrors = useSafeguardErrors(failure, props.previewErrors);
   const wasApprovalRequired = hasCode(error, 'approval-required');
   // An `approval-required` error means that the project was protected after this page loaded, so refetch its settings.
@@ -252,9 +259,16 @@ export function PublishActions({
           error={new Error('This change requires approval. Your edits are not lost: request approval to continue.')}
         />
       ) : (
-        Boolean(error) && !isExplained(error) && <ErrorAlert error={error} />
+        needsAlert(error) && <ErrorAlert error={error} />
       )}
-      {submitRequest.error && !isExplained(submitRequest.error) && <ErrorAlert error={submitRequest.error} />}
+      {hasConflict && (
+        <ErrorAlert
+          error={
+            new Error('Some configs changed after you opened this preview. It has been refreshed, so review it again.')
+          }
+        />
+      )}
+      {needsAlert(submitRequest.error) && <ErrorAlert error={submitRequest.error} />}
       <Group justify="flex-end" gap="sm" className="foot" ref={footer}>
         <div className="audience">{children}</div>
         {mode === 'normal' && isRestricted && canMakeEmergency && (

@@ -46,6 +46,10 @@ interface PublishInput {
 const deletePublishedDrafts = (submittedDrafts: readonly Draft[]): void =>
   submittedDrafts.filter((draft) => draftOf(draft)?.text === draft.text).forEach(deleteDraft);
 
+/** `NewerVersionMerge` then merges any newer version into the draft. */
+const refetchConfig = ({ projectId, key }: DraftKey): void =>
+  void queryClient.invalidateQueries({ ...configQuery(projectId, key), exact: true });
+
 const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
 
 const describeDrafts = (drafts: readonly Draft[]): string =>
@@ -87,6 +91,9 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
     ({ data }) => data?.approvals ?? 0,
   );
   const { previews } = useDryRun(selectedDrafts.map(toItem));
+  useEffect(() => {
+    for (const item of previews) if (item.errors.some(({ currentVersion }) => currentVersion)) refetchConfig(item);
+  }, [previews]);
   const stageErrorsIn = (projectId: string) =>
     previews
       .flatMap((item) => (item.projectId === projectId ? item.errors : []))
@@ -231,11 +238,8 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           {...(separateTarget && { previewErrors: stageErrorsIn(separateTarget.id) })}
           onPublish={(intent) => publish.mutate({ submittedDrafts: selectedDrafts, intent })}
           isPublishing={publish.isPending}
-          error={
-            hasCode(publish.error, 'version-conflict')
-              ? new Error('Some of these configs have newer versions. Open them to merge.')
-              : publish.error
-          }
+          error={publish.error}
+          onOutdated={() => drafts.forEach(refetchConfig)}
           disabledReason={
             selectedDrafts.length === 0
               ? 'Select at least one config'

@@ -3,12 +3,12 @@ import { Alert, Button, Checkbox, Stack } from '@mantine/core';
 import type { QueryKey } from '@tanstack/react-query';
 import { useMutation, useQueries, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
 import type { ChangeItem } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
-import { hasCode, messageOf } from '../../api/problem';
+import { messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import {
@@ -274,9 +274,6 @@ function ItemSelection({
       report(outcome);
     },
   });
-  const isOutdated = hasCode(publish.error, 'version-conflict');
-  // oxlint-disable-next-line react/exhaustive-deps -- Report a conflict once; `onOutdated` is new on every render.
-  useEffect(() => void (isOutdated && onOutdated()), [isOutdated]);
   const projectOrder = ({ projectId }: Item): number => projectIds.indexOf(projectId);
   const visibleItems = new Set(previews.toSorted((a, b) => projectOrder(a) - projectOrder(b)).slice(0, visibleCount));
   return (
@@ -344,13 +341,8 @@ function ItemSelection({
         label={hasCheckboxes ? `${submitLabel} ${selectedItems.length}` : submitLabel}
         onPublish={publish.mutate}
         isPublishing={publish.isPending}
-        error={
-          isOutdated
-            ? new Error(
-                'Some configs changed after you opened this preview. It has been refreshed, so review it again.',
-              )
-            : publish.error
-        }
+        error={publish.error}
+        onOutdated={onOutdated}
         needsApproval={selectedItems.some(needsApproval)}
         canRollOut={selectedBatches.length <= 1 && canRollOut(selectedItems)}
         previewErrors={selectedItems.flatMap(({ errors }) => errors)}

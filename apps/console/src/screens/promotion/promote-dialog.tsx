@@ -1,9 +1,8 @@
 import { Button, Checkbox, Modal, Select, Skeleton, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { hasCode } from '../../api/problem';
 import { useChange } from '../../api/use-change';
 import { useDrafts } from '../../document/drafts';
 import { truncateTitle } from '../../publishing/request-notices';
@@ -131,9 +130,6 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
       },
     },
   );
-  const isOutdated = hasCode(promotion.error, 'version-conflict');
-  // oxlint-disable-next-line react/exhaustive-deps -- Refetch once per conflict; `preview` changes with every fetch.
-  useEffect(() => void (isOutdated && preview.refetch()), [isOutdated]);
   const keptOverrides = (preview.data?.kept ?? []).filter(({ key }) => isKeySelected(key));
   const title = ['Promote', keys && describeKeys(keys), targets.length === 1 && `to ${target?.environment}`]
     .filter(Boolean)
@@ -232,13 +228,8 @@ export function PromoteDialog({ family, targets, keys, source: fixedSource, onPr
           isPublishing={promotion.isPending}
           canRollOut={canRollOut([...selectedItems, ...otherItems])}
           previewErrors={[...selectedItems, ...otherItems].flatMap(({ errors }) => errors)}
-          error={
-            isOutdated
-              ? new Error(
-                  'Some configs changed after you opened this preview. It has been refreshed, so review it again.',
-                )
-              : promotion.error
-          }
+          error={promotion.error}
+          onOutdated={() => void preview.refetch()}
           disabledReason={items.length > 0 && selectedItems.length === 0 ? 'Select at least one config' : undefined}
           disabled={selectedItems.length === 0 || [...selectedItems, ...otherItems].some(wouldBeRejected)}
           changes={[...selectedItems, ...otherItems]}
