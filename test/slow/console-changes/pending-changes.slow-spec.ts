@@ -90,6 +90,24 @@ describeConsole('pending and temporary changes in the console', () => {
     });
   });
 
+  it('asks which value to keep when it updates a schedule that repeated the current value', async () => {
+    const { id } = await openRequest({ title: 'Switch off', items: setPct(1), publishAt: inHours(1) });
+    await world
+      .asAdmin('post', '/v1/changesets')
+      .send({ title: 'On', items: setPct(9), emergency: 'Now.' })
+      .expect(201);
+    await user.navigate(configPath());
+    await page.getByRole('link', { name: 'Switch off' }).click();
+    await button('Update to latest').click();
+    await button('Merge').click();
+    await page.getByRole('radio', { name: 'Yours: 1' }).check();
+    await inDialog('Merge').click();
+    await page.getByRole('button', { name: 'Save', disabled: false }).click();
+    await page.getByText('Saved.').waitFor();
+    const { body } = await world.asAdmin('get', `/v1/requests/${id}`).expect(200);
+    expect(body).toMatchObject({ isBehind: false, items: [{ patch: [{ path: '/pct', value: 1 }] }] });
+  });
+
   it('explains how to keep a temporary deletion or schema switch', async () => {
     await world.aConfig(project, await world.aSchema({}), 'old', 1);
     const { id: otherSchemaId } = await world.aSchema({});

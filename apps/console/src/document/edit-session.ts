@@ -30,6 +30,13 @@ export function toBaseVersion({ version, content }: PublishedVersion): BaseVersi
   return { version, text, root };
 }
 
+/** The content that a change request proposes. */
+export interface RequestedContent {
+  readonly text: string;
+  /** The paths of its patch. An extension or a schedule may set a value that the base version has already. */
+  readonly writtenPaths: readonly string[];
+}
+
 /** An edit session for a config or schema: its text, its base version, and a draft that survives a reload. */
 export class EditSession {
   readonly document: EditedDocument;
@@ -38,18 +45,18 @@ export class EditSession {
   readonly isDraftSaved = new Subject(true);
   readonly #draftKey: DraftKey;
 
-  readonly #changeRequestText: string | undefined;
+  readonly #requested: RequestedContent | undefined;
 
   /**
    * `initial` is the base version: the version of the existing draft, or else the current version. The editor starts
-   * with the draft's text if there is a draft, otherwise with `changeRequestText`, otherwise with the text of
+   * with the draft's text if there is a draft, otherwise with `requested`, otherwise with the text of
    * `initial`.
    */
-  constructor(draftKey: DraftKey, initial: PublishedVersion, changeRequestText?: string) {
+  constructor(draftKey: DraftKey, initial: PublishedVersion, requested?: RequestedContent) {
     this.#draftKey = draftKey;
-    this.#changeRequestText = changeRequestText;
+    this.#requested = requested;
     this.base = new Subject(toBaseVersion(initial));
-    this.document = new EditedDocument(draftOf(this.#draftKey)?.text ?? changeRequestText ?? this.base.get().text);
+    this.document = new EditedDocument(draftOf(this.#draftKey)?.text ?? requested?.text ?? this.base.get().text);
   }
 
   /** Keeps saving the draft while it is open. With `keepsOrder`, reordered fields alone count as an edit. */
@@ -59,7 +66,7 @@ export class EditSession {
       const { text } = this.document;
       const isEdited =
         text !== published &&
-        text !== this.#changeRequestText &&
+        text !== this.#requested?.text &&
         (this.changes()?.length !== 0 || (keepsOrder && compact(text) !== compact(published)));
       if (!isEdited) deleteDraft(this.#draftKey);
       else this.isDraftSaved.set(saveDraft({ ...this.#draftKey, baseVersion: version, text }));
@@ -85,6 +92,11 @@ export class EditSession {
     return root && changesBetween(this.base.get().root, root);
   }
 
+  /** Whether it edits a patch, which can conflict with a newer version even if its text has no changes. */
+  get isPatch(): boolean {
+    return Boolean(this.#requested?.writtenPaths.length);
+  }
+
   /** Switches to a version that another user published. Call it only if there are no local edits. */
   fastForward(next: BaseVersion): void {
     this.base.set(next);
@@ -106,7 +118,7 @@ export class EditSession {
    */
   compareWith(theirs: BaseVersion): Merge | undefined {
     const { root: mine } = this.document.view.get().parsed;
-    return mine && merge({ base: this.base.get().root, mine, theirs: theirs.root });
+    return mine && merge({ base: this.base.get().root, mine, theirs: theirs.root }, this.#requested?.writtenPaths);
   }
 
   /** Applies the local edits on top of `theirs`, which becomes the base version. */

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { PublishedVersion } from './edit-session';
+import type { PublishedVersion, RequestedContent } from './edit-session';
 import { EditSession } from './edit-session';
 import type { DraftKey } from './drafts';
 import { draftOf, deleteDraft } from './drafts';
@@ -16,7 +16,7 @@ export function useEditSession(
   draftKey: DraftKey,
   current: PublishedVersion | undefined,
   readVersion: (version: number) => Promise<PublishedVersion>,
-  changeRequestText?: string,
+  requested?: RequestedContent,
 ) {
   const [draft, setDraft] = useState(() => draftOf(draftKey));
   const [editSession, setEditSession] = useState<EditSession>();
@@ -30,7 +30,7 @@ export function useEditSession(
     retry: false,
   });
   const initial = isBehind ? data : current;
-  if (!editSession && initial) setEditSession(new EditSession(draftKey, initial, changeRequestText));
+  if (!editSession && initial) setEditSession(new EditSession(draftKey, initial, requested));
   const discardDraft = (): void => {
     deleteDraft(draftKey);
     setDraft(undefined);

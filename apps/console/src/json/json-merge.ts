@@ -1,10 +1,12 @@
 import {
+  isJsonObject,
   isSameJsonValue,
   jsonText,
   mergeDocuments,
   mergeLists,
   mergeTextContents,
   overridesIn,
+  pointerOf,
   splitLines,
   tokensOf,
   valueAt,
@@ -46,17 +48,47 @@ export interface Merge {
 /**
  * Three-way merge. Objects are merged field by field, as when promoting to an environment, arrays of objects entry by
  * entry, and a text config line by line. Anything else, including a string inside an object, is a single value.
+ * The local side sets `writtenPaths` even where it keeps the base's value, so the other side's change there is a conflict.
  */
-export function merge(versions: {
-  readonly base: JsonNode;
-  readonly mine: JsonNode;
-  readonly theirs: JsonNode;
-}): Merge {
+export function merge(
+  versions: {
+    readonly base: JsonNode;
+    readonly mine: JsonNode;
+    readonly theirs: JsonNode;
+  },
+  writtenPaths: readonly string[] = [],
+): Merge {
   const [base, mine, theirs] = [
     exactValueOf(versions.base),
     exactValueOf(versions.mine),
     exactValueOf(versions.theirs),
   ];
+  const { local, conflicts } = mergeContents(base, theirs, mine);
+  const repeated = new Map<string, Conflict>();
+  for (const path of writtenPaths) {
+    const tokens = tokensOf(path) ?? [];
+    if (isSame(valueAt(base, tokens), valueAt(theirs, tokens))) continue;
+    // List positions shift, and a removed object has no fields, so these conflict as a whole.
+    const end = tokens.findIndex((_token, depth) =>
+      [base, theirs].some((side) => !isJsonObject(valueAt(side, tokens.slice(0, depth)))),
+    );
+    const outer = end === -1 ? tokens : tokens.slice(0, end);
+    const [pointer, value] = [pointerOf(outer), valueAt(mine, outer)];
+    if (isSame(valueAt(base, outer), value))
+      repeated.set(pointer, {
+        pointer,
+        base: toText(value),
+        mine: toText(value),
+        theirs: toText(valueAt(theirs, outer)),
+      });
+  }
+  return { local, conflicts: [...conflicts, ...repeated.values()] };
+}
+
+const isSame = (one: MaybeJson, other: MaybeJson): boolean =>
+  one === undefined || other === undefined ? one === other : isSameJsonValue(one, other);
+
+function mergeContents(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge {
   const text = mergeTextContents(base, mine, theirs);
   if (!text) return mergeValues(base, theirs, mine);
   return {

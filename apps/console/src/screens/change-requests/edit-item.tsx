@@ -43,7 +43,11 @@ export function EditItem({ requestId, item, onEdited }: EditItemProps) {
   const currentQuery = useQuery({ ...configQuery(projectId, key), enabled: !isNew });
   const baseVersion: PublishedVersion | undefined = isNew ? { version: expectedVersion, content } : baseQuery.data;
   const draftKey = { projectId: `request ${requestId}`, key: `${projectId} ${key}` };
-  const { editSession, error } = useEditSession(draftKey, baseVersion, fetchVersion, pretty(content.text));
+  const writtenPaths = item.patch?.filter(({ op }) => op !== 'test').map(({ path }) => path) ?? [];
+  const { editSession, error } = useEditSession(draftKey, baseVersion, fetchVersion, {
+    text: pretty(content.text),
+    writtenPaths,
+  });
   const loadError = baseQuery.error ?? currentQuery.error ?? error;
   const current = isNew ? { projectId, key, version: expectedVersion, content } : currentQuery.data;
   if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;

@@ -63,10 +63,11 @@ export function useDraftState(
   // unchanged.
   const hasSameContent = isNewer && toBaseVersion(current).text === base.text;
   const isOutdated = isNewer && !hasSameContent;
+  const hasEdits = changes?.length !== 0 || editSession.isPatch;
   useEffect(() => {
     if (hasSameContent) editSession.markPublished(toBaseVersion(current));
-    else if (isOutdated && changes?.length === 0) editSession.fastForward(toBaseVersion(current));
-  }, [hasSameContent, isOutdated, changes, current, editSession]);
+    else if (isOutdated && !hasEdits) editSession.fastForward(toBaseVersion(current));
+  }, [hasSameContent, isOutdated, hasEdits, current, editSession]);
   return {
     view,
     base,
@@ -75,7 +76,7 @@ export function useDraftState(
     errors: diagnostics,
     isValidated,
     fieldErrors,
-    isOutdated: isOutdated && changes?.length !== 0,
+    isOutdated: isOutdated && hasEdits,
   };
 }
 
