@@ -97,7 +97,9 @@ describeConsole('pending and temporary changes in the console', () => {
       .send({ title: 'On', items: setPct(9), emergency: 'Now.' })
       .expect(201);
     await user.navigate(configPath());
-    await page.getByRole('link', { name: 'Switch off' }).click();
+    await page.getByText('Schedule stopped').waitFor();
+    await page.getByRole('link', { name: 'Requested' }).waitFor();
+    await page.getByRole('link', { name: 'Switch off', exact: true }).click();
     await button('Update to latest').click();
     await button('Merge').click();
     await page.getByRole('radio', { name: 'Yours: 1' }).check();

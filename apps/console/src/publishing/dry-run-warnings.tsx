@@ -39,6 +39,8 @@ export function AffectedRequestsWarning({ previews }: { previews: readonly Previ
         {affected.length > maxListed && <li>and {affected.length - maxListed} more</li>}
       </ul>
       They may replace your values when they are published, or need an update and a new approval.
+      {affected.some(({ publishAt, isRollingOut }) => publishAt !== null && !isRollingOut) &&
+        ' An emergency change stops the scheduled ones.'}
     </Alert>
   );
 }

@@ -34,6 +34,7 @@ function statusOf({
   emergency,
   publishAt,
   isLive,
+  isBehind,
   isInvalid,
   needsAuthor,
   rollout,
@@ -44,6 +45,7 @@ function statusOf({
   if (isLive) return state === 'failed' ? ['Failed to expire', 'red'] : ['Live, temporary', 'violet'];
   if (state !== 'open' && state !== 'approved') return requestStatuses[state];
   if (rollout) return rolloutStatuses[rollout.state];
+  if (isBehind) return [publishAt === null ? 'Outdated' : 'Schedule stopped', 'orange'];
   if (isInvalid) return ['Invalid', 'red'];
   if (needsAuthor) return ['Needs a new author', 'red'];
   return state === 'approved' && publishAt !== null ? ['Scheduled', 'violet'] : requestStatuses[state];

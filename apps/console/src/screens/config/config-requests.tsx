@@ -44,7 +44,9 @@ export function ConfigRequests({ current: { projectId, key, until, untilBy } }: 
           <span className="grow">
             Change request <RequestLink projectId={projectId} requestId={request.id} title={request.title} />
           </span>
-          {request.publishAt !== null && <ScheduledTime time={request.publishAt} timeZone={request.timeZone} />}
+          {request.publishAt !== null && !request.isBehind && (
+            <ScheduledTime time={request.publishAt} timeZone={request.timeZone} />
+          )}
           <RequestStatus request={request} />
         </div>
       ))}

@@ -64,8 +64,8 @@ function toFieldRequest(request: ChangeRequestDetail, { projectId, key }: Config
   const { id: requestId, title, isLive, rollout, state, publishAt, items } = request;
   const { owned, patch, changes = [] } = items.find((item) => item.projectId === projectId && item.key === key) ?? {};
   if (isLive) return { projectId, requestId, title, kind: 'temporary', pointers: owned ? (owned.paths ?? ['']) : [] };
-  const kind =
-    rollout && isActive(rollout) ? 'rollout' : state === 'approved' && publishAt !== null ? 'scheduled' : 'request';
+  const isScheduled = state === 'approved' && publishAt !== null && !request.isBehind;
+  const kind = rollout && isActive(rollout) ? 'rollout' : isScheduled ? 'scheduled' : 'request';
   // A patch can set a value to what it is now, which is not among its changes.
   const patched = patch?.filter(({ op }) => op !== 'test').map(({ path }) => path) ?? [];
   return { projectId, requestId, title, kind, pointers: [...patched, ...changes.map(({ pointer }) => pointer)] };
@@ -79,7 +79,7 @@ function useFieldRequests(config: Config) {
   // One temporary change can take values over from another without creating a version.
   const liveIds = active.filter(({ isLive }) => isLive).map(({ id }) => id);
   return useQueries({
-    queries: active.slice(0, maxMarkedRequests).map(({ id: requestId, hash, state, rollout }) =>
+    queries: active.slice(0, maxMarkedRequests).map(({ id: requestId, hash, state, isBehind, rollout }) =>
       queryOptions({
         queryKey: [
           'project',
@@ -88,7 +88,7 @@ function useFieldRequests(config: Config) {
           key,
           'request',
           requestId,
-          { version, hash, state, rollout, liveIds },
+          { version, hash, state, isBehind, rollout, liveIds },
         ],
         retry: false,
         queryFn: async ({ signal }) =>

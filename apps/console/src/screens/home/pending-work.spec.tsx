@@ -69,6 +69,13 @@ describe('the pending work on the home page', () => {
     expect(await titlesIn('Unacknowledged emergencies')).toEqual(['outage']);
   });
 
+  it('marks an outdated change request, and gives the reason', async () => {
+    show({
+      [waiting]: pageOf(request('sale', { actions: ['update'], isBehind: true, problem: 'A config has changed.' })),
+    });
+    expect((await screen.findByText('Outdated')).closest('li')?.textContent).toContain('A config has changed.');
+  });
+
   it('asks for a review only while approvals are missing', async () => {
     const actions = ['approve'];
     show({

@@ -40,7 +40,9 @@ const toRequestRow = (request: ChangeRequest): Row => ({
       <Person id={request.createdBy} name={request.createdByName} />, <RelativeTime time={request.createdAt} />
     </>
   ),
-  reason: request.emergency ?? (request.state === 'failed' || request.state === 'rejected' ? request.problem : null),
+  reason:
+    request.emergency ??
+    (request.isBehind || request.state === 'failed' || request.state === 'rejected' ? request.problem : null),
 });
 
 const toRolloutRow = (rollout: RolloutSummary): Row => ({
