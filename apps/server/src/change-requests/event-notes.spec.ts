@@ -56,8 +56,8 @@ describe('rewordEventNote', () => {
 });
 
 describe('rewordProblem', () => {
-  it('rewords the error of a failed attempt to publish', () => {
-    expect(rewordProblem({ state: 'published', problem: storedNote })).toBe(rewordedNote);
+  it('drops the error of an earlier attempt once the change request is published', () => {
+    expect(rewordProblem({ state: 'published', problem: storedNote })).toBeNull();
   });
 
   it('keeps the note of a withdrawal', () => {

@@ -80,8 +80,11 @@ export function rewordEventNote({
 }
 
 /** Like `rewordEventNote`, for the `problem` of a closed change request. After a withdrawal, that may be a user's note. */
-export const rewordProblem = ({ state, problem }: Pick<ClosedRequestEntity, 'state' | 'problem'>): string | null =>
-  problem === null || state === 'withdrawn' ? problem : inCurrentWording(problem);
+export function rewordProblem({ state, problem }: Pick<ClosedRequestEntity, 'state' | 'problem'>): string | null {
+  // A published change request still stores the error of an earlier attempt, which belongs only in its events.
+  if (problem === null || state === 'published') return null;
+  return state === 'withdrawn' ? problem : inCurrentWording(problem);
+}
 
 /** Filters the `problem` of a closed change request, which is a copy of an event's note. */
 export async function withVisibleProblem(
@@ -90,7 +93,7 @@ export async function withVisibleProblem(
   visibleProjects: VisibleProjects,
 ): Promise<ClosedRequestEntity> {
   const { id: requestId, modIndex: index, state, problem: note } = changeRequest;
-  // A published change request keeps the error of an earlier failed attempt.
+  // The stored problem of a published change request comes from a failed attempt.
   const type = state === 'published' ? 'failed' : state;
   return {
     ...changeRequest,
