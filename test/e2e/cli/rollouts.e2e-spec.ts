@@ -262,7 +262,7 @@ describe('safeguards', () => {
 
   it('name --stages in writes and previews, and let an emergency through', async () => {
     await put('safeguards', { stages: [{ percent: 100, seconds: 60 }] });
-    const hint = like(/at least as cautious as 100%\/1m\. Use --stages /);
+    const hint = like(/at least as cautious as 100%\/1m\. Use --stages .*\(--until\) are not possible/);
     const change = ['replace', 'host-0', 'spare'];
 
     expect(await shell.cg(...change)).toMatchObject({ code: 0, out: like(/"spare"\n$/), err: hint });

@@ -22,7 +22,7 @@ export const withFlagNames = (message: string): string =>
 /** Returns the error's message, with advice for users of `cg`. */
 export function errorMessage({ keyword, message, cause, rolloutId }: InputError): string {
   if (cause && keyword === 'stages-required')
-    return `${cause} Use --stages to roll it out in these stages, or --emergency "REASON" to skip them.`;
+    return `${cause} Use --stages to roll it out in these stages, or --emergency "REASON" to skip them. Temporary updates (--until) are not possible in this project.`;
   if (cause && rolloutId)
     return `${cause} Wait until it finishes, or halt it with \`cg rollout halt ${rolloutId.slice(0, 8)}\`. --emergency "REASON" halts it and applies the change.`;
   return withFlagNames(message);

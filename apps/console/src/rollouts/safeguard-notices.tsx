@@ -124,7 +124,8 @@ export function StagesRequired({ projectId, isRejected }: StagesRequiredProps) {
       role={isRejected ? 'alert' : 'status'}
     >
       This project requires a rollout for updates.
-      {stages && ` Its stages must be at least as cautious as ${formatStages(stages)}.`}
+      {stages && ` Its stages must be at least as cautious as ${formatStages(stages)}.`} A rollout cannot expire, so
+      temporary updates are not possible.
     </Alert>
   );
 }
