@@ -31208,6 +31208,20 @@ components:
             - type: string
             - type: number
             - type: boolean
+        permanentContent:
+          description: The content with the original values in place of temporary ones. Present only if the current `content` has temporary values, and the config itself is not temporary.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
         deletedAt:
           type: string
           format: date-time
@@ -31592,6 +31606,20 @@ components:
           description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
         content:
           description: Any JSON value. Stored and returned in canonical form.
+          example:
+            host: db.internal
+            port: 5432
+          anyOf:
+            - type: object
+              additionalProperties: true
+              nullable: true
+            - type: array
+              items: {}
+            - type: string
+            - type: number
+            - type: boolean
+        permanentContent:
+          description: The content with the original values in place of temporary ones. Present only if the current `content` has temporary values, and the config itself is not temporary.
           example:
             host: db.internal
             port: 5432

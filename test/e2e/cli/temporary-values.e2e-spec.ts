@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../support/command-line';
@@ -106,4 +106,63 @@ it('warns when a rollback replaces a secret reference with plain text', async ()
   await world.asAdmin('put', `/v1/projects/${menu.project.id}/secrets/host`).send({ value: 'db.secret' });
   await menu.patch([replace('/host', { $secret: 'host' })]).expect(201);
   expect(await cg('rollback', 'menu')).toContain('returns to plain text');
+});
+
+describe('a directory of config files', () => {
+  let directory: string;
+  const read = (): string => readFileSync(join(directory, 'menu.json'), 'utf8');
+  const edit = (from: string, to: string): void =>
+    writeFileSync(join(directory, 'menu.json'), read().replace(from, to));
+
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), 'cg-apply-'));
+  });
+  afterEach(() => rmSync(directory, { recursive: true }));
+
+  it('gets no temporary value from cg apply, so that a later edit to that value is applied', async () => {
+    await cg('pull', directory);
+    const id = await setTemporarily('db.spare');
+    edit('"a"', '"b"');
+    expect(await cg('apply', directory)).toContain('menu has temporary values');
+    expect(JSON.parse(read())).toEqual({ host: 'db.old', allow: ['b'] });
+    await cg('apply', directory);
+    expect(await menu.content()).toEqual({ host: 'db.spare', allow: ['b'] });
+    await cg('requests', 'expire', id);
+    edit('db.old', 'db.spare');
+    await cg('apply', directory);
+    expect(await menu.content()).toEqual({ host: 'db.spare', allow: ['b'] });
+  });
+
+  it('gets no temporary value from cg pull, and keeps an edit to that value until it can be applied', async () => {
+    const id = await setTemporarily('db.spare');
+    await cg('pull', directory);
+    expect(JSON.parse(read())).toEqual(initial);
+    expect((await shell.cg('diff', directory)).out).toContain('(temporary change on the server)');
+    edit('db.old', 'db.spare');
+    await cg('apply', directory);
+    await cg('set', 'menu#/allow/0', 'b');
+    await cg('pull', directory);
+    await cg('requests', 'expire', id);
+    await cg('apply', directory);
+    expect(await menu.content()).toEqual({ host: 'db.spare', allow: ['b'] });
+  });
+
+  it('does not repeat its own temporary change after the expiry', async () => {
+    await cg('pull', directory);
+    edit('db.old', 'db.spare');
+    const { out } = await shell.cg('apply', directory, '--until', '+1h', '-o', 'json');
+    await cg('pull', directory);
+    await cg('requests', 'expire', (JSON.parse(out) as { id: string }).id);
+    await cg('apply', directory);
+    expect(await menu.content()).toEqual(initial);
+  });
+
+  it('replaces only the temporary line of a text that was edited after a pull', async () => {
+    await cg('set', 'menu', JSON.stringify('a=1\nb=1\nc=1\n'));
+    await cg('set', 'menu', JSON.stringify('a=9\nb=1\nc=9\n'), '--until', '+1h');
+    await cg('pull', directory);
+    edit('a=1', 'a=2');
+    await cg('apply', directory);
+    expect([JSON.parse(read()), await menu.content()]).toEqual(['a=2\nb=1\nc=1\n', 'a=2\nb=1\nc=9\n']);
+  });
 });

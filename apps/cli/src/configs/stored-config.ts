@@ -11,7 +11,8 @@ import { loadUserNames } from '../users/user-names';
 export type ConfigItem = WithOptional<ApiSchemas['ConfigItemDto'], 'updatedByName'>;
 
 /** A config on the server, with its content. */
-export type StoredConfig = WithOptional<ApiSchemas['ConfigDto'], 'updatedByName'>;
+export type StoredConfig = WithOptional<ApiSchemas['ConfigDto'], 'updatedByName'> &
+  Pick<ConfigItem, 'permanentContent'>;
 
 export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
   `/v1/projects/${project.id}/configs/${encodeURIComponent(key)}`;

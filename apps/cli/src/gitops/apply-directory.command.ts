@@ -244,6 +244,7 @@ async function submitApply(context: Context, plan: ApplyPlan, options: Options):
     note: merge ? formatMergeNote(merge, note) : note,
     ...(await describeOrigin(comparison, directory, keys)),
   });
+  if (options.until !== undefined) recordSent(comparison, steps);
   return withFileLocations(steps, context.targetFlags, () =>
     applyOrOpenRequest(context, options, buildDraft, () => {
       recordSent(comparison, steps);

@@ -63,6 +63,11 @@ export class CommitMergeBase implements MergeBase {
     return committedValue((await this.folder.configsAt(lastApplied.commit)).get(key), local, stored);
   }
 
+  /** Always false, because a commit records no versions. */
+  isCurrent(): boolean {
+    return false;
+  }
+
   /** Always false, because the commits show whether a file is new. */
   async mayBeDeleted(): Promise<boolean> {
     return false;

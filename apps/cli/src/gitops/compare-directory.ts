@@ -1,4 +1,5 @@
 import { describeDuplicateProperties } from '@config-guardian/protocols';
+import { isSameJsonValue } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
@@ -164,6 +165,15 @@ export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
   }
 }
 
+export const describeTemporaryValues = (key: string): string =>
+  `${key} has temporary values on the server. They are not written to its file.`;
+
+/** Whether the file already has all of the server's changes except for temporary values. */
+export function lacksOnlyTemporaryValues({ plan, files }: Pick<Comparison, 'plan' | 'files'>, key: string): boolean {
+  const [merged, local] = [plan.permanentFiles.get(key), files.get(key)];
+  return merged !== undefined && local !== undefined && isSameJsonValue(merged, local.value);
+}
+
 export interface Difference {
   readonly key: string;
   /**
@@ -172,6 +182,8 @@ export interface Difference {
   readonly state: 'new' | 'changed' | 'deleted' | 'newer' | 'conflict';
   /** The diff from the server to the file, or from the file to the server for `newer`. */
   readonly changes: readonly Change[];
+  /** Set for `newer` if all changes are temporary values, which `cg pull` does not write. */
+  readonly isTemporary?: true;
 }
 
 const diffMarkers = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
@@ -198,12 +210,21 @@ export function listDifferences({ plan, files, serverConfigs }: Comparison): rea
         ? toDifference(step.stored.key, 'deleted')
         : toDifference(step.local.key, states[step.kind], step.local),
     ),
-    ...plan.outdatedKeys.map((key) => toDifference(key, 'newer')),
+    ...plan.outdatedKeys.map((key) => ({
+      ...toDifference(key, 'newer'),
+      ...(lacksOnlyTemporaryValues({ plan, files }, key) && { isTemporary: true as const }),
+    })),
     ...plan.conflicts.map(({ key }) => toDifference(key, 'conflict')),
   ].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
 export const describeDifferences = (differences: readonly Difference[]): readonly string[] =>
-  differences.flatMap(({ key, state, changes }) =>
-    hangingIndent([`${diffMarkers[state]} ${key}${stateLabels[state]}`, ...describeChanges(changes)], 4),
+  differences.flatMap(({ key, state, changes, isTemporary }) =>
+    hangingIndent(
+      [
+        `${diffMarkers[state]} ${key}${isTemporary ? '  (temporary change on the server)' : stateLabels[state]}`,
+        ...describeChanges(changes),
+      ],
+      4,
+    ),
   );

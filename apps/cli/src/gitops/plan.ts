@@ -21,6 +21,8 @@ export interface MergeBase {
     local: LocalConfig | undefined,
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined>;
+  /** Whether the directory was last synchronized with this version. The base then lacks only its temporary values. */
+  isCurrent(stored: StoredConfig): boolean;
   /** Whether a config that has no base may have been deleted on the server. */
   mayBeDeleted(key: string): Promise<boolean>;
 }
@@ -53,11 +55,12 @@ export interface Conflict {
   readonly baseRemoval?: string;
 }
 
-type Outcome =
+type Outcome = (
   | Step
   | Conflict
   | { readonly kind: 'newer'; readonly key: string }
-  | { readonly kind: 'same'; readonly stored: StoredConfig };
+  | { readonly kind: 'same'; readonly stored: StoredConfig }
+) & { readonly permanentFile?: readonly [key: string, value: JsonValue] };
 
 /** The result of a three-way comparison of the files and the server. */
 export interface Plan {
@@ -68,6 +71,11 @@ export interface Plan {
   readonly outdatedKeys: readonly string[];
   /** Configs whose file matches the server. */
   readonly unchangedConfigs: readonly StoredConfig[];
+  /**
+   * The merged content for the files of configs that have temporary values. It leaves those values out, because a file
+   * would keep them after they expire.
+   */
+  readonly permanentFiles: ReadonlyMap<string, JsonValue>;
 }
 
 /** The maximum number of concurrent lookups on the server and in git. */
@@ -99,6 +107,7 @@ export async function createPlan(
     conflicts: classified.filter((outcome) => outcome.kind === 'conflict'),
     outdatedKeys: classified.flatMap((outcome) => (outcome.kind === 'newer' ? [outcome.key] : [])),
     unchangedConfigs: classified.flatMap((outcome) => (outcome.kind === 'same' ? [outcome.stored] : [])),
+    permanentFiles: new Map(classified.flatMap(({ permanentFile }) => (permanentFile ? [permanentFile] : []))),
   };
 }
 
@@ -122,7 +131,9 @@ async function classify(
   const conflict: Conflict = { kind: 'conflict', key, local, stored };
   if (!local) {
     if (!stored || base === undefined) return undefined;
-    return isSameJsonValue(base, stored.content) ? { kind: 'delete', stored } : { ...conflict, conflictingPaths: [] };
+    return mergeBase.isCurrent(stored) || isSameJsonValue(base, stored.content)
+      ? { kind: 'delete', stored }
+      : { ...conflict, conflictingPaths: [] };
   }
   if (!stored) {
     if (base !== undefined) return isSameJsonValue(base, local.value) ? { kind: 'newer', key } : conflict;
@@ -131,6 +142,20 @@ async function classify(
   if (base === undefined) return conflict;
   // If the server is unchanged, skip the merge to keep the file's field order.
   if (isSameJsonValue(base, stored.content)) return { kind: 'update', local, stored, isMerged: false };
+  // An edit replaces a temporary value that the last pull or apply has reported.
+  const outcome = mergeBase.isCurrent(stored)
+    ? toMergedOutcome(local, stored, overlayEdits(base, local.value, stored.content))
+    : mergeBothSides(base, local, stored);
+  if (outcome.kind === 'conflict' || stored.permanentContent === undefined) return outcome;
+  return { ...outcome, permanentFile: [key, overlayEdits(base, local.value, stored.permanentContent)] };
+}
+
+/** Repeats the edits from `base` to `edited` on `target`. They win any conflict. */
+export const overlayEdits = (base: JsonValue, edited: JsonValue, target: JsonValue): JsonValue =>
+  (mergeText(base, edited, target) ?? mergeDocuments(base, target, edited)).content ?? null;
+
+function mergeBothSides(base: JsonValue, local: LocalConfig, stored: StoredConfig): Outcome {
+  const conflict: Conflict = { kind: 'conflict', key: stored.key, local, stored };
   const mergedText = mergeText(base, local.value, stored.content);
   // In any other format, the lines of the text are not the lines of the file.
   if (mergedText?.conflicts.length && local.format === 'text')
@@ -139,8 +164,11 @@ async function classify(
     mergedText?.conflicts.length === 0
       ? { content: mergedText.content }
       : mergeDocuments(base, stored.content, local.value);
-  if (conflictingPaths.length > 0) return { ...conflict, conflictingPaths };
-  if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key };
+  return conflictingPaths.length > 0 ? { ...conflict, conflictingPaths } : toMergedOutcome(local, stored, content);
+}
+
+function toMergedOutcome(local: LocalConfig, stored: StoredConfig, content: JsonValue): Outcome {
+  if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key: stored.key };
   return {
     kind: 'update',
     local: { ...local, value: content },

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import { defineCommand, asOfOption, withContext } from '../command-line/command';
@@ -6,12 +7,14 @@ import { formatCount } from '../command-line/output';
 import { abortCommand } from '../command-line/command-error';
 import type { Lines } from '../command-line/terminal-text';
 import { hangingIndent, toLines } from '../command-line/terminal-text';
+import type { StoredConfig } from '../configs/stored-config';
 import { FormatError } from '../files/file-format';
 import { makeFolder } from '../files/make-folder';
 import type { Comparison } from './compare-directory';
-import { compareDirectory } from './compare-directory';
+import { compareDirectory, describeTemporaryValues, lacksOnlyTemporaryValues } from './compare-directory';
 import { describeConflict } from './conflicts';
 import { backUpFile, backupDirectory } from './backups';
+import type { FileMapping } from './file-mappings';
 import type { DirectoryFiles, LocalConfig, InvalidFile } from './local-configs';
 import { parseDirectory, readFiles } from './local-configs';
 import { mergeSchemaNames } from './merge-schema-names';
@@ -75,9 +78,17 @@ export const pullCommand = (): Command =>
             skipReasons.set(key, describeFileError(error) ?? abortPull(error, writtenCount, comparison, directory));
           }
         };
+        const recordPermanent = (stored: StoredConfig, file: FileMapping | undefined): void => {
+          pulledVersions?.record(stored, file, stored.permanentContent);
+          if (stored.permanentContent !== undefined) context.out.message(describeTemporaryValues(stored.key));
+        };
         for (const key of keysToWrite(comparison, force)) {
           const stored = serverConfigs.get(key);
           const local = comparison.files.get(key);
+          if (stored && lacksOnlyTemporaryValues(comparison, key)) {
+            recordPermanent(stored, local);
+            continue;
+          }
           const fileToBackUp = replaceableFiles.get(key) ?? (conflictKeys.has(key) ? local : undefined);
           write(key, () => {
             if (fileToBackUp)
@@ -86,9 +97,9 @@ export const pullCommand = (): Command =>
               );
             const file = local ?? replaceableFiles.get(key) ?? missingFiles.find((missing) => missing.key === key);
             if (stored) {
-              if (file) updateFile(directory, file, stored.content);
-              const writtenFile = file ?? createFile(directory, stored, format, context.out);
-              pulledVersions?.record(stored, writtenFile);
+              const content = fileContentOf(comparison, stored);
+              if (file) updateFile(directory, file, content);
+              recordPermanent(stored, file ?? createFile(directory, { ...stored, content }, format, context.out));
               return;
             }
             if (local) {
@@ -104,10 +115,15 @@ export const pullCommand = (): Command =>
         for (const step of plan.steps) {
           if (step.kind !== 'update') continue;
           const { local, stored, isMerged } = step;
-          if (isMerged) write(stored.key, () => updateFile(directory, local, local.value));
-          if (!skipReasons.has(stored.key)) pulledVersions?.record(stored, local);
+          const hasTemporaryValues = plan.permanentFiles.has(stored.key);
+          const content = hasTemporaryValues ? fileContentOf(comparison, stored) : local.value;
+          if (hasTemporaryValues ? !lacksOnlyTemporaryValues(comparison, stored.key) : isMerged)
+            write(stored.key, () => updateFile(directory, local, content));
+          if (skipReasons.has(stored.key)) continue;
+          if (hasTemporaryValues) recordPermanent(stored, local);
+          else pulledVersions?.record(stored, local);
         }
-        for (const stored of plan.unchangedConfigs) pulledVersions?.record(stored, files.get(stored.key));
+        for (const stored of plan.unchangedConfigs) pulledVersions?.recordMatch(stored, files.get(stored.key));
         try {
           schemas.save();
           for (const [key, name] of schemaNames) pulledVersions?.schemaNames.set(key, name);
@@ -145,6 +161,11 @@ export const pullCommand = (): Command =>
         if (skipReasons.size > 0) abortCommand('differs', [...[...skipReasons].flatMap(describeSkipped), ...hints]);
       }),
     );
+
+function fileContentOf({ plan }: Comparison, { key, content, permanentContent = content }: StoredConfig): JsonValue {
+  const merged = plan.permanentFiles.get(key);
+  return merged === undefined ? permanentContent : merged;
+}
 
 function describeSkipped([key, lines]: readonly [string, Lines]): readonly string[] {
   const [reason, ...details] = toLines(lines);

@@ -31,12 +31,17 @@ export class PulledMergeBase implements MergeBase {
     return this.pulledVersions.mappedNameOf(key);
   }
 
+  isCurrent(stored: StoredConfig): boolean {
+    return this.pulledVersions.isCurrent(stored);
+  }
+
   async contentOf(
     key: string,
     local: LocalConfig | undefined,
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined> {
-    if (stored && this.pulledVersions.isCurrent(stored)) return stored.content;
+    const permanentBase = this.pulledVersions.permanentContentOf(key);
+    if (stored && this.isCurrent(stored)) return permanentBase === undefined ? stored.content : permanentBase;
     // If an earlier run was interrupted before the server responded, the server may have that run's content.
     const sentValue = stored && this.pulledVersions.findSentValue(stored);
     if (sentValue !== undefined) return sentValue;
@@ -53,6 +58,7 @@ export class PulledMergeBase implements MergeBase {
     }
     // The recorded hash identifies the base even if the pulled version has been pruned since.
     if (stored && this.pulledVersions.isUnchanged(key, stored.content)) return stored.content;
+    if (permanentBase !== undefined) return permanentBase;
     return pulledVersion === undefined ? undefined : this.#fetchVersion(key, pulledVersion);
   }
 

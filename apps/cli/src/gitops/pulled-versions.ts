@@ -13,6 +13,8 @@ import { mappedNameOf } from './file-mappings';
 interface VersionRecord {
   readonly version: number;
   readonly hash: string;
+  /** The base as JSON, if the file was written without the version's temporary values. */
+  readonly permanent?: string | undefined;
   /** The config's file, if it was mapped in `.files.yaml`. */
   readonly mappedName?: string | undefined;
 }
@@ -66,6 +68,11 @@ export class PulledVersions {
     return this.#records.get(key)?.version;
   }
 
+  permanentContentOf(key: string): JsonValue | undefined {
+    const permanent = this.#records.get(key)?.permanent;
+    return permanent === undefined ? undefined : parseStored(permanent);
+  }
+
   mappedNameOf(key: string): string | undefined {
     return this.#records.get(key)?.mappedName;
   }
@@ -83,9 +90,25 @@ export class PulledVersions {
   record(
     { key, version, content }: Pick<StoredConfig, 'key' | 'version' | 'content'>,
     file: FileMapping | undefined,
+    base: JsonValue = content,
   ): void {
-    this.#records.set(key, { version, hash: hashOf(content), mappedName: mappedNameOf(file) });
+    const permanent = base === content ? undefined : jsonText(base);
+    this.#records.set(key, { version, hash: hashOf(base), permanent, mappedName: mappedNameOf(file) });
     this.#sent.delete(key);
+  }
+
+  /**
+   * Records a config that matches its file. An edit that only matches another change's temporary value stays an edit, so
+   * that it is applied after the expiry.
+   */
+  recordMatch(stored: StoredConfig, file: FileMapping | undefined): void {
+    const { key, content, permanentContent } = stored;
+    const isPendingEdit =
+      permanentContent !== undefined &&
+      this.#records.has(key) &&
+      !this.isUnchanged(key, content) &&
+      this.findSentValue(stored) === undefined;
+    this.record(stored, file, isPendingEdit ? permanentContent : content);
   }
 
   forget(key: string): void {

@@ -1,10 +1,13 @@
 // Keeps the directory and its record of pulled versions in step with what `cg apply` sends to the server.
+import { isSameJsonValue } from '@config-guardian/values';
 import type { Output } from '../command-line/output';
 import type { StoredConfig } from '../configs/stored-config';
 import { FormatError } from '../files/file-format';
 import type { Comparison } from './compare-directory';
+import { describeTemporaryValues } from './compare-directory';
 import { mappedNameOf } from './file-mappings';
-import type { Step } from './plan';
+import type { Plan, Step } from './plan';
+import { overlayEdits } from './plan';
 import type { Changeset } from './send-changeset';
 import { updateFile } from './write-files';
 
@@ -43,9 +46,11 @@ export function recordApplied(
 ): void {
   if (!pulledVersions) return;
   const isRecorded = (stored: StoredConfig): boolean =>
-    pulledVersions.isCurrent(stored) && pulledVersions.mappedNameOf(stored.key) === mappedNameOf(files.get(stored.key));
+    pulledVersions.isCurrent(stored) &&
+    pulledVersions.permanentContentOf(stored.key) === undefined &&
+    pulledVersions.mappedNameOf(stored.key) === mappedNameOf(files.get(stored.key));
   if (steps.length === 0 && plan.unchangedConfigs.every(isRecorded)) return;
-  for (const stored of plan.unchangedConfigs) pulledVersions.record(stored, files.get(stored.key));
+  for (const stored of plan.unchangedConfigs) pulledVersions.recordMatch(stored, files.get(stored.key));
   const versions = new Map(changeset.items.map(({ key, version }) => [key, version]));
   for (const step of steps) {
     if (step.kind === 'delete') {
@@ -53,14 +58,26 @@ export function recordApplied(
       continue;
     }
     const { key, value: content, path } = step.local;
+    const { file, base } = withoutTemporaryValues(plan, step);
+    if (!isSameJsonValue(base, content)) out.message(describeTemporaryValues(key));
     const isWritten = tryWrite(out, `Could not merge the server's changes to ${key} into ${path}`, () => {
-      if (step.kind !== 'update' || !step.isMerged) return;
-      updateFile(directory, step.local, content);
+      if (step.kind !== 'update' || !(step.isMerged || plan.permanentFiles.has(key))) return;
+      if (isSameJsonValue(file, files.get(key)?.value ?? null)) return;
+      updateFile(directory, step.local, file);
       out.message(`Merged the server's changes to ${key} into ${path}.`);
     });
-    if (isWritten) pulledVersions.record({ key, version: versions.get(key) ?? 0, content }, step.local);
+    if (isWritten) pulledVersions.record({ key, version: versions.get(key) ?? 0, content }, step.local, base);
   }
   tryWrite(out, 'Could not record the base versions for the next run', () => pulledVersions.save());
+}
+
+/** Returns the content of an applied step's file, and the base of its next comparison. */
+function withoutTemporaryValues({ permanentFiles }: Plan, step: Exclude<Step, { kind: 'delete' }>) {
+  const { key, value } = step.local;
+  const file = permanentFiles.get(key);
+  if (file === undefined || step.kind === 'create') return { file: value, base: value };
+  const { content, permanentContent = content } = step.stored;
+  return { file, base: overlayEdits(content, value, permanentContent) };
 }
 
 /** Reports a file error without failing the command, because the server has already applied the change. */

@@ -15,8 +15,9 @@ import type { ListConfigsQuery } from './configs.dto';
 import { configs } from './configs.table';
 import type { KeyRange } from './config-search';
 import { ConfigSearch, toListOptions } from './config-search';
+import { permanentContentOf } from './expiring-contents';
 
-type ConfigItem = ConfigView & { readonly content?: JsonText };
+type ConfigItem = ConfigView & { readonly content?: JsonText; readonly permanentContent?: JsonText };
 
 /** Lists and searches the configs of one project, from the in-memory state. */
 @Injectable()
@@ -45,9 +46,17 @@ export class ConfigList {
     const { state } = this.consensus;
     const toItem = (config: ConfigEntity): ConfigItem => ({
       ...toConfigView(state, context, configSummary(config)),
-      ...(include === 'content' && { content: new JsonText(config.content) }),
+      ...(include === 'content' && this.#contentsOf(config)),
     });
     return toPage(rows, { limit, maxBytes: this.settings.maxResponseBytes }, toItem, ({ key }) => [key]);
+  }
+
+  #contentsOf(config: ConfigEntity): Pick<ConfigItem, 'content' | 'permanentContent'> {
+    const permanent = permanentContentOf(this.consensus.state, config);
+    return {
+      content: new JsonText(config.content),
+      ...(permanent !== null && { permanentContent: new JsonText(permanent) }),
+    };
   }
 
   async #search(range: KeyRange, q: string, limit: number, deadline: Deadline): Promise<readonly ConfigEntity[]> {

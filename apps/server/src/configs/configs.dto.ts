@@ -211,6 +211,15 @@ export class ConfigItemDto extends ConfigMetadataDto {
   @AnyJson({ ...configContentProperty, required: false })
   readonly content?: JsonValue;
 
+  @AnyJson({
+    ...configContentProperty,
+    required: false,
+    description:
+      'The content with the original values in place of temporary ones. Present only if the current `content` has ' +
+      'temporary values, and the config itself is not temporary.',
+  })
+  readonly permanentContent?: JsonValue;
+
   @ApiPropertyOptional({
     format: 'date-time',
     description: 'The time of the deletion. Present only with `deleted=true`.',

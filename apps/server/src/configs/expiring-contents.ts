@@ -10,6 +10,7 @@ import type { OwnershipFields } from '../change-requests/core/temporary-values.r
 import type { StateView } from '../consensus/state/state';
 import { baseVersionOf } from './config-base.rules';
 import type { BaseVersionField } from './config-base.rules';
+import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
 
 export interface PlannedWrite extends BaseVersionField {
@@ -25,10 +26,7 @@ export async function* contentsAfterExpiries(
   newContent: string,
   readBase: (version: number | null) => Promise<string | null>,
 ): AsyncGenerator<{ readonly requestId: string; readonly content: string }> {
-  const untilOf = (requestId: string): number => Date.parse(state.of(changeRequests).get(requestId)?.until ?? '');
-  const rows = temporaryValuesOf(state, write)
-    .filter(({ requestId }) => requestId !== write.planned?.releases)
-    .sort((a, b) => untilOf(a.requestId) - untilOf(b.requestId));
+  const rows = inExpiryOrder(state, write).filter(({ requestId }) => requestId !== write.planned?.releases);
   if (rows.length === 0) return;
   const before = parseContent(state.of(configs).get(write.projectId, write.key)?.content);
   const after = parseContent(newContent);
@@ -48,4 +46,23 @@ export async function* contentsAfterExpiries(
     const content = serializeOrNull(value);
     if (content !== null) yield { requestId: row.requestId, content };
   }
+}
+
+/**
+ * Returns the content with the original values in place of temporary ones. Returns null if it has no temporary values,
+ * or if the config itself is temporary.
+ */
+export function permanentContentOf(state: StateView, config: ConfigEntity): string | null {
+  const rows = inExpiryOrder(state, config);
+  if (rows.length === 0) return null;
+  const current = parseContent(config.content);
+  const content = serializeOrNull(
+    rows.reduce((value, row) => applyInverse(moveLines(parseInverse(row.inverse), current, value), value), current),
+  );
+  return content === config.content ? null : content;
+}
+
+function inExpiryOrder(state: StateView, config: Pick<ConfigEntity, 'projectId' | 'key'>) {
+  const untilOf = (requestId: string): number => Date.parse(state.of(changeRequests).get(requestId)?.until ?? '');
+  return temporaryValuesOf(state, config).toSorted((a, b) => untilOf(a.requestId) - untilOf(b.requestId));
 }
