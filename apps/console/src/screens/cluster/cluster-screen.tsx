@@ -33,7 +33,8 @@ export function ClusterScreen() {
       <QueryView query={clusterQuery}>
         {({ members, commitIndex }) => (
           <Table columns={['Node', 'Role', 'Status', 'Version']} hasActions>
-            {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress }) => {
+            {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress, encryption }) => {
+              const cannotDecrypt = encryption.status === 'cannot-decrypt';
               const isUnreachable = lastContactMs === null || lastContactMs > unreachableAfterMs;
               const lag = matchIndex === null || isLeader ? 0 : Math.max(0, commitIndex - matchIndex);
               return (
@@ -52,6 +53,15 @@ export function ClusterScreen() {
                   <td>
                     {isUnreachable && !isLeader ? (
                       <StatusBadge tone="red">unreachable</StatusBadge>
+                    ) : cannotDecrypt || encryption.status === 'mismatch' ? (
+                      <>
+                        <StatusBadge tone={cannotDecrypt ? 'red' : 'orange'}>
+                          {cannotDecrypt ? 'cannot decrypt' : 'key mismatch'}
+                        </StatusBadge>
+                        <div className="aside">
+                          <UserText>{encryption.detail}</UserText>
+                        </div>
+                      </>
                     ) : lag > 100 ? (
                       <StatusBadge tone="orange">{`${lag.toLocaleString('en')} entries behind`}</StatusBadge>
                     ) : (
@@ -62,7 +72,7 @@ export function ClusterScreen() {
                     {version}
                   </td>
                   <td className="col-narrow">
-                    {currentUser?.isAdmin && !isLeader && !isUnreachable && role === 'voter' && (
+                    {currentUser?.isAdmin && !isLeader && !isUnreachable && !cannotDecrypt && role === 'voter' && (
                       <ConfirmButton
                         label="Make leader"
                         target={id}
