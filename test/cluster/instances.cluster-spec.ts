@@ -55,3 +55,17 @@ it('every node lists the instances of all nodes, wherever their reports arrive, 
     });
     await Promise.all(clients.map((client) => client.close()));
   }));
+
+it('does not report a node that shut down cleanly as unreachable, even after a restart of the node that is asked', () =>
+  withCluster({ size: 3 }, async (cluster) => {
+    const { projectId } = await createProject(cluster.admin, 'instances', ['app']);
+    const [stopped, asked] = (await cluster.followers()) as [ClusterNode, ClusterNode];
+    await stopped.stop();
+    await asked.stop();
+    await asked.start();
+    await eventually('no node is unreachable', async () => {
+      const headers = cluster.admin.authorization;
+      const response = await fetch(`${asked.url}/v1/projects/${projectId}/instances`, { headers });
+      return response.ok && ((await response.json()) as InstancesDto).unreachableNodes.length === 0;
+    });
+  }));

@@ -7,6 +7,7 @@ import { flushLog } from './common/log-destination';
 import { ConsensusNode } from './consensus/consensus-node';
 import { tryTransferLeadership } from './consensus/leadership-transfer';
 import { ReadWorkers } from './read/workers/read-workers';
+import { StoppedNodes } from './instances/stopped-nodes';
 import { Watchers } from './read/watch/watchers';
 
 /** A leadership transfer takes a few round trips. If it takes longer, no other node is able to take over. */
@@ -45,6 +46,7 @@ export async function stopNode(
     app.get(Watchers, { strict: false }).stop();
     await stopWorkers(app.get(ReadWorkers, { strict: false }), requests, logger);
     await drainRequests(app.getHttpServer(), requests, logger);
+    await app.get(StoppedNodes, { strict: false }).announceStop();
     await app.close();
   } catch (error) {
     logger.error(`shutdown failed: ${String(error)}`);

@@ -4,11 +4,12 @@ import { ReadModule } from '../read/read.module';
 import { AppliedReportsService } from './applied-reports';
 import { InstancesController } from './instances.controller';
 import { InstancesService } from './instances.service';
+import { StoppedNodes } from './stopped-nodes';
 
 @Module({
   imports: [ProjectsModule, ReadModule],
   controllers: [InstancesController],
-  providers: [AppliedReportsService, InstancesService],
+  providers: [AppliedReportsService, InstancesService, StoppedNodes],
   exports: [InstancesService],
 })
 export class InstancesModule {}

@@ -17,6 +17,7 @@ import type { InstanceStream } from './instance-registry';
 import type { ConnectionsDto, InstancesDto } from './instances.dto';
 import { mergeInstances } from './merge-instances.rules';
 import type { InstanceAtNode } from './merge-instances.rules';
+import { StoppedNodes } from './stopped-nodes';
 
 /** An instance's report of the index that it has applied. */
 export interface AppliedReport extends InstanceIdentity {
@@ -65,6 +66,7 @@ export class InstancesService implements OnModuleInit {
     private readonly readiness: Readiness,
     private readonly authentication: ApiKeyAuthentication,
     private readonly usage: ApiKeyUsage,
+    private readonly stoppedNodes: StoppedNodes,
   ) {}
 
   onModuleInit(): void {
@@ -77,7 +79,7 @@ export class InstancesService implements OnModuleInit {
     });
     this.authentication.onInvalidKey(({ headers }) => {
       const identity = identityOf(headers);
-      if (identity && !this.#registry.recordInvalidKey(identity)) void this.requestFromPeers(refusalMethod, identity);
+      if (identity && !this.#registry.recordInvalidKey(identity)) void this.#broadcast(refusalMethod, identity);
     });
     this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.recordInvalidKey(body as InstanceIdentity) }));
     this.network.on(listMethod, (body) => this.#listLocal(body as ListRequest));
@@ -92,7 +94,7 @@ export class InstancesService implements OnModuleInit {
   async report(report: AppliedReport, sdk: string): Promise<void> {
     const isKnown = this.#record(report);
     if (isKnown && !report.isLeaving) return;
-    const { responses } = await this.requestFromPeers<{ readonly isKnown: boolean }>(reportMethod, report);
+    const { responses } = await this.#broadcast<{ readonly isKnown: boolean }>(reportMethod, report);
     if (report.isLeaving || responses.some(([, response]) => response.isKnown)) return;
     if (!this.#registry.report(report.projectId, report, sdk, report.index, report.problem))
       reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
@@ -160,8 +162,15 @@ export class InstancesService implements OnModuleInit {
     return isKnown;
   }
 
+  /** Sends the request to all other nodes. `unreachable` names those that did not respond and may have instances. */
+  async requestFromPeers<PeerResponse>(method: string, body: object) {
+    const { responses, unreachable } = await this.#broadcast<PeerResponse>(method, body);
+    const reachable = responses.map(([nodeId]) => nodeId);
+    return { responses, unreachable: await this.stoppedNodes.omitFrom(unreachable, reachable) };
+  }
+
   /** Sends the request to all other nodes. Returns their responses by node ID, and the IDs of the nodes that failed. */
-  async requestFromPeers<PeerResponse>(
+  async #broadcast<PeerResponse>(
     method: string,
     body: object,
   ): Promise<{ readonly responses: readonly (readonly [string, PeerResponse])[]; readonly unreachable: string[] }> {

@@ -135,7 +135,7 @@ export class RolloutsService implements OnModuleInit {
     const uncertainNodes = [...startingNodes, ...unreachableNodes];
     if (uncertainNodes.length > 0)
       reject('not-ready', {
-        detail: `A rollout needs every node, but ${listNames(uncertainNodes)} cannot be reached or started moments ago. Try again shortly.`,
+        detail: `A rollout needs every node, but ${listNames(uncertainNodes)} cannot be reached or started moments ago. Try again shortly. If a node stays down, start it or remove it from the cluster.`,
         retryAfterSeconds: 2,
       });
     if (participants.length === 0) {
