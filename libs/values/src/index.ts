@@ -23,7 +23,12 @@ export type { ParseLimits } from './json/parse-json';
 export { scalarToString } from './json/scalar-text';
 export { maxPreviewLength, summarizeValue, valueKinds } from './json/value-summary';
 export type { ValueSummary } from './json/value-summary';
-export { referencedSecretName, findPlainReplacements, findSecretReferences } from './json/secret-references';
+export {
+  referencedSecretName,
+  findPlainReplacements,
+  findRespelledReplacements,
+  findSecretReferences,
+} from './json/secret-references';
 export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';
 export { describeNotUtf8 } from './text/not-utf8';

@@ -1,5 +1,6 @@
 import {
   findPlainReplacements,
+  findRespelledReplacements,
   referencedSecretName,
   findSecretReferences,
   templateText,
@@ -27,9 +28,13 @@ async function findReplacedReference(
   current: CurrentConfig,
   newContent: JsonValue,
 ) {
+  const sites = [...findSecretReferences(current.content)];
+  if (sites.length === 0) return undefined;
+  const respelled = findRespelledReplacements(changesBetween(current.content, newContent));
   const becomesString = ({ pointer }: { readonly pointer: string }): boolean =>
-    typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string';
-  if (![...findSecretReferences(current.content)].some(becomesString)) return undefined;
+    typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string' ||
+    respelled.some((site) => site.pointer === pointer);
+  if (!sites.some(becomesString)) return undefined;
   return (await findActiveSecretReferences(api, project, [current])).find(becomesString);
 }
 
@@ -66,11 +71,12 @@ export async function warnAboutPlainReplacements(
   project: Project,
   configs: readonly { readonly key: string; readonly changes?: readonly Change[] }[],
 ): Promise<void> {
-  const replaced = configs.flatMap(({ key, changes = [] }) =>
-    changes.flatMap(({ pointer, before = null, after = null }) =>
+  const replaced = configs.flatMap(({ key, changes = [] }) => [
+    ...findRespelledReplacements(changes).map(({ name, pointer }) => ({ key, name, pointer })),
+    ...changes.flatMap(({ pointer, before = null, after = null }) =>
       findPlainReplacements(before, after).map((site) => ({ key, name: site.name, pointer: pointer + site.pointer })),
     ),
-  );
+  ]);
   const warnings = (await selectActiveReferences(api, project, replaced)).map(
     (reference) =>
       `Warning: This change replaces the secret ${reference.name} in ${formatReferencePath(reference)} with plain ` +

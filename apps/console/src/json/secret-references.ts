@@ -1,4 +1,4 @@
-import { findPlainReplacements, parseStored, pointerOf } from '@config-guardian/values';
+import { findPlainReplacements, findRespelledReplacements, parseStored, pointerOf } from '@config-guardian/values';
 import type { Change } from './json-changes';
 import type { Path, JsonNode } from './json-tree';
 import { itemsOf, fieldsOf, parseJson } from './json-tree';
@@ -87,11 +87,19 @@ export const findReplacedPlaintext = (changes: readonly Change[]): readonly stri
   );
 
 /** The pointers at which a plain value replaces a reference, or a template that uses a secret. */
-export const findReplacedSecrets = (changes: readonly Change[]): readonly string[] =>
-  changes.flatMap(({ pointer, before = '', after = 'null' }) =>
-    mayUseSecrets(before)
-      ? findPlainReplacements(parseStored(before), parseStored(after)).map((site) => pointer + site.pointer)
-      : [],
-  );
+export function findReplacedSecrets(changes: readonly Change[]): readonly string[] {
+  if (!changes.some(({ before = '' }) => mayUseSecrets(before))) return [];
+  const parsed = changes.map(({ pointer, before = 'null', after = 'null' }) => ({
+    pointer,
+    before: parseStored(before),
+    after: parseStored(after),
+  }));
+  return [
+    ...parsed.flatMap(({ pointer, before, after }) =>
+      findPlainReplacements(before, after).map((site) => pointer + site.pointer),
+    ),
+    ...findRespelledReplacements(parsed).map(({ pointer }) => pointer),
+  ];
+}
 
 const nullNode: JsonNode = { node: { type: 'null', offset: 0, length: 0 }, source: '' };
