@@ -113,6 +113,16 @@ describe('values by environment', () => {
     });
   });
 
+  it('does not mark a config as behind a base that has returned to the promoted content', async () => {
+    await createEverywhere({ app: { size: 1 } });
+    await update(base, 'app', { size: 2 });
+    await world
+      .asAdmin('put', `/v1/projects/${base.id}/configs/app`)
+      .send({ content: { size: 1 }, expectedVersion: 2 })
+      .expect(200);
+    expect((await list(`environments=${staging.id}`)).items).toMatchObject([{ cells: [{ marks: [] }] }]);
+  });
+
   it('reveals nothing about environments that the caller cannot read', async () => {
     await createEverywhere({ app: { host: 'base' } });
     await update(staging, 'app', { host: 'staging' });

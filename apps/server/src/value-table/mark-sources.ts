@@ -166,7 +166,7 @@ function baseMarks({ key, config, base }: CellState, rows: readonly BaseRow[]): 
   const after = config?.content ?? null;
   const sources: MarkSource[] = [];
   if (before !== after) sources.push({ mark: { type: 'override' }, scope: { kind: 'difference', before, after } });
-  if (base.isBehind)
+  if (before !== base.latest && base.isBehind)
     sources.push({ mark: { type: 'behind-base' }, scope: { kind: 'difference', before, after: base.latest } });
   return sources;
 }
