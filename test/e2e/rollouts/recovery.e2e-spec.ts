@@ -77,7 +77,12 @@ describe('a running rollout', () => {
     await started.rollouts.close();
     const target = await aWorld();
     try {
-      await target.asAdmin('post', '/v1/cluster/restore').type('application/gzip').send(bytes).expect(200);
+      const { body } = await target
+        .asAdmin('post', '/v1/cluster/restore')
+        .type('application/gzip')
+        .send(bytes)
+        .expect(200);
+      expect(body.warnings).toContainEqual(expect.stringContaining('cg rollout halt'));
       await expectToFinishOn(await connectTo(target.url), started);
     } finally {
       await target.close();

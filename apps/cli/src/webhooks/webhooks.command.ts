@@ -29,7 +29,7 @@ const listCommand = (): Command =>
   defineCommand('list', "List a project's webhooks", ['cg webhook list -p shop'])
     .option('--deleted', 'List deleted webhooks that can be restored')
     .action(
-      withContext(async ({ api, out, currentProject }, { deleted }: { readonly deleted?: true }) => {
+      withContext(async ({ api, out, currentProject, targetFlags }, { deleted }: { readonly deleted?: true }) => {
         const project = await currentProject();
         if (deleted)
           return listDeleted<Webhook & DeletedResource>(api, out, {
@@ -45,6 +45,10 @@ const listCommand = (): Command =>
             enabled ? (failingSince ? `failing since ${failingSince}` : 'on') : 'off',
           ID: ({ id }) => id,
         });
+        for (const webhook of items.filter(({ disabledReason }) => disabledReason === 'restored'))
+          out.message(
+            `${webhookLabel(webhook)} is off because it came from a backup. To resume it, run: cg webhook new-secret ${webhook.id}${targetFlags}`,
+          );
       }),
     );
 

@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { DataSource } from 'typeorm';
+import { changeRequests } from '../change-requests/core/change-request.table';
 import { newestClusterVersion } from '../common/release';
 import type { NamedSecret } from '../common/settings/login-settings';
 import type { CommandRegistry } from '../consensus/command.registry';
@@ -15,6 +16,7 @@ import { firstEntry } from '../consensus/succession/first-entry';
 import type { BackupHeader } from './backup-format';
 import { describeUndecryptable, KeyInventory } from '../encryption/key-inventory';
 import type { Keyring } from '../encryption/keyring';
+import { activeRolloutOf } from '../rollouts/core/rollout.rules';
 import { missingPepperOf } from '../users/password';
 import { users } from '../users/users.table';
 import { InvalidBackupError } from './backup-format';
@@ -94,6 +96,14 @@ function describeMissingPeppers(state: StateView, peppers: readonly NamedSecret[
   );
 }
 
+const describeActiveRollouts = (state: StateView): readonly string[] =>
+  [...state.of(changeRequests).all()]
+    .filter(({ id }) => activeRolloutOf(state, id))
+    .map(
+      ({ id }) =>
+        `A rollout was in progress at the time of the backup, and continues even if it was halted later. To stop it, run: cg rollout halt ${id}`,
+    );
+
 function toVerifiedBackup(
   { backup, snapshot, rows }: UnpackedBackup,
   { identity, configuration }: InitialLog,
@@ -116,7 +126,11 @@ function toVerifiedBackup(
       });
       const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).scan(machine.state);
       const warning = describeUndecryptable(undecryptable, keyring.keyIds);
-      const warnings = [...(warning === undefined ? [] : [warning]), ...describeMissingPeppers(machine.state, peppers)];
+      const warnings = [
+        ...(warning === undefined ? [] : [warning]),
+        ...describeMissingPeppers(machine.state, peppers),
+        ...describeActiveRollouts(machine.state),
+      ];
       return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId, warnings };
     },
   };
