@@ -1,5 +1,6 @@
 import type { PinoLogger } from 'nestjs-pino';
 import { setImmediate } from 'node:timers/promises';
+import { reject } from '../common/problems/rejected';
 import type { ConsensusService } from '../consensus/consensus.service';
 import type { LeaderTasks } from '../consensus/leader-tasks';
 import type { ChangeRequestContents } from './change-request-contents';
@@ -70,3 +71,28 @@ it.each(['open', 'published'] as const)(
     expect(await runSteps(steps, 'failing')).toEqual(['failing', 'unrelated']);
   },
 );
+
+it('logs once why a due rollout cannot start, and fails it with that reason after five minutes', async () => {
+  const row = { id: 'r', requestId: 'r', state: 'open', stages: '[]', tokenId: null, at: '2026-01-01T09:00:00.000Z' };
+  const of = (table: unknown) => ({ all: () => [row], get: () => (table === changeRequests ? row : undefined) });
+  const consensus = { now: Date.parse(row.at), state: { of }, executeAsSystem: jest.fn() };
+  const warn = jest.fn();
+  const scheduler = new ChangeRequestScheduler(
+    consensus as unknown as ConsensusService,
+    {} as LeaderTasks,
+    { publishDue: () => reject('not-ready', 'node-5 is down.') } as unknown as ChangeRequestPublisher,
+    { read: async () => ({ items: [] }) } as unknown as ChangeRequestContents,
+    { isWaitingForRestore: () => false } as unknown as TemporaryChangeExpiry,
+    { warn } as unknown as PinoLogger,
+  );
+  for (const elapsedMs of [0, 299_000, 1_000]) {
+    expect(consensus.executeAsSystem).not.toHaveBeenCalled();
+    consensus.now += elapsedMs;
+    await scheduler.runPass();
+  }
+  expect(warn).toHaveBeenCalledTimes(1);
+  expect(consensus.executeAsSystem).toHaveBeenCalledWith(
+    expect.anything(),
+    expect.objectContaining({ as: 'failed', problem: 'The rollout could not start for 5 minutes. node-5 is down.' }),
+  );
+});

@@ -20,6 +20,8 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
 const tokenCheckIntervalMs = 60_000;
 /** How often an expiry that failed is tried again, in case its schema or secret has been repaired. */
 const expiryRetryMs = 10_000;
+/** Long enough for a node to restart. A rollout that waits holds back the expiries and schedules of its configs. */
+const maxRolloutDelayMs = 5 * 60_000;
 const itemsTimeoutMs = 30_000;
 
 /**
@@ -33,6 +35,8 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
   #nextTokenCheckAt = 0;
   /** When to retry each failed expiry. A change to the request's row makes it a new key, and so retries it at once. */
   readonly #retryTimes = new WeakMap<ChangeRequestEntity, number>();
+  /** Since when each due step has been failing, and its last error. */
+  readonly #failures = new WeakMap<ChangeRequestEntity, { readonly sinceMs: number; readonly message: string }>();
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -103,7 +107,14 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
         this.#retryTimes.set(changeRequest, this.consensus.now + expiryRetryMs);
       return true;
     } catch (error) {
-      this.logger.warn({ err: error, request: changeRequest.id }, 'failed to process a due change request; will retry');
+      const earlier = this.#failures.get(changeRequest);
+      const message = String(error);
+      this.#failures.set(changeRequest, { sinceMs: earlier?.sinceMs ?? this.consensus.now, message });
+      if (message !== earlier?.message)
+        this.logger.warn(
+          { err: error, request: changeRequest.id },
+          'failed to process a due change request; will retry',
+        );
       return false;
     }
   }
@@ -115,10 +126,16 @@ export class ChangeRequestScheduler implements LeaderTask, OnModuleInit {
       // The node that received the last approval may have published it first.
       if ((this.consensus.state.of(changeRequests).get(changeRequest.id)?.state ?? 'published') === 'published') return;
       if (activeRolloutOf(this.consensus.state, changeRequest.id)) return;
-      const problem = describePermanentFailure(error);
+      const problem = describePermanentFailure(error) ?? this.#describeStalledRollout(changeRequest, error);
       if (problem === undefined) throw error;
       await this.#stop(changeRequest, 'failed', problem);
     }
+  }
+
+  #describeStalledRollout(changeRequest: ChangeRequestEntity, error: unknown): string | undefined {
+    const delayMs = this.consensus.now - (this.#failures.get(changeRequest)?.sinceMs ?? Infinity);
+    if (!changeRequest.stages || delayMs < maxRolloutDelayMs || !(error instanceof Rejected)) return undefined;
+    return `The rollout could not start for ${maxRolloutDelayMs / 60_000} minutes. ${error.detail.detail ?? error.code}`;
   }
 
   async #withdrawRevoked(): Promise<void> {

@@ -179,7 +179,7 @@ export function toActiveView(
   const status = {
     state: isApproved ? ('approved' as const) : changeRequest.state,
     isLive: false,
-    problem: blocker && inCurrentWording(blocker),
+    problem: blocker === null ? describeOverdueRollout(changeRequest, now) : inCurrentWording(blocker),
     // Released clients subtract the approvals from this number to tell whether any are missing.
     approvalsNeeded: missingApprovals > 0 ? approvers.length + missingApprovals : approvalsNeeded(state, requiredRoles),
     projectApprovals: byProject
@@ -208,6 +208,14 @@ export function toActiveView(
     actions,
   };
 }
+
+/** The leader starts a due rollout well within this time, unless it has to retry. */
+const overdueAfterMs = 10_000;
+
+const describeOverdueRollout = ({ state, stages, publishAt }: ChangeRequestEntity, now: string): string | null =>
+  state === 'open' && stages && publishAt !== null && Date.parse(now) - Date.parse(publishAt) > overdueAfterMs
+    ? 'The rollout is overdue. It cannot start while a node is unreachable, so check the cluster.'
+    : null;
 
 /** A published temporary change stays stored until its time, even without values: undoing a takeover gives them back. */
 function temporaryStatus(
