@@ -47,7 +47,7 @@ export class HealthService {
 
   async readiness(): Promise<ReadinessDto> {
     const [database, raft, applied, redis] = await Promise.all([
-      runCheck(checkTimeoutMs, () => this.#checkDatabase()),
+      runCheck(checkTimeoutMs, () => this.#checkDatabase(), 'PostgreSQL'),
       runCheck(checkTimeoutMs, () => this.#checkRaft()),
       runCheck(checkTimeoutMs, () => this.#checkApplied()),
       this.redis.limits && runCheck(checkTimeoutMs, () => this.#checkRedis()),
@@ -182,9 +182,13 @@ export class HealthService {
 export class UnavailableError extends Error {}
 
 /** Runs a check with a timeout. Never throws, so one check cannot break the response. */
-export async function runCheck(timeoutMs: number, check: () => string | Promise<string>): Promise<CheckDto> {
+export async function runCheck(
+  timeoutMs: number,
+  check: () => string | Promise<string>,
+  source?: string,
+): Promise<CheckDto> {
   const onTimeout = (): never => {
-    throw new UnavailableError(`No response within ${timeoutMs} ms.`);
+    throw new UnavailableError(`No response${source ? ` from ${source}` : ''} within ${timeoutMs} ms.`);
   };
   try {
     // Run it inside a promise, so that a synchronous exception also becomes a result.
