@@ -51,9 +51,9 @@ export class Api {
     return this.access.server.url;
   }
 
-  async get<Body>(path: string, query: Query = {}): Promise<Body> {
+  async get<Body>(path: string, query: Query = {}, retryTimeoutMs?: number): Promise<Body> {
     const request = { method: 'GET', path: path + toQueryString(query), timeoutMs: requestTimeoutMs };
-    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request))).text) as Body;
+    return parseStored((await this.#withProgress(() => this.#sendWithRetries(request, retryTimeoutMs))).text) as Body;
   }
 
   /** Fetches all pages of a list. */
@@ -112,7 +112,7 @@ export class Api {
     return this.progress.during(`Waiting for ${this.url}`, work);
   }
 
-  async #sendWithRetries(request: ApiRequest): Promise<ApiResponse> {
+  async #sendWithRetries(request: ApiRequest, retryTimeoutMs = this.retryTimeoutMs): Promise<ApiResponse> {
     let isRenewed = false;
     // When the first response was lost: the connection failed after the request may have reached the node.
     let responseLostAt: number | undefined;
@@ -120,7 +120,7 @@ export class Api {
     for (let attempt = 1; ; attempt++) {
       const isLastAttempt = (): boolean =>
         responseLostAt === undefined
-          ? attempt >= maxAttempts || elapsedMs >= this.retryTimeoutMs
+          ? attempt >= maxAttempts || elapsedMs >= retryTimeoutMs
           : attempt >= maxAttempts && performance.now() - responseLostAt >= this.retryTimeoutMs;
       const sentAt = performance.now();
       const response = await this.#send(request).catch((error: unknown) => {

@@ -19,6 +19,8 @@ export interface PendingWrite {
 }
 
 const maxNamedTargets = 3;
+/** A lookup that timed out on the server is not repeated, because a write is waiting for it. */
+const lookupRetryMs = 3_000;
 const checkSubject = 'affected change requests and temporary values';
 
 /** Prints one warning for each pending change request that a dry run or preview reports. */
@@ -48,7 +50,7 @@ export function warnAboutAffectedRequests(
 /** Returns the change requests that are still due to change a config at their scheduled time. */
 export async function findSchedules({ api }: Pick<Context, 'api'>, config: Required<Scope>) {
   const active = await api
-    .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...config, only: 'active' })
+    .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...config, only: 'active' }, lookupRetryMs)
     .catch(ignoreUnsupported);
   return (active?.items ?? []).flatMap(({ id, title, state, publishAt, isBehind }) =>
     publishAt !== null && !isBehind && (state === 'open' || state === 'approved') ? { id, title, publishAt } : [],
@@ -107,7 +109,7 @@ export async function checkPendingRequests(
 
 export async function hasActiveRequests({ api }: Pick<Context, 'api'>, scope: Scope): Promise<boolean> {
   const active = await api
-    .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...scope, only: 'active', limit: 1 })
+    .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...scope, only: 'active', limit: 1 }, lookupRetryMs)
     .catch(ignoreUnsupported);
   return Boolean(active?.items.length);
 }

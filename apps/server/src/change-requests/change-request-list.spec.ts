@@ -13,7 +13,7 @@ import type { OutdatedItems } from './outdated-items';
  * Opens 30 change requests and approves the oldest. Returns a function that fetches a page and counts the change
  * requests examined.
  */
-function createPageFetcher() {
+function createPageFetcher({ isDatabaseUp = true } = {}) {
   const world = new ChangeRequestMachine({ approvals: 1 });
   const requests = Array.from({ length: 30 }, (_, n) =>
     world.buildRequest(`request-${n}`, [world.change('a', String(n + 2))]),
@@ -30,7 +30,7 @@ function createPageFetcher() {
   };
   const history = {
     at: (_index: number, _deadline: unknown, query: (manager: EntityManager) => Promise<unknown>) =>
-      query(transaction as unknown as EntityManager),
+      isDatabaseUp ? query(transaction as unknown as EntityManager) : Promise.reject(new Error('unavailable')),
   };
   const overrides = { requireSupported: { value: () => undefined }, now: { value: Date.now() } };
   const consensus = Object.create(consensusOf(world.machine), overrides) as ConsensusService;
@@ -58,6 +58,11 @@ describe('ChangeRequestList', () => {
     const next = await fetchPage({ limit: 2, cursor: first.nextCursor ?? '' });
     expect(next).toMatchObject({ ids: ['request-27', 'request-26'], examined: 3 });
     expect(await fetchPage({ limit: 30 })).toMatchObject({ examined: 30, nextCursor: null });
+  });
+
+  it('needs no database if no active change request can match', async () => {
+    const fetchPage = createPageFetcher({ isDatabaseUp: false });
+    expect(await fetchPage({ only: 'active', createdBy: 'nobody' })).toMatchObject({ ids: [], nextCursor: null });
   });
 
   it('scans as far as a filter requires, and skips change requests whose stored state cannot match', async () => {

@@ -109,6 +109,8 @@ export class ChangeRequestList {
       query.createdBy === undefined &&
       query.key === undefined &&
       (requestedState === undefined || closedStates.has(requestedState));
+    // Clients ask this before a write, which must not wait for an unavailable database.
+    if (active.length === 0 && !includesClosed) return { items: [], nextCursor: null };
     const matches = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
       const open = await this.#toActiveEntries(transaction, active, { query, visible: visibleProjects }, context);
       const closed = includesClosed
