@@ -125,9 +125,7 @@ describeConsole('activity', () => {
     }
     await user.signIn(bob, '/activity');
     await rollBackTo('Leaked');
-    await dialog()
-      .getByText(/filter by config first.*version 2 of checkout was erased/)
-      .waitFor();
+    await dialog().getByText('The content of checkout from that time was pruned or erased').waitFor();
     expect(user.browserErrors.splice(0)).toEqual([expect.stringContaining('410')]);
     await user.page.keyboard.press('Escape');
     await rollBackTo('Known good');
