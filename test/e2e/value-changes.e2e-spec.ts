@@ -557,18 +557,6 @@ describe('a temporary change combined with other features', () => {
     expect(await warningsOf(restore)).toMatchObject([{ requestId, undoIndex: await menu.lastIndex() }]);
   });
 
-  it('is named by the preview of undoing its expiry, also after other values have changed', async () => {
-    const requestId = await menu.open(discount(30), { until: inMinutes(1) });
-    skipMinutes(1);
-    await menu.waitForState(requestId, 'ended');
-    const expiry = await menu.lastIndex();
-    const warned = [{ expiryWarnings: [{ requestId, kind: 'brings-back' }] }];
-    expect((await menu.planUndo(expiry)).preview).toMatchObject(warned);
-    await menu.patch(addDish('tea')).expect(201);
-    expect((await menu.planUndo(expiry)).preview).toMatchObject(warned);
-    expect((await menu.planUndo(await menu.lastIndex())).preview[0].expiryWarnings).toBeUndefined();
-  });
-
   it('is named by a replacement if its expiry brings the text back, like a scheduled change', async () => {
     const temporary = await menu.open([replace('/title', 'Closed')], { until: inMinutes(10) });
     const scheduled = await menu.open(addDish('Menu of the day'), { publishAt: inMinutes(10) });

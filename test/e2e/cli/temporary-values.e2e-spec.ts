@@ -166,3 +166,11 @@ describe('a directory of config files', () => {
     expect([JSON.parse(read()), await menu.content()]).toEqual(['a=2\nb=1\nc=1\n', 'a=2\nb=1\nc=9\n']);
   });
 });
+
+it('warns that undoing an expiry makes the value permanent, also after other values have changed', async () => {
+  await menu.expire(await setTemporarily('db.spare')).expect(200);
+  const expiry = await menu.lastIndex();
+  await menu.patch([replace('/allow', [])]).expect(201);
+  expect((await menu.planUndo(await menu.lastIndex())).preview[0].expiryWarnings).toBeUndefined();
+  expect(await cg('undo', String(expiry))).toMatch(/brings back the value of menu#\/host.*without its expiry/);
+});
