@@ -211,7 +211,8 @@ function Expire({ request, onClose }: DialogProps) {
     <Stack>
       <p>
         The temporary values in <UserText isCode>{[...new Set(items.map(({ key }) => key))].join(', ')}</UserText>{' '}
-        return to what they were originally. Values that were changed later stay as they are.
+        return to what they were originally. In an environment, those that came from the base get its last promoted
+        value. Values that were changed later stay as they are.
       </p>
       <NoteInput value={note} onChange={setNote} />
       <PublishActions
