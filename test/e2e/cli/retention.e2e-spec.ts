@@ -227,3 +227,20 @@ it('treats a pruned merge base as a conflict that pull --force resolves', async 
   expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0 });
   expect(await menu.content()).toEqual({ n: 5 });
 });
+
+it('undo names the environment that has lost a version, and suggests a rollback', async () => {
+  const { body } = await world
+    .asAdmin('post', `/v1/projects/${menu.project.id}/environments`)
+    .send({ name: 'staging' })
+    .expect(201);
+  await world.asAdmin('post', `/v1/projects/${body.id}/promotions`).send({}).expect(200);
+  const staging = new ValueChanges(world, body);
+  const items = [menu, staging].map((config) => config.item(replace('/n', 7)));
+  await world.asAdmin('post', '/v1/changesets').send({ title: 'Both', items }).expect(201);
+  await world
+    .asAdmin('post', `${staging.path}/erasures`)
+    .send({ versions: [1] })
+    .expect(200);
+  const { err } = await shell.cg('undo', String(await menu.lastIndex()));
+  expect(err).toMatch(/cannot be undone in staging\..*version 1 of menu was erased\. Roll back/);
+});

@@ -107,12 +107,23 @@ export class UndoPlans {
       } catch (error) {
         const isRequired =
           required?.some(({ projectId, key }) => projectId === item.projectId && key === item.key) ?? true;
-        if (isRequired || !(error instanceof Rejected) || error.code !== 'version-gone') throw error;
+        if (!(error instanceof Rejected) || error.code !== 'version-gone') throw error;
+        if (isRequired)
+          throw changed.every(({ projectId }) => projectId === item.projectId) ? error : this.#nameProject(error, item);
         isPartial = true;
       }
       await slicer.next();
     }
     return { undo: { ...change, isComplete: leftAlone.length === 0 && !isPartial }, items, leftAlone };
+  }
+
+  /** Environments share their keys, so a key and a version do not tell which of them blocks the undo. */
+  #nameProject({ detail: { detail } }: Rejected, { projectId }: ConfigName): Rejected {
+    const { state } = this.consensus;
+    const name = environmentOf(state, projectId)?.name ?? state.of(projects).get(projectId)?.name;
+    return new Rejected('version-gone', {
+      detail: `This change cannot be undone in ${name}. ${detail} Roll back its other projects or environments one by one instead.`,
+    });
   }
 
   /** Plans an undo with one item for each item of the change. An item conflicts if its config has changed since. */
