@@ -59,7 +59,15 @@ export type { MaybeJson, Merged, Override } from './merge/merge-documents';
 export { mergeLists } from './merge/merge-lists';
 export { applyPatch, PatchMismatch } from './diff/apply-patch';
 export type { PatchStep } from './diff/apply-patch';
-export { applyInverse, applyInverses, followBase, inverseOf, leavesOf, rebaseInverse } from './merge/inverse';
+export {
+  applyInverse,
+  applyInverses,
+  followBase,
+  inverseOf,
+  isSameValue,
+  leavesOf,
+  rebaseInverse,
+} from './merge/inverse';
 export type { Inverse } from './merge/inverse';
 export { diffLines, lineEdits, splitLines } from './diff/line-diff';
 export type { LineEdit, LineHunk } from './diff/line-diff';

@@ -1,7 +1,6 @@
 import {
   isJsonArray,
   isJsonObject,
-  isSameJsonValue,
   jsonText,
   parseStored,
   pointerOf,
@@ -60,9 +59,6 @@ export const useAnnotations = (path: Path): Annotations | undefined =>
 
 export const valueAtPath = (root: MaybeJson, path: Path): MaybeJson =>
   root === undefined ? undefined : valueAt(root, path.map(String));
-
-export const isSameValue = (a: MaybeJson, b: MaybeJson): boolean =>
-  a === undefined || b === undefined ? a === b : isSameJsonValue(a, b);
 
 export const isWithin = (pointer: string, parent: string): boolean =>
   pointer === parent || pointer.startsWith(`${parent}/`);

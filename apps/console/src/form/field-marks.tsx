@@ -1,4 +1,4 @@
-import { isJsonObject, jsonText, pointerOf } from '@config-guardian/values';
+import { isSameValue, isJsonObject, jsonText, pointerOf } from '@config-guardian/values';
 import type { MaybeJson } from '@config-guardian/values';
 import { Link } from '@tanstack/react-router';
 import type { MouseEvent } from 'react';
@@ -9,7 +9,7 @@ import type { JsonNode, Path } from '../json/json-tree';
 import { useIsPlainData } from '../secrets/plain-data-context';
 import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
-import { describeValue, isSameValue, isWithin, useAnnotations, valueAtPath, withoutOverrides } from './annotations';
+import { describeValue, isWithin, useAnnotations, valueAtPath, withoutOverrides } from './annotations';
 import { useForm } from './form-context';
 
 export interface AnnotatedFieldProps {

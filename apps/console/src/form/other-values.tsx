@@ -1,4 +1,4 @@
-import { isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
+import { isSameValue, isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import { Modal } from '@mantine/core';
 import { lazy, Suspense, useRef, useState } from 'react';
@@ -6,7 +6,7 @@ import { exactValueOf } from '../json/json-changes';
 import { pretty } from '../json/json-tree';
 import { PlainDataContext, useIsPlainData } from '../secrets/plain-data-context';
 import { UserText } from '../ui/user-text';
-import { describeValue, isSameValue, useAnnotations, valueAtPath } from './annotations';
+import { describeValue, useAnnotations, valueAtPath } from './annotations';
 import type { OtherEnvironment } from './annotations';
 import type { AnnotatedFieldProps } from './field-marks';
 

@@ -1,6 +1,7 @@
 import {
   isJsonObject,
   isSameJsonValue,
+  isSameValue,
   jsonText,
   mergeDocuments,
   mergeLists,
@@ -67,14 +68,14 @@ export function merge(
   const repeated = new Map<string, Conflict>();
   for (const path of writtenPaths) {
     const tokens = tokensOf(path) ?? [];
-    if (isSame(valueAt(base, tokens), valueAt(theirs, tokens))) continue;
+    if (isSameValue(valueAt(base, tokens), valueAt(theirs, tokens))) continue;
     // List positions shift, and a removed object has no fields, so these conflict as a whole.
     const end = tokens.findIndex((_token, depth) =>
       [base, theirs].some((side) => !isJsonObject(valueAt(side, tokens.slice(0, depth)))),
     );
     const outer = end === -1 ? tokens : tokens.slice(0, end);
     const [pointer, value] = [pointerOf(outer), valueAt(mine, outer)];
-    if (isSame(valueAt(base, outer), value))
+    if (isSameValue(valueAt(base, outer), value))
       repeated.set(pointer, {
         pointer,
         base: toText(value),
@@ -84,9 +85,6 @@ export function merge(
   }
   return { local, conflicts: [...conflicts, ...repeated.values()] };
 }
-
-const isSame = (one: MaybeJson, other: MaybeJson): boolean =>
-  one === undefined || other === undefined ? one === other : isSameJsonValue(one, other);
 
 function mergeContents(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge {
   const text = mergeTextContents(base, mine, theirs);

@@ -27,7 +27,8 @@ export type Inverse =
 const isLineInverse = (inverse: Inverse | undefined): inverse is LineInverse =>
   inverse !== undefined && 'lines' in inverse;
 
-const isSame = (a: MaybeJson, b: MaybeJson): boolean =>
+/** Compares values that may be absent. */
+export const isSameValue = (a: MaybeJson, b: MaybeJson): boolean =>
   a === undefined || b === undefined ? a === b : isSameJsonValue(a, b);
 
 const fieldOf = (value: MaybeJson, name: string): MaybeJson =>
@@ -50,7 +51,7 @@ export const inverseOf = (original: MaybeJson, changed: MaybeJson): Inverse | un
 
 function inverseOfValue(original: MaybeJson, changed: MaybeJson): Inverse | undefined {
   if (!hasFields(original) || !hasFields(changed))
-    return isSame(original, changed) ? undefined : original === undefined ? {} : { value: original };
+    return isSameValue(original, changed) ? undefined : original === undefined ? {} : { value: original };
   return toFields([
     ...Object.entries(original).map(
       ([name, value], position) =>
@@ -192,7 +193,8 @@ export function rebaseInverse(
     const mayBeRestored =
       (parts.overwritten !== undefined || mayBeMovedBack) &&
       (textOf(before)?.length ?? 0) + growth === textOf(after)?.length;
-    if (mayBeRestored && isSame(applyInverse(inverse, before), after)) return { overwritten: inverse, conflicts: [] };
+    if (mayBeRestored && isSameValue(applyInverse(inverse, before), after))
+      return { overwritten: inverse, conflicts: [] };
     return { ...parts, conflicts: conflicts.length > 0 ? [''] : [], ...(write && { conflictOffsets: conflicts }) };
   }
   const rebase = new Rebase(takesEqualEntries);
@@ -249,9 +251,9 @@ class Rebase {
         overwritten: toFields(parts.map(({ name, overwritten }) => [name, overwritten])),
       };
     }
-    if (written.length === 0 && isSame(before, after)) return { remaining: inverse };
+    if (written.length === 0 && isSameValue(before, after)) return { remaining: inverse };
     const original = applyInverse(inverse, before);
-    if (isSame(original, after)) return { overwritten: inverse };
+    if (isSameValue(original, after)) return { overwritten: inverse };
     const isList = isJsonArray(original) && isJsonArray(before) && isJsonArray(after);
     const list = isList && written.every(({ length }) => length > 0) && this.#splitList(original, write as Write<List>);
     if (list) return list;
