@@ -92,9 +92,9 @@ export async function withVisibleProblem(
   changeRequest: ClosedRequestEntity,
   visibleProjects: VisibleProjects,
 ): Promise<ClosedRequestEntity> {
-  const { id: requestId, modIndex: index, state, problem: note } = changeRequest;
-  // The stored problem of a published change request comes from a failed attempt.
-  const type = state === 'published' ? 'failed' : state;
+  const { id: requestId, modIndex: index, state: type, problem: note } = changeRequest;
+  // A published change request shows no problem, so there is nothing to filter.
+  if (type === 'published') return { ...changeRequest, problem: null };
   return {
     ...changeRequest,
     problem: await filterEventNote(transaction, { requestId, index, type, note }, visibleProjects),
