@@ -142,6 +142,17 @@ describe('cg secret', () => {
 });
 
 describe('a config with a secret reference', () => {
+  it('needs --plain to replace it with plain text under a dotted name', async () => {
+    await setSecret('first', 'db');
+    await cg('schema', 'create', `${schema}.any`, '{}');
+    await cg('set', 'app', `{"db":{"password":${reference}}}`, '--schema', `${schema}.any`);
+    const change = ['set', 'app', '{"db.password":"readable"}'];
+    expect((await shell.cg(...change)).err).toContain('--plain');
+    expect(await readAsService('app')).toEqual({ db: { password: 'first' } });
+    await cg(...change, '--plain');
+    expect(await readAsService('app')).toEqual({ 'db.password': 'readable' });
+  });
+
   it('round-trips through files, and shows how to create a missing secret', async () => {
     await setSecret('first', 'db');
     await createLoginConfig();
