@@ -3,7 +3,7 @@ import type { OnModuleInit } from '@nestjs/common';
 import { PeerNetwork } from '../consensus/peers/peer-network';
 import { warmUpMs } from './instance-registry';
 
-/** What one node knows about its peers. Sent between nodes. */
+/** A node's view of its peers. Its field names are part of the peer protocol. */
 interface PeerStates {
   readonly running: readonly string[];
   readonly stopped: readonly (readonly [nodeId: string, stoppedForMs: number])[];
