@@ -62,7 +62,8 @@ describeConsole("the console's editor", () => {
 
   it('preserves neighbouring numbers when a field is edited as JSON', async () => {
     await user.open(`${path}?tab=json`);
-    await page.getByText('8080').dblclick();
+    // Until the text is highlighted, an inexact match is the whole line.
+    await page.getByText('8080', { exact: true }).dblclick();
     await page.keyboard.type('9090');
     expect(await user.a11yViolations()).toEqual([]);
     await publish(page);
@@ -72,7 +73,7 @@ describeConsole("the console's editor", () => {
 
   it('marks the line with a validation error and shows the message there', async () => {
     await user.open(`${path}?tab=json`);
-    await page.getByText('8080').dblclick();
+    await page.getByText('8080', { exact: true }).dblclick();
     await page.keyboard.type('99999');
     const mark = page.locator('.cm-lintRange-error');
     await page.locator('.cm-line', { has: mark, hasText: '"port": 99999,' }).waitFor();
@@ -91,7 +92,7 @@ describeConsole("the console's editor", () => {
       await route.continue();
     });
     await user.open(`/schemas/${id}?tab=json`);
-    await page.getByText('65535').dblclick();
+    await page.getByText('65535', { exact: true }).dblclick();
     await page.keyboard.type('99');
     release();
     await page.getByRole('button', { name: 'Publish' }).waitFor();

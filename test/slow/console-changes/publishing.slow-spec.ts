@@ -103,7 +103,7 @@ describeConsole('publishing from the console', () => {
     }));
     await world.asAdmin('post', '/v1/changesets').send({ title: 'others', items }).expect(201);
     await user.open(`/schemas/${schemaId}?tab=json`);
-    await page.getByText('9999').dblclick();
+    await page.getByText('9999', { exact: true }).dblclick();
     await page.keyboard.type('80');
     const impact = page.getByText('21 of 21 configs would become invalid');
     await impact.waitFor();
