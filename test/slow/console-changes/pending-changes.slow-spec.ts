@@ -192,6 +192,11 @@ describeConsole('pending and temporary changes in the console', () => {
     await page.getByRole('checkbox', { name: 'Publish as soon as it is approved', checked: true }).waitFor();
     await inDialog('Request approval').click();
     await page.getByText('Your change request is waiting for 1 approval').waitFor();
+    // Even at the end of the page, notifications stay clear of the edit bar.
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await page.evaluate('scrollTo(0, document.body.scrollHeight)');
+    const [notices, bar] = await Promise.all(['.notices', '.edit-bar'].map((name) => page.locator(name).boundingBox()));
+    expect(notices!.y + notices!.height).toBeLessThanOrEqual(bar!.y);
     // An edit of another value does not void a patch.
     const edit = { content: { pct: 1, title: 'b' }, expectedVersion: 1, emergency: 'Wrong title.' };
     await world.asAdmin('put', `/v1${configPath()}`).send(edit).expect(200);
