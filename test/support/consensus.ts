@@ -25,6 +25,7 @@ export function aConsensus(
       },
     },
     issuedIndexes: new IssuedIndexes('cluster-1', () => machine),
+    isLostIndex: () => false,
     barrier: {
       waitForIndex: () => Promise.resolve(machine.position.index),
       isAheadOfAll: (index: number) => Promise.resolve(index > machine.position.index),

@@ -13,11 +13,15 @@ export class SharedReplicas {
   readonly clients: ApiClient[] = [];
   readonly #directory = temporaryDirectory();
 
-  private constructor(private readonly database: TestDatabase) {}
+  private constructor(private readonly database: Pick<TestDatabase, 'url' | 'drop'>) {}
 
   /** Starts all replicas concurrently on an empty database. */
-  static async start(count: number, variables: Readonly<Record<string, string>> = {}): Promise<SharedReplicas> {
-    const replicas = new SharedReplicas(await createTestDatabase());
+  static async start(
+    count: number,
+    variables: Readonly<Record<string, string>> = {},
+    database?: Pick<TestDatabase, 'url' | 'drop'>,
+  ): Promise<SharedReplicas> {
+    const replicas = new SharedReplicas(database ?? (await createTestDatabase()));
     const startsAt = variables['CLOCK_STARTS_AT'];
     if (startsAt !== undefined) await setDatabaseClock(replicas.database.url, startsAt);
     for (let n = 1; n <= count; n += 1) await replicas.#add(`replica-${n}`, variables);

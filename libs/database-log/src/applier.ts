@@ -6,6 +6,8 @@ import type { Batch } from './batch';
 const maxQueuedBytes = 32 * 1024 ** 2;
 /** The maximum number of entries per step, so that the event loop is never blocked for long. */
 const maxEntriesPerStep = 256;
+/** A failover's skipped indexes fit into one step, so that a client knows one of them only from a lost entry. */
+const maxSkippedPerStep = 8_192;
 /** A command of at least this size starts a new step, and is prepared one event loop turn earlier. */
 const largeCommandBytes = 512 * 1024;
 
@@ -104,7 +106,8 @@ export class Applier<Result> {
       const { batch, from } = next;
       if (slices.length > 0 && isLarge(batch, from)) break;
       let upTo = from;
-      while (upTo < Math.min(batch.last, from + remaining - 1) && !isLarge(batch, upTo + 1)) upTo += 1;
+      const count = batch.commands === null ? maxSkippedPerStep : remaining;
+      while (upTo < Math.min(batch.last, from + count - 1) && !isLarge(batch, upTo + 1)) upTo += 1;
       slices.push({ batch, from, entries: entriesOf(batch, from, upTo) });
       remaining -= upTo - from + 1;
       next.from = upTo + 1;

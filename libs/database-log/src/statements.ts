@@ -32,13 +32,13 @@ export const appendBatch: Statement = {
 
 /**
  * Skips $1 indexes after a failover, because the failover may have lost entries whose indexes clients have already
- * seen. Also skips ahead to $4, the highest index that this replica has exposed to clients. An index that a client has
- * seen must never be reused for a different entry.
+ * seen. Counts from $4, the highest index that this replica has exposed, if the log ends before it. An index that a
+ * client has seen must never be reused for a different entry.
  */
 export const skipIndexes: Statement = {
   name: 'skip',
   text: `WITH head AS (
-      UPDATE log_head SET last_index = greatest(last_index + CASE WHEN server = $3 THEN 0 ELSE $1::bigint END, $4::bigint),
+      UPDATE log_head SET last_index = greatest(last_index, $4::bigint) + $1::bigint,
         last_batch = $2::bigint, previous_index = last_index, previous_batch = last_batch, server = $3
       WHERE id = 1 AND (server <> $3 OR last_index < $4::bigint)
       RETURNING last_index, previous_index, previous_batch, last_at, term)

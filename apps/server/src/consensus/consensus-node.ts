@@ -23,6 +23,7 @@ import { RaftLogEngine } from './raft-log-engine';
 import { RaftMetaEntity } from './raft-meta.entity';
 import { ReadBarrier } from './read-barrier';
 import { DatabaseLogEngine } from './shared-database/database-log-engine';
+import { LostIndexes } from './shared-database/lost-indexes';
 import type { AppliedEntry, StateMachine } from './state-machine';
 import { IssuedIndexes } from './succession/issued-indexes';
 
@@ -49,6 +50,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     ),
   );
   readonly #listeners: ((applied: AppliedEntry) => void)[] = [];
+  readonly #lostIndexes = new LostIndexes();
   #components: (Pick<OpenedNode, 'log' | 'state'> & { barrier: ReadBarrier; issuedIndexes: IssuedIndexes }) | undefined;
   #confirmTimer: NodeJS.Timeout | undefined;
   readonly #stopController = new AbortController();
@@ -158,6 +160,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
       this.observation,
     );
     this.#components = { log, state, barrier, issuedIndexes };
+    if (this.sharesDatabase) this.#lostIndexes.recordReload(state.appliedIndex, this.applied.value);
     this.applied.raise(state.appliedIndex);
     this.clock.follow(state.machine.position.lastAtMs);
     this.events.emitReplaced(state.appliedIndex);
@@ -275,6 +278,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     const { state, log } = this.#runningComponents;
     const isLeader = (): boolean => log.status().role === 'leader';
     const results = this.observation.traces.traceApply(entries, isLeader, () => state.apply(entries));
+    if (this.sharesDatabase) this.#lostIndexes.recordSkipped(entries);
     for (const applied of results) {
       this.events.publish(applied.events);
       for (const listener of this.#listeners) listener(applied);
@@ -283,6 +287,11 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     const lastEntry = entries.at(-1);
     if (lastEntry) this.clock.follow(lastEntry.at);
     return results;
+  }
+
+  /** Whether a client at this index may hold writes that a database failover lost. Never true of the applied index. */
+  isLostIndex(index: number): boolean {
+    return this.#lostIndexes.has(index) && index < this.appliedIndex;
   }
 
   /** Calls the listener for each applied entry, regardless of its outcome. The listener must not throw. */

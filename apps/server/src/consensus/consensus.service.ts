@@ -112,6 +112,11 @@ export class ConsensusService {
     return translateErrors(this.node.barrier.isAheadOfAll(index));
   }
 
+  /** Whether a client at this index may hold writes that a failover of the shared database lost. */
+  isLostIndex(index: number): boolean {
+    return this.node.isLostIndex(index);
+  }
+
   /** Rejects with `index-not-reached` if this cluster cannot have issued the index. */
   async requireIssuedIndex(index: number, deadline: Deadline): Promise<void> {
     this.node.issuedIndexes.rejectForeignIndex(index);

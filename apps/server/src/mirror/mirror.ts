@@ -168,8 +168,8 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
       this.logger.warn({ clusterId: position.clusterId }, "Redis contains another cluster's mirror, not writing to it");
     this.#foreignClusterId = isForeign ? position.clusterId : null;
     if (isForeign) return;
-    // A valid mirror cannot be ahead of the committed index, so this one comes from a different history.
-    const isRebuild = this.#isRebuildRequested || position.index > this.node.applied.value;
+    const hasOtherHistory = position.index > this.node.applied.value || this.node.isLostIndex(position.index);
+    const isRebuild = this.#isRebuildRequested || hasOtherHistory;
     if (isRebuild && !this.#isRebuildRequested) position = await store.claim(clusterId, true);
     this.#generation = position.generation;
     // Buffer changes from here on, so that none is missed while the state is being scanned.

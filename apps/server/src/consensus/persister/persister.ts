@@ -237,7 +237,7 @@ export class Persister {
     if (index < this.#queue.baseIndex) {
       throw new Error(
         `the database has rolled back to index ${index}, below ${this.#queue.baseIndex}, the oldest index that this ` +
-          'node can rewrite from memory: this node will stop, and recovers from its log on restart',
+          'node can rewrite from memory: the state must be loaded again, which a Raft node does on restart',
       );
     }
     const previousIndex = this.#queue.sentIndex;

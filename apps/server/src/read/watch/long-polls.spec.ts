@@ -9,7 +9,10 @@ describe('a long poll', () => {
   afterEach(() => jest.useRealTimers());
 
   function startPoll(row: { modIndex: number }) {
-    const consensus = { state: { of: () => ({ get: () => row }) } } as unknown as Dependencies[0];
+    const consensus = {
+      state: { of: () => ({ get: () => row }) },
+      isLostIndex: () => false,
+    } as unknown as Dependencies[0];
     const watchers = { add: () => () => undefined, checkAccess: () => undefined } as Partial<
       Dependencies[1]
     > as Dependencies[1];

@@ -42,14 +42,19 @@ export class LongPolls {
   ): void | Promise<void> {
     const projectId = this.apiKeys.projectOf(apiKey);
     // `respond` rejects a request without a valid key.
-    if (projectId === undefined || this.#lastChangeIndex(projectId, key) > afterIndex) return respond(false);
+    if (projectId === undefined) return respond(false);
+    const hasChanged = (): boolean => {
+      const changedAt = this.#lastChangeIndex(projectId, key);
+      return changedAt > afterIndex || (changedAt < afterIndex && this.consensus.isLostIndex(afterIndex));
+    };
+    if (hasChanged()) return respond(false);
     const credential = apiKeyCredential(projectId, apiKey);
     const settle = (action: () => void | Promise<void>): void => void this.#settle(request, response, action);
     const end = (rejection: Rejected): void => settle(() => throwRejection(response, rejection));
     const remove = this.watchers.add({
       kind: 'poll',
       credential,
-      wake: () => this.#lastChangeIndex(projectId, key) > afterIndex && settle(() => respond(false)),
+      wake: () => hasChanged() && settle(() => respond(false)),
       sendHeartbeat: () => undefined,
       end,
     });
@@ -57,7 +62,7 @@ export class LongPolls {
       const rejection = this.watchers.checkAccess(credential);
       if (rejection) end(rejection);
       // The config may have changed without this poll having been woken yet.
-      else settle(() => respond(this.#lastChangeIndex(projectId, key) <= afterIndex));
+      else settle(() => respond(!hasChanged()));
     }, waitMs);
     response.once('close', () => {
       clearTimeout(timer);

@@ -58,6 +58,7 @@ function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
         await node.confirm();
         return index > node.applied;
       },
+      isLostIndex: () => false,
       projectChunks: () => node.projectChunks(),
       isAuthorized: () => node.isAuthorized,
       onSlowClientClosed: () => (node.slowClientCloses += 1),

@@ -14,6 +14,8 @@ export interface StreamSource {
   readonly stateAgeMs: () => number;
   /** Whether this index is ahead of every node. Rejects if that cannot be determined right now. */
   readonly isAheadOfAll: (index: number) => Promise<boolean>;
+  /** Whether a client at this index may hold writes that a database failover lost. */
+  readonly isLostIndex: (index: number) => boolean;
   /** Returns all watched configs in chunks. Rejects if the encryption key for one of their secrets is missing. */
   readonly projectChunks: (projectId: string, keys: WatchedKeys) => Iterable<Buffer | string>;
   /** Whether the credential still allows reading. */
@@ -123,6 +125,7 @@ export class WatchStream implements Watcher {
     this.#resync = undefined;
     const { ring } = this.source;
     if (this.position < ring.floorOf(this.credential.projectId) || this.position < 0) return this.#beginResync();
+    if (this.source.isLostIndex(this.position)) return this.#beginResync();
     for (let event = this.#eventAfter(this.position); event; event = this.#eventAfter(this.position)) {
       this.position = event.index;
       const frame = this.source.frames.of(event, this.keys);

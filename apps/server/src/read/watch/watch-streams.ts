@@ -56,6 +56,7 @@ export class WatchStreams {
       appliedIndex: () => consensus.appliedIndex,
       stateAgeMs: () => consensus.stateAgeMs,
       isAheadOfAll: (index: number) => consensus.isAheadOfAll(index),
+      isLostIndex: (index: number) => consensus.isLostIndex(index),
       isAuthorized: (credential: WatchCredential) => watchers.checkAccess(credential) === undefined,
       onSlowClientClosed: () => watchers.countSlowClientClose(),
       frames: new EventFrames(audience),

@@ -1,0 +1,82 @@
+import { connect } from '@config-guardian/client';
+import { Redis } from 'ioredis';
+import { EventStream } from '../support/event-stream';
+import { eventually } from '../support/eventually';
+import { PostgresPair } from '../support/postgres-pair';
+import { RedisServer, withoutRedis } from '../support/redis-server';
+import { SharedReplicas } from '../support/shared-replicas';
+import { describeUnless } from '../support/skip-reasons';
+
+describeUnless(withoutRedis, 'a failover of the shared PostgreSQL', () => {
+  let pair: PostgresPair;
+  let redis: RedisServer;
+  let replicas: SharedReplicas;
+  let project: { readonly id: string; readonly apiKey: string };
+  let schemaId: string;
+
+  const api = () => replicas.clients[0]!;
+  const create = (key: string) =>
+    api().call('POST', `/v1/projects/${project.id}/configs`, { key, schemaId, content: 'kept' });
+  const update = (key: string, content: string) =>
+    api().call('PUT', `/v1/projects/${project.id}/configs/${key}`, { expectedVersion: 1, content });
+  const read = (path: string) => fetch(`${api().url}/v1/read/${path}`, { headers: { 'X-API-Key': project.apiKey } });
+  const currentIndex = async (key: string) => String((await read(key)).headers.get('X-Config-Index'));
+  const failOver = async (key: string) => {
+    await pair.failOver();
+    await eventually('the replica serves again', async () => (await read(key)).ok);
+  };
+
+  beforeAll(async () => {
+    [pair, redis] = await Promise.all([PostgresPair.start(), RedisServer.start()]);
+    const database = { url: pair.urlOf(await pair.link()), drop: () => pair.close() };
+    replicas = await SharedReplicas.start(1, { REDIS_URL: redis.url, REDIS_MIRROR: 'true' }, database);
+    project = await api().call('POST', '/v1/projects', { name: 'shop' });
+    ({ id: schemaId } = await api().call<{ id: string }>('POST', '/v1/schemas', { name: 'any', content: {} }));
+  });
+  afterAll(() => Promise.all([replicas.close(), redis.close()]));
+
+  it('lets streams and long polls resume if the standby has every write', async () => {
+    await create('mail');
+    const before = await currentIndex('mail');
+    await failOver('mail');
+    const after = await currentIndex('mail');
+    await create('other');
+    for (const index of [before, after]) {
+      expect((await read(`mail?waitIndex=${index}&wait=10ms`)).status).toBe(304);
+      const headers = { 'X-API-Key': project.apiKey };
+      const stream = await EventStream.open(`${api().url}/v1/watch`, { headers, lastEventId: index });
+      expect(await eventually('an event arrives', () => stream.events[0])).toMatchObject({ event: 'change' });
+      stream.close();
+    }
+    await pair.rebuildStandby();
+  });
+
+  it('returns the SDK, long polls and the Redis mirror to the surviving values if writes were lost', async () => {
+    await create('web');
+    await pair.primary.setSynchronousReplication(false);
+    await pair.standby.follow(undefined);
+    await update('web', 'lost');
+    await create('new');
+    const lostIndex = await currentIndex('web');
+    const configs = await connect({ urls: api().url, apiKey: project.apiKey, app: 'shop' });
+    const mirror = new Redis(redis.url);
+    const mirrored = (key: string) => mirror.hget(`cfg:${project.id}:${key}`, 'content');
+    try {
+      await eventually('the mirror has the writes', async () => (await mirrored('new')) !== null);
+      expect(configs.get('web')).toBe('lost');
+      await failOver('web');
+
+      const polled = await read(`web?waitIndex=${lostIndex}&wait=10ms`);
+      expect(polled.status).toBe(200);
+      expect(await polled.json()).toMatchObject({ version: 1, content: 'kept' });
+      expect((await read(`web?waitIndex=${polled.headers.get('X-Config-Index')}&wait=10ms`)).status).toBe(304);
+      await eventually('the SDK has the surviving value', () => configs.get('web') === 'kept');
+      expect(configs.has('new')).toBe(false);
+      await eventually('the mirror is rebuilt', async () => (await mirrored('new')) === null);
+      expect(await mirrored('web')).toBe('"kept"');
+    } finally {
+      mirror.disconnect();
+      await configs.close();
+    }
+  });
+});
