@@ -48,21 +48,7 @@ export async function* contentsAfterExpiries(
   }
 }
 
-/**
- * Returns the content with the original values in place of temporary ones. Returns null if it has no temporary values,
- * or if the config itself is temporary.
- */
-export function permanentContentOf(state: StateView, config: ConfigEntity): string | null {
-  const rows = inExpiryOrder(state, config);
-  if (rows.length === 0) return null;
-  const current = parseContent(config.content);
-  const content = serializeOrNull(
-    rows.reduce((value, row) => applyInverse(moveLines(parseInverse(row.inverse), current, value), value), current),
-  );
-  return content === config.content ? null : content;
-}
-
-function inExpiryOrder(state: StateView, config: Pick<ConfigEntity, 'projectId' | 'key'>) {
+export function inExpiryOrder(state: StateView, config: Pick<ConfigEntity, 'projectId' | 'key'>) {
   const untilOf = (requestId: string): number => Date.parse(state.of(changeRequests).get(requestId)?.until ?? '');
   return temporaryValuesOf(state, config).toSorted((a, b) => untilOf(a.requestId) - untilOf(b.requestId));
 }

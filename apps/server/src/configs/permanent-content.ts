@@ -1,0 +1,18 @@
+import { applyInverse, jsonText, moveLines, parseStored } from '@config-guardian/values';
+import type { Inverse, MaybeJson } from '@config-guardian/values';
+
+export interface TemporaryContent {
+  readonly content: string;
+  /** The serialized inverses of the config's temporary changes, in order of expiry. */
+  readonly inverses: readonly string[];
+}
+
+/** Returns the content with the original values in place of temporary ones, or null if the config itself is temporary. */
+export function permanentContentOf({ content, inverses }: TemporaryContent): string | null {
+  const current = parseStored(content);
+  const permanent = inverses.reduce<MaybeJson>(
+    (value, inverse) => applyInverse(moveLines(parseStored(inverse) as Inverse, current, value), value),
+    current,
+  );
+  return permanent === undefined ? null : jsonText(permanent);
+}
