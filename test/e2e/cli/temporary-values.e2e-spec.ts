@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../support/command-line';
@@ -155,6 +155,40 @@ describe('a directory of config files', () => {
     await cg('requests', 'expire', (JSON.parse(out) as { id: string }).id);
     await cg('apply', directory);
     expect(await menu.content()).toEqual(initial);
+  });
+
+  const forAnHour = async (...args: readonly string[]): Promise<string> =>
+    (JSON.parse((await shell.cg(...args, '--until', '+1h', '-o', 'json')).out) as { id: string }).id;
+
+  it('gets no file for a temporarily created config', async () => {
+    await forAnHour('set', 'sale', '{"on":true}', '--schema', schema.id);
+    expect(await cg('pull', directory)).toContain('sale exists only temporarily');
+    expect(existsSync(join(directory, 'sale.json'))).toBe(false);
+    expect(readFileSync(join(directory, '.schemas.yaml'), 'utf8')).not.toContain('sale');
+    expect(await cg('apply', directory, '--prune')).toContain('Nothing to change');
+  });
+
+  it('keeps the file of a config until its deletion is permanent', async () => {
+    await cg('pull', directory);
+    const id = await forAnHour('delete', 'menu');
+    expect(await cg('pull', directory, '--force')).toContain('Kept the file for menu');
+    expect(JSON.parse(read())).toEqual(initial);
+    expect((await shell.cg('diff', directory)).out).toContain('(temporary change on the server)');
+    expect(await cg('apply', directory)).toContain('Nothing to change');
+    await menu.expire(id);
+    await setTemporarily('db.spare');
+    await world.asAdmin('delete', menu.path).expect(204);
+    expect(await cg('pull', directory)).toContain('Removed');
+  });
+
+  it('does not repeat its own temporary deletion after the expiry', async () => {
+    await cg('pull', directory);
+    rmSync(join(directory, 'menu.json'));
+    const id = await forAnHour('apply', directory, 'menu', '--prune');
+    await cg('pull', directory);
+    await menu.expire(id);
+    await cg('pull', directory);
+    expect(JSON.parse(read())).toEqual(initial);
   });
 
   it('replaces only the temporary line of a text that was edited after a pull', async () => {

@@ -12,7 +12,7 @@ export type ConfigItem = WithOptional<ApiSchemas['ConfigItemDto'], 'updatedByNam
 
 /** A config on the server, with its content. */
 export type StoredConfig = WithOptional<ApiSchemas['ConfigDto'], 'updatedByName'> &
-  Pick<ConfigItem, 'permanentContent'>;
+  Pick<ConfigItem, 'permanentContent' | 'isTemporary'>;
 
 export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
   `/v1/projects/${project.id}/configs/${encodeURIComponent(key)}`;

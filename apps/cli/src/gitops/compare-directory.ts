@@ -2,12 +2,13 @@ import { describeDuplicateProperties } from '@config-guardian/protocols';
 import { isSameJsonValue } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
+import { ignoreUnsupported } from '../change-requests/failed-checks';
 import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import type { Output } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
-import type { StoredConfig } from '../configs/stored-config';
+import type { ConfigItem, StoredConfig } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
 import { describeNewCiphers } from '../configs/spring-warnings';
 import { inferTypes, wholeContent } from '../configs/infer-types';
@@ -165,6 +166,20 @@ export function warnAboutFiles(out: Output, steps: readonly Step[]): void {
   }
 }
 
+/** Returns those of `keys` whose configs are deleted only until a temporary change expires. */
+export async function findTemporaryDeletions(
+  api: Api,
+  { project, serverConfigs }: Comparison,
+  keys: readonly string[],
+): Promise<ReadonlySet<string>> {
+  const absentKeys = new Set(keys.filter((key) => !serverConfigs.has(key)));
+  if (absentKeys.size === 0) return absentKeys;
+  const deleted = await api
+    .list<ConfigItem>(`/v1/projects/${project.id}/configs`, { deleted: true })
+    .catch(ignoreUnsupported);
+  return new Set(deleted?.flatMap(({ key, isTemporary }) => (isTemporary && absentKeys.has(key) ? key : [])));
+}
+
 export const describeTemporaryValues = (key: string): string =>
   `${key} has temporary values on the server. They are not written to its file.`;
 
@@ -182,7 +197,7 @@ export interface Difference {
   readonly state: 'new' | 'changed' | 'deleted' | 'newer' | 'conflict';
   /** The diff from the server to the file, or from the file to the server for `newer`. */
   readonly changes: readonly Change[];
-  /** Set for `newer` if all changes are temporary values, which `cg pull` does not write. */
+  /** Set for `newer` if all changes are temporary, so that `cg pull` leaves the file as it is. */
   readonly isTemporary?: true;
 }
 
@@ -195,7 +210,10 @@ const stateLabels: Readonly<Record<Difference['state'], string>> = {
   conflict: '  (changed on both sides, or never pulled)',
 };
 
-export function listDifferences({ plan, files, serverConfigs }: Comparison): readonly Difference[] {
+export function listDifferences(
+  { plan, files, serverConfigs }: Comparison,
+  temporaryDeletions?: ReadonlySet<string>,
+): readonly Difference[] {
   const toDifference = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
     const [serverValue, localValue] = [serverConfigs.get(key)?.content, local?.value];
     const [before, after] = state === 'newer' ? [localValue, serverValue] : [serverValue, localValue];
@@ -212,7 +230,9 @@ export function listDifferences({ plan, files, serverConfigs }: Comparison): rea
     ),
     ...plan.outdatedKeys.map((key) => ({
       ...toDifference(key, 'newer'),
-      ...(lacksOnlyTemporaryValues({ plan, files }, key) && { isTemporary: true as const }),
+      ...((lacksOnlyTemporaryValues({ plan, files }, key) || temporaryDeletions?.has(key)) && {
+        isTemporary: true as const,
+      }),
     })),
     ...plan.conflicts.map(({ key }) => toDifference(key, 'conflict')),
   ].sort((a, b) => (a.key < b.key ? -1 : 1));

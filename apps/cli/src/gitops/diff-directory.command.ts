@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
+import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { defineCommand, withContext } from '../command-line/command';
 import { exitCodes, abortCommand } from '../command-line/command-error';
 import { warnAboutPlainReplacements } from '../secrets/reference-changes';
 import {
   compareDirectory,
+  findTemporaryDeletions,
   listDifferences,
   describeDifferences,
   convertUntypedValues,
@@ -40,7 +42,12 @@ export const diffCommand = (): Command =>
         warnAboutFiles(context.out, comparison.plan.steps);
         for (const line of comparison.plan.conflicts.flatMap(describeRemovedBase)) context.out.message(line);
         const steps = await convertUntypedValues(context.api, comparison.plan.steps, new SchemasFile(directory));
-        const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } });
+        const temporaryDeletions = await findTemporaryDeletions(
+          context.api,
+          comparison,
+          comparison.plan.outdatedKeys,
+        ).catch(warnAboutFailedCheck(context, 'temporary deletions'));
+        const differences = listDifferences({ ...comparison, plan: { ...comparison.plan, steps } }, temporaryDeletions);
         const updates = differences.filter(({ state }) => state === 'changed');
         await warnAboutPlainReplacements(context, comparison.project, updates);
         if (differences.length > 0) process.exitCode = exitCodes.differs;

@@ -69,6 +69,8 @@ export interface Plan {
   readonly conflicts: readonly Conflict[];
   /** Keys that changed only on the server. */
   readonly outdatedKeys: readonly string[];
+  /** Keys of the base that have neither a file nor a config any more. */
+  readonly goneKeys: readonly string[];
   /** Configs whose file matches the server. */
   readonly unchangedConfigs: readonly StoredConfig[];
   /**
@@ -106,6 +108,7 @@ export async function createPlan(
     ),
     conflicts: classified.filter((outcome) => outcome.kind === 'conflict'),
     outdatedKeys: classified.flatMap((outcome) => (outcome.kind === 'newer' ? [outcome.key] : [])),
+    goneKeys: baseKeys.filter((key) => !files.has(key) && !serverConfigs.has(key)),
     unchangedConfigs: classified.flatMap((outcome) => (outcome.kind === 'same' ? [outcome.stored] : [])),
     permanentFiles: new Map(classified.flatMap(({ permanentFile }) => (permanentFile ? [permanentFile] : []))),
   };

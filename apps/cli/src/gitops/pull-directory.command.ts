@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
+import type { Context } from '../command-line/command';
 import { defineCommand, asOfOption, withContext } from '../command-line/command';
 import { formatCount } from '../command-line/output';
 import { abortCommand } from '../command-line/command-error';
@@ -11,7 +12,12 @@ import type { StoredConfig } from '../configs/stored-config';
 import { FormatError } from '../files/file-format';
 import { makeFolder } from '../files/make-folder';
 import type { Comparison } from './compare-directory';
-import { compareDirectory, describeTemporaryValues, lacksOnlyTemporaryValues } from './compare-directory';
+import {
+  compareDirectory,
+  describeTemporaryValues,
+  findTemporaryDeletions,
+  lacksOnlyTemporaryValues,
+} from './compare-directory';
 import { describeConflict } from './conflicts';
 import { backUpFile, backupDirectory } from './backups';
 import type { FileMapping } from './file-mappings';
@@ -61,7 +67,11 @@ export const pullCommand = (): Command =>
           missingFiles,
         } = existsSync(directory) ? readFiles(directory, keys) : noFiles;
         const replaceableFiles = requireReplaceable(invalidFiles, files, force);
-        const comparison = await compareDirectory(context, directory, files, { keys, asOf });
+        const compared = await compareDirectory(context, directory, files, { keys, asOf });
+        const comparison =
+          asOf === undefined
+            ? await withoutTemporaryConfigs(context, compared, [...invalidFiles, ...missingFiles])
+            : compared;
         const { project, serverConfigs, pulledVersions, plan } = comparison;
         const schemas = new SchemasFile(directory);
         const schemaNames = await mergeSchemaNames(context, comparison, schemas);
@@ -135,7 +145,7 @@ export const pullCommand = (): Command =>
         const total =
           keys.length > 0
             ? ''
-            : ` ${project.name} ${asOf === undefined ? 'has' : 'had'} ${formatCount(serverConfigs.size, 'config')}.`;
+            : ` ${project.name} ${asOf === undefined ? 'has' : 'had'} ${formatCount(compared.serverConfigs.size, 'config')}.`;
         context.out.message(`Wrote ${formatCount(writtenCount, 'file')}.${total}`);
         if (!force)
           for (const conflict of plan.conflicts)
@@ -161,6 +171,38 @@ export const pullCommand = (): Command =>
         if (skipReasons.size > 0) abortCommand('differs', [...[...skipReasons].flatMap(describeSkipped), ...hints]);
       }),
     );
+
+/**
+ * Leaves out temporary creations and deletions. If their files were created or removed, a later apply could make them
+ * permanent. `expectedFiles` are those that the directory has or maps, but that could not be read.
+ */
+async function withoutTemporaryConfigs(
+  { api, out }: Context,
+  comparison: Comparison,
+  expectedFiles: readonly { readonly key: string }[],
+): Promise<Comparison> {
+  const { plan, files, mergeBase, pulledVersions } = comparison;
+  const knownKeys = new Set([...files.keys(), ...mergeBase.keys, ...expectedFiles.map(({ key }) => key)]);
+  const serverConfigs = new Map(comparison.serverConfigs);
+  for (const { key, isTemporary } of comparison.serverConfigs.values()) {
+    if (!isTemporary || knownKeys.has(key)) continue;
+    serverConfigs.delete(key);
+    out.message(`${key} exists only temporarily on the server, so it gets no file.`);
+  }
+  const deletions = await findTemporaryDeletions(api, comparison, [
+    ...plan.outdatedKeys,
+    ...plan.conflicts.map(({ key }) => key),
+    ...plan.goneKeys,
+  ]);
+  for (const key of deletions) {
+    if (files.has(key)) out.message(`Kept the file for ${key}: it is only temporarily deleted on the server.`);
+    // Otherwise the missing file would count as a new deletion after the expiry.
+    else pulledVersions?.forget(key);
+  }
+  const outdatedKeys = plan.outdatedKeys.filter((key) => !deletions.has(key));
+  const conflicts = plan.conflicts.filter(({ key }) => !deletions.has(key));
+  return { ...comparison, serverConfigs, plan: { ...plan, outdatedKeys, conflicts } };
+}
 
 function fileContentOf({ plan }: Comparison, { key, content, permanentContent = content }: StoredConfig): JsonValue {
   const merged = plan.permanentFiles.get(key);

@@ -23,7 +23,11 @@ import { inExpiryOrder } from './expiring-contents';
 import { permanentContentOf } from './permanent-content';
 import type { TemporaryContent } from './permanent-content';
 
-type ConfigItem = ConfigView & { readonly content?: JsonText; readonly permanentContent?: JsonText };
+type ConfigItem = ConfigView & {
+  readonly content?: JsonText;
+  readonly permanentContent?: JsonText;
+  readonly isTemporary?: true;
+};
 
 const maxWaitingJobs = 64;
 
@@ -98,7 +102,7 @@ export class ConfigList implements OnModuleDestroy {
 
   async #permanentFieldsOf(job: TemporaryContent): Promise<Partial<ConfigItem>> {
     const permanent = await this.#pool.run(job);
-    if (permanent === null) return {};
+    if (permanent === null) return { isTemporary: true };
     return permanent === job.content ? {} : { permanentContent: new JsonText(permanent) };
   }
 

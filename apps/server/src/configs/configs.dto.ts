@@ -221,6 +221,15 @@ export class ConfigItemDto extends ConfigMetadataDto {
   readonly permanentContent?: JsonValue;
 
   @ApiPropertyOptional({
+    type: Boolean,
+    example: true,
+    description:
+      'With `include=content`, present if a temporary change created the config, so that its expiry deletes it. With ' +
+      '`deleted=true`, present if the deletion is temporary.',
+  })
+  readonly isTemporary?: true;
+
+  @ApiPropertyOptional({
     format: 'date-time',
     description: 'The time of the deletion. Present only with `deleted=true`.',
   })

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { expiryOf } from '../change-requests/core/temporary-values.rules';
 import type { Page } from '../common/http/page';
 import { decodeCursor, rejectCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
@@ -20,6 +21,7 @@ type DeletedConfig = ConfigView & {
   readonly deletedAt: string;
   readonly deletedBy: string | null;
   readonly deletedByName: string | null;
+  readonly isTemporary?: true;
 };
 
 interface Row extends Omit<ConfigSummary, 'projectId' | 'modIndex' | 'createdAt' | 'updatedAt'> {
@@ -97,6 +99,7 @@ export class DeletedConfigs {
       deletedAt: toIsoString(deletedAt),
       deletedBy,
       deletedByName: actorName(state, context, deletedBy, [projectId]),
+      ...(expiryOf(state, { projectId, key: row.key }).until !== undefined && { isTemporary: true }),
     };
   }
 }
