@@ -142,14 +142,14 @@ describe('cg secret', () => {
 });
 
 describe('a config with a secret reference', () => {
-  it('needs --plain to replace it with plain text under a dotted name', async () => {
+  it('only warns if plain text replaces it under a dotted name', async () => {
     await setSecret('first', 'db');
     await cg('schema', 'create', `${schema}.any`, '{}');
     await cg('set', 'app', `{"db":{"password":${reference}}}`, '--schema', `${schema}.any`);
-    const change = ['set', 'app', '{"db.password":"readable"}'];
-    expect((await shell.cg(...change)).err).toContain('--plain');
-    expect(await readAsService('app')).toEqual({ db: { password: 'first' } });
-    await cg(...change, '--plain');
+    expect(await shell.cg('set', 'app', '{"db.password":"readable"}')).toMatchObject({
+      code: 0,
+      err: expect.stringContaining('replaces the secret db in app#/db/password'),
+    });
     expect(await readAsService('app')).toEqual({ 'db.password': 'readable' });
   });
 

@@ -19,7 +19,7 @@ import type { SecretReference } from './secrets';
 import { formatReferencePath, listSecrets, findActiveSecretReferences, selectActiveReferences } from './secrets';
 import { placeholderNames } from './templates';
 
-type ApiContext = Pick<Context, 'api' | 'targetFlags'>;
+type ApiContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 type CurrentConfig = Pick<StoredConfig, 'key' | 'content'>;
 
 async function findReplacedReference(
@@ -28,13 +28,9 @@ async function findReplacedReference(
   current: CurrentConfig,
   newContent: JsonValue,
 ) {
-  const sites = [...findSecretReferences(current.content)];
-  if (sites.length === 0) return undefined;
-  const respelled = findRespelledReplacements(changesBetween(current.content, newContent));
   const becomesString = ({ pointer }: { readonly pointer: string }): boolean =>
-    typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string' ||
-    respelled.some((site) => site.pointer === pointer);
-  if (!sites.some(becomesString)) return undefined;
+    typeof valueAt(newContent, tokensOf(pointer) ?? []) === 'string';
+  if (![...findSecretReferences(current.content)].some(becomesString)) return undefined;
   return (await findActiveSecretReferences(api, project, [current])).find(becomesString);
 }
 
@@ -63,6 +59,18 @@ export async function warnAboutReplacedReference(
     out.message(
       `Warning: ${formatReferencePath(reference)} returns to plain text that all project members can read, instead of the secret ${reference.name}.`,
     );
+  else await warnAboutOtherReplacements({ api, out }, project, current, newContent);
+}
+
+/** Covers plain values that are not strings, or that have another spelling of the reference's name. */
+async function warnAboutOtherReplacements(
+  context: Pick<Context, 'api' | 'out'>,
+  project: Project,
+  { key, content }: CurrentConfig,
+  newContent: JsonValue,
+): Promise<void> {
+  if (findSecretReferences(content).next().done) return;
+  await warnAboutPlainReplacements(context, project, [{ key, changes: changesBetween(content, newContent) }]);
 }
 
 /** Warns about each secret that the changes replace with a plain value. Pipelines may rely on that, so it is no error. */
@@ -90,14 +98,15 @@ export async function warnAboutPlainReplacements(
  * rotate the secret. A user who uploads a template again most likely forgot `--template`.
  */
 export async function requireReferencesKept(
-  { api, targetFlags }: ApiContext,
+  { api, out, targetFlags }: ApiContext,
   project: Project,
   current: CurrentConfig,
   newContent: JsonValue,
 ): Promise<void> {
   const replacedReference =
     (await findReplacedReference(api, project, current, newContent)) ?? findInactivePlaceholder(current, newContent);
-  if (!replacedReference) return;
+  // Release 0.3.0 accepts all other replacements without --plain, so scripts may rely on them.
+  if (!replacedReference) return warnAboutOtherReplacements({ api, out }, project, current, newContent);
   const { name, isInTemplate } = replacedReference;
   if (isInTemplate)
     abortCommand(
