@@ -24,7 +24,7 @@ beforeAll(async () => {
 afterAll(() => shell.remove());
 
 /** Promotes through a proxy that replaces the response to the dry run. */
-async function promoteWithPreview(status: number, preview: object) {
+async function promoteWithPreview(status: number, preview: object, ...flags: readonly string[]) {
   const proxy = createServer((request, response) => {
     void buffer(request).then((body) => {
       if (body.includes('"dryRun":true')) return response.writeHead(status).end(JSON.stringify(preview));
@@ -36,7 +36,7 @@ async function promoteWithPreview(status: number, preview: object) {
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-  return shell.with({ CG_URL: url }, '', 'promote', 'live').finally(() => proxy.close());
+  return shell.with({ CG_URL: url }, '', 'promote', 'live', ...flags).finally(() => proxy.close());
 }
 
 describe('cg promote', () => {
@@ -46,6 +46,17 @@ describe('cg promote', () => {
       code: 0,
       out: 'update app 2\n',
       err: like(/^Warning: Could not check for effects on secrets.*: Too large/),
+    });
+  });
+
+  it.each([
+    [504, 'timeout', []],
+    [500, 'internal', ['--request']],
+  ])('goes ahead after a preview fails with %i %s, given %j', async (status, code, flags) => {
+    await shell.cg('set', 'app#/port', String(status));
+    expect(await promoteWithPreview(status, { code }, ...flags)).toMatchObject({
+      code: 0,
+      err: like(/Could not check for effects/),
     });
   });
 

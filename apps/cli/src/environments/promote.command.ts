@@ -4,7 +4,7 @@ import { ApiError } from '../api/api-error';
 import type { ApiSchemas, WithOptional } from '../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../api/policy-errors';
 import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
-import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
+import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
@@ -101,8 +101,8 @@ export const promoteCommand = (): Command =>
           ? promote()
           : api.change<Promotion>('POST', path, { ...selection, dryRun: true, confirm });
         const preview = await previewing.catch((error: unknown) => {
-          if (!(error instanceof ApiError) || opensChangeRequest(options)) throw error;
-          if (error.isTemporary && emergency === undefined) throw error;
+          // A preview does more work than the promotion, so it can fail where the promotion succeeds.
+          if (!(error instanceof ApiError)) throw error;
         });
         if (preview) await printWarnings(context, environment, itemsOf(preview), options);
         const promotion = await (dryRun ? previewing : applyOrOpenRequest(context, options, buildDraft, promote)).catch(
