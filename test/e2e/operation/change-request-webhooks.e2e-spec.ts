@@ -2,6 +2,7 @@ import { update } from '../../support/changesets';
 import { sharedWorld } from '../../support/shared-node';
 import { expectProblem } from '../../support/problem';
 import { ChangeRequests } from '../../support/change-requests';
+import { replace, ValueChanges } from '../../support/value-changes';
 import type { ReceivedDelivery } from '../../support/webhook-receiver';
 import { respondWith, verifyDelivery, WebhookReceiver } from '../../support/webhook-receiver';
 import type { Session, TestProject, World } from '../../support/world';
@@ -137,6 +138,22 @@ describe('webhooks for change requests', () => {
     const ended = (await waitForEvent('request.ended')).event.data;
     expect(ended).toMatchObject({ actor: null, changes: [{ key: otherKey, version: 3 }], request: { state: 'ended' } });
     expect(eventTypes(receiver)).toEqual(['config.emergency', 'request.failed', 'config.changed', 'request.ended']);
+  });
+
+  it.each([
+    ['changes its value', 9],
+    ['keeps its value', 1],
+  ])('names a stopped schedule in the chat message of an emergency that %s', async (_effect, price) => {
+    const menu = new ValueChanges(world, shop);
+    await menu.create({ price: 1, size: 1 }, (await world.aSchema({})).id);
+    await requests.protect(shop).expect(200);
+    const publishAt = new Date(Date.now() + 3_600_000).toISOString();
+    await menu.open([replace('/price', 2)], { title: '<Sale>', publishAt });
+    await menu.open([replace('/size', 2)], { title: 'Unaffected', publishAt });
+    await createWebhook(receiver, { events: ['config.emergency'], format: 'slack' });
+    await menu.patch([replace('/price', price)], { emergency: 'Down.' }).expect(201);
+    const { body } = await receiver.waitFor('the emergency', () => true);
+    expect(body).toContain('no longer scheduled: “&lt;Sale&gt;”.');
   });
 
   it('sends signed chat messages with markup in titles escaped', async () => {

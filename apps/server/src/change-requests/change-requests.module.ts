@@ -16,6 +16,7 @@ import { CommentsService } from './comments/comments.service';
 import { InvalidItems } from './invalid-items';
 import { OutdatedItems } from './outdated-items';
 import { ProtectionsController } from './protections.controller';
+import { StoppedSchedules } from './stopped-schedules';
 import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 @Module({
@@ -33,7 +34,8 @@ import { TemporaryChangeExpiry } from './temporary-change-expiry';
     CommentsService,
     InvalidItems,
     OutdatedItems,
+    StoppedSchedules,
   ],
-  exports: [ChangeRequestPublisher, ChangeRequestReader, ChangeRequestsService],
+  exports: [ChangeRequestPublisher, ChangeRequestReader, ChangeRequestsService, StoppedSchedules],
 })
 export class ChangeRequestsModule {}

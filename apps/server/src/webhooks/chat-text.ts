@@ -7,6 +7,8 @@ export interface ChatNames {
   readonly actor: string | null;
   /** The names of the affected projects and environments. */
   readonly projects: readonly string[];
+  /** The titles of the changed configs' outdated schedules. Null if they could not be looked up. */
+  readonly stoppedSchedules?: readonly string[] | null;
 }
 
 /** Limits that keep a message from flooding the channel. */
@@ -30,7 +32,12 @@ const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 
 /** Formats an event as a human-readable chat message. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
-  return `${describeEvent(event, names)}${endingOf(event)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  return `${describeEvent(event, names)}${endingOf(event)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+}
+
+function describeStoppedSchedules({ stoppedSchedules: titles = [] }: ChatNames): string {
+  if (titles === null) return '\nCould not check whether this stopped a scheduled change.';
+  return titles.length === 0 ? '' : `\nOutdated and no longer scheduled: ${formatList(titles.map(quoted))}.`;
 }
 
 function endingOf({ request, rollout }: WebhookEvent): string {

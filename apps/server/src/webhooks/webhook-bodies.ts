@@ -1,4 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { StoppedSchedules } from '../change-requests/stopped-schedules';
+import { Deadline } from '../common/deadline';
 import { SETTINGS, type Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { StateView } from '../consensus/state/state';
@@ -9,7 +11,15 @@ import { actorName } from '../roles/actor-name.rules';
 import type { ChatNames } from './chat-text';
 import { formatChatMessage } from './chat-text';
 import { type WebhookEvent, bodyOf } from './webhook-message';
-import type { WebhookRow } from './webhook.rules';
+import type { EventType, WebhookRow } from './webhook.rules';
+
+const writeEventTypes: ReadonlySet<EventType> = new Set([
+  'config.changed',
+  'config.emergency',
+  'request.published',
+  'request.ended',
+]);
+const scheduleLookupMs = 5_000;
 
 /** Returns the URL of the console page for an event. */
 function consoleUrlOf(publicUrl: string, event: WebhookEvent): string {
@@ -35,10 +45,11 @@ function consolePathOf({ type, projectId, webhookId, changes = [], request, roll
 export class WebhookBodies {
   constructor(
     private readonly consensus: ConsensusService,
+    private readonly schedules: StoppedSchedules,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'publicUrl'>,
   ) {}
 
-  of({ format }: Pick<WebhookRow, 'format'>, event: WebhookEvent): string {
+  async of({ format }: Pick<WebhookRow, 'format'>, event: WebhookEvent): Promise<string> {
     const { publicUrl } = this.settings;
     const link = publicUrl === null ? undefined : consoleUrlOf(publicUrl, event);
     if (format !== 'slack') return bodyOf(event, link);
@@ -47,12 +58,28 @@ export class WebhookBodies {
     // full email address.
     const actor = actorName(state, { actorId: null }, event.actorId, []);
     const { actorId, projectId, changes = [] } = event;
-    const projectIds = new Set(changes.map((change) => change.projectId ?? projectId));
+    const projectIds =
+      changes.length === 0 ? [projectId] : [...new Set(changes.map((change) => change.projectId ?? projectId))];
     const names: ChatNames = {
       actor: actorId === null ? null : (actor ?? 'A deleted user'),
-      projects: Array.from(projectIds.size === 0 ? [projectId] : projectIds, (id) => projectLabel(state, id)),
+      projects: projectIds.map((id) => projectLabel(state, id)),
+      // A failed lookup must not hold back the message.
+      stoppedSchedules: await this.#findStoppedSchedules(event, projectIds).catch(() => null),
     };
     return JSON.stringify({ text: formatChatMessage(event, names, link) });
+  }
+
+  async #findStoppedSchedules(event: WebhookEvent, projectIds: readonly string[]): Promise<readonly string[]> {
+    const { type, index, changes = [] } = event;
+    if (!writeEventTypes.has(type) || (changes.length === 0 && type !== 'config.emergency')) return [];
+    const deadline = Deadline.after(scheduleLookupMs);
+    const titles = new Map<string, string>();
+    for (const projectId of projectIds) {
+      const keys = changes.flatMap((change) => ((change.projectId ?? event.projectId) === projectId ? change.key : []));
+      for (const { id, title } of await this.schedules.findAfter({ index, projectId, keys }, deadline))
+        titles.set(id, title);
+    }
+    return [...titles.values()];
   }
 }
 

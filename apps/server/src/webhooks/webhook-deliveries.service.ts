@@ -76,7 +76,11 @@ export class WebhookDeliveriesService {
     const events = await this.history.findEvents(scopeOf(state, webhook), message.delivery);
     const event = events?.[message.position] ?? reject('delivery-not-found');
     this.#requireVisible(event, context);
-    return { ...this.#toDto(message), url: this.urls.toDisplayUrl(webhook), body: this.bodies.of(webhook, event) };
+    return {
+      ...this.#toDto(message),
+      url: this.urls.toDisplayUrl(webhook),
+      body: await this.bodies.of(webhook, event),
+    };
   }
 
   async test(projectId: string, webhookId: string, context: RequestContext): Promise<WebhookDeliveryDto> {

@@ -21,6 +21,7 @@ import { WebhookUrls } from './webhook-urls';
 import { deliveriesOf } from './webhook.rules';
 import { webhooksFeature } from './webhooks.feature';
 import { webhookSenders } from './webhooks.table';
+import type { StoppedSchedules } from '../change-requests/stopped-schedules';
 
 const hour = 3_600_000;
 const accepted: AttemptResult = { result: '200' };
@@ -61,7 +62,7 @@ function aSender(
   } as unknown as WebhookRequests;
   const tasks = { register: () => undefined, wake: () => undefined } as unknown as LeaderTasks;
   const ids = new WebhookMessageIds(consensus);
-  const bodies = new WebhookBodies(consensus, { publicUrl: null });
+  const bodies = new WebhookBodies(consensus, {} as StoppedSchedules, { publicUrl: null });
   const urls = new WebhookUrls(consensus, tasks, secretsOf(consensus, events).keyring);
   const sender = new WebhookSender(consensus, tasks, events, history, requests, ids, bodies, urls, {} as PinoLogger);
   sender.onModuleInit();

@@ -136,7 +136,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     if (url === undefined) return { result: 'secrets-key-missing' };
     const { secret, previousSecret, previousSecretUntil } = sender;
     const usesPreviousSecret = previousSecret !== null && Date.parse(previousSecretUntil ?? '') > now;
-    const body = this.bodies.of(webhook, event);
+    const body = await this.bodies.of(webhook, event);
     const headers = signHeaders(
       this.ids.of(webhookId, event.index, event.rollout?.id),
       body,

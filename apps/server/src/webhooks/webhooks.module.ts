@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { ChangeRequestsModule } from '../change-requests/change-requests.module';
 import { WebhookBodies } from './webhook-bodies';
 import { WebhookDeliveriesService } from './webhook-deliveries.service';
 import { WebhookHistory } from './webhook-history';
@@ -11,6 +12,7 @@ import { WebhooksController } from './webhooks.controller';
 import { WebhooksService } from './webhooks.service';
 
 @Module({
+  imports: [ChangeRequestsModule],
   controllers: [WebhooksController],
   providers: [
     HostResolver,
