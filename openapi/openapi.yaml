@@ -31222,6 +31222,10 @@ components:
             - type: string
             - type: number
             - type: boolean
+        isTemporary:
+          type: boolean
+          example: true
+          description: With `include=content`, present if a temporary change created the config, so that its expiry deletes it. With `deleted=true`, present if the deletion is temporary.
         deletedAt:
           type: string
           format: date-time
@@ -31632,6 +31636,10 @@ components:
             - type: string
             - type: number
             - type: boolean
+        isTemporary:
+          type: boolean
+          example: true
+          description: With `include=content`, present if a temporary change created the config, so that its expiry deletes it. With `deleted=true`, present if the deletion is temporary.
         deletedAt:
           type: string
           format: date-time
@@ -32183,6 +32191,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
+        isPlainData:
+          type: boolean
+          example: true
+          description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
       required:
         - from
         - to
@@ -36066,6 +36078,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
+        isPlainData:
+          type: boolean
+          example: true
+          description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
         sourceUntil:
           type: string
           format: date-time
@@ -36394,6 +36410,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
+        isPlainData:
+          type: boolean
+          example: true
+          description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
       required:
         - projectId
         - key
@@ -37866,6 +37886,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangeDto"
+        isPlainData:
+          type: boolean
+          example: true
+          description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
         changedSecrets:
           example:
             - database-password
@@ -38354,6 +38378,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ShownChangeDto"
+        isPlainData:
+          type: boolean
+          example: true
+          description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
       required:
         - projectId
         - key

@@ -303,6 +303,29 @@ describe.each(['hello {{name}}', 'hello {{secret db}}'])('the plain data {"$temp
     await expectPlain(await copyByExport('json'));
   });
 
+  it('is marked in activity, comparisons, changesets and dry runs, unlike a template', async () => {
+    const get = async (path: string) => (await world.asAdmin('get', path).expect(200)).body;
+    const empty = await world.aProject();
+    const readMarks = async (): Promise<readonly unknown[]> => {
+      const edit = (value: number, fields = {}) => app.patch([{ op: 'add', path: '/n', value }], fields);
+      const { id, items } = (await edit(1)).body;
+      await edit(2);
+      const lists = [
+        ...(await app.activity()).slice(0, 2),
+        (await edit(3, { dryRun: true })).body,
+        await get(`/v1/changesets/${id}`),
+        await get(`/v1/compare?left=${app.project.id}&right=${empty.id}`),
+      ];
+      const diff = await get(`${app.path}/diff?from=1&to=${items[0].version}`);
+      return [...new Set([diff.isPlainData, ...lists.map((list) => list.items[0].isPlainData)])];
+    };
+    await importData();
+    expect(await readMarks()).toEqual([true]);
+    await put({});
+    await put({ url });
+    expect(await readMarks()).toEqual([undefined]);
+  });
+
   it('stays data in a change request', async () => {
     const { body } = await importData('?request=true');
     expect((await app.request(body.requests[0])).items).toMatchObject([{ isPlainData: true }]);

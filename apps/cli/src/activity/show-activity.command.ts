@@ -150,10 +150,18 @@ function formatItemsIn(place: ApiSchemas['AuditPlaceDto'], items: Activity['item
   return lines.length === 0 ? [] : hangingIndent([`in ${formatProject(place)}:`, ...lines]);
 }
 
-function formatItem({ key, operation, changes, contentRemoved }: Activity['items'][number]): readonly string[] {
+function formatItem({
+  key,
+  operation,
+  changes,
+  contentRemoved,
+  isPlainData,
+}: Activity['items'][number]): readonly string[] {
   const label = `${operationLabels[operation]}${key}`;
   if (contentRemoved) return [`${label} ${describeMissingChanges(contentRemoved)}`];
-  return changes.length === 0 ? [label] : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown)));
+  return changes.length === 0
+    ? [label]
+    : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown, isPlainData)));
 }
 
 /** Puts the config's key in front of a change. The lines of a text diff follow below it. */

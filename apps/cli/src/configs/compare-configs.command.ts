@@ -60,10 +60,11 @@ function describeConfig({
   changes,
   changedSecrets = [],
   contentRemoved,
+  isPlainData,
 }: ComparedConfig): readonly string[] {
   const mark = left === null ? '+' : right === null ? '-' : '~';
   const schemas = describeSchemas({ previousSchema: left?.schema ?? null, schema: right?.schema ?? null });
   const secrets = changedSecrets.map((name) => `the secret ${name} has a new value`);
-  const values = contentRemoved ? [describeMissingChanges(contentRemoved)] : describeChanges(changes);
+  const values = contentRemoved ? [describeMissingChanges(contentRemoved)] : describeChanges(changes, { isPlainData });
   return hangingIndent([`${mark} ${key}`, ...schemas, ...values, ...secrets], 4);
 }

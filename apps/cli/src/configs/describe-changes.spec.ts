@@ -1,6 +1,6 @@
 import type { JsonValue } from '@config-guardian/values';
 import { terminalText } from '../command-line/terminal-text';
-import { changesBetween, describeChanges } from './describe-changes';
+import { changesBetween, describeChanges, describePreviewedChange } from './describe-changes';
 
 it('prints one line per change and escapes control characters in names and values', () => {
   const changes = changesBetween({ port: 1 }, { port: 2, '\u001b[2J\n': 'right\u202eleft' });
@@ -47,4 +47,12 @@ describe('multiline text', () => {
   it('reports that the same text becomes a template', () => {
     expect(diff('{{secret a}}\n', { $template: '{{secret a}}\n' })).toBe('(plain text becomes a template)\n');
   });
+});
+
+it('shows plain $template data in a preview as data', () => {
+  const hunks = [{ beforeLine: 1, afterLine: 1, lines: ['+a\n'] }];
+  const added = { pointer: '/body', kind: 'added', after: { $template: 'a\n' }, isCut: false, hunks } as const;
+  expect(describePreviewedChange(added, true)).toEqual(['/body + {"$template":"a\\n"}']);
+  const changed = { pointer: '/body/$template', kind: 'changed', isCut: true, hunks } as const;
+  expect(describePreviewedChange(changed, true)[0]).toBe('/body/$template');
 });

@@ -26,12 +26,15 @@ function describeTextChange(
 }
 
 /** Formats a change in one of the server's previews, which omit long values but include a shortened diff of text. */
-export function describePreviewedChange(change: ApiSchemas['ShownChangeDto']): readonly string[] {
+export function describePreviewedChange(change: ApiSchemas['ShownChangeDto'], isPlainData = false): readonly string[] {
   const { pointer, kind, hunks, isCut } = change;
+  if (isPlainData && !isCut && [change.before, change.after].some((value) => templateText(value) !== undefined))
+    return [describeInOneLine(change)];
   if (!hunks) return isCut ? [`${pointer} (value too long to show)`.trim()] : describeChanges([change]);
-  if (!isCut) return describeHunks(pointer, hunks, describeKind(change));
+  if (!isCut) return describeHunks(pointer, hunks, describeKind(change), isPlainData);
   if (kind !== 'changed') return describeHunks(pointer, hunks, `(${kind})`);
-  return describeHunks(pointer, hunks, hunks.length === 0 ? '(switched between plain text and a template)' : '');
+  const switched = `(switched between plain text and ${isPlainData ? 'an object' : 'a template'})`;
+  return describeHunks(pointer, hunks, hunks.length === 0 ? switched : '', isPlainData);
 }
 
 /** Describes what the lines do not show. Turning text into a template activates placeholders in unchanged lines too. */

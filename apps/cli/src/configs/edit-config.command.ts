@@ -29,7 +29,7 @@ import { describePlainPlaceholder } from '../secrets/templates';
 import { patchForEdit } from './config-patch';
 import { requireKey } from './config-path';
 import type { StoredConfig } from './stored-config';
-import { configUrlPath, requireConfig } from './stored-config';
+import { configUrlPath, requireConfig, holdsPlainData } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
 
 /** Why the edited text was rejected, and on which line. */
@@ -154,7 +154,10 @@ async function saveEdit({ context, project, original, options }: EditSession, ed
       if (!updatedConfig) return;
       const appliedChanges = changesBetween(current.content, content);
       out.message(
-        hangingIndent([`Updated ${key} to version ${updatedConfig.version}.`, ...describeChanges(appliedChanges)]),
+        hangingIndent([
+          `Updated ${key} to version ${updatedConfig.version}.`,
+          ...describeChanges(appliedChanges, { isPlainData: holdsPlainData(updatedConfig) }),
+        ]),
       );
       warnAboutExposedValues(context, key, appliedChanges);
       return await remindToPromote({ api, out }, project, [original.key]);

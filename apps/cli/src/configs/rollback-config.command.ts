@@ -20,7 +20,7 @@ import { requireKey } from './config-path';
 import { changesBetween, describeChanges } from './describe-changes';
 import { listRevisions } from './revisions';
 import type { Revision } from './revisions';
-import { findConfig, configUrlPath } from './stored-config';
+import { findConfig, configUrlPath, holdsPlainData } from './stored-config';
 import type { StoredConfig } from './stored-config';
 
 interface Options extends ConfirmableOptions {
@@ -118,9 +118,9 @@ export function rollbackCommand(): Command {
           },
         );
         if (!updatedConfig) return;
-        const lines = describeChanges(changesBetween(current.content, updatedConfig.content)).map(
-          (line) => `  ${line}`,
-        );
+        const lines = describeChanges(changesBetween(current.content, updatedConfig.content), {
+          isPlainData: holdsPlainData(updatedConfig),
+        }).map((line) => `  ${line}`);
         out.object(updatedConfig, [
           `Rolled back ${key} to version ${targetVersion}. It is now at version ${updatedConfig.version}.`,
           ...lines,

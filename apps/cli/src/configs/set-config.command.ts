@@ -38,7 +38,7 @@ import { findSchema, describeAvailableSchemas } from './find-schema';
 import type { InputValue } from './read-value';
 import { readValue } from './read-value';
 import type { StoredConfig } from './stored-config';
-import { describeDeletion, findConfig, configUrlPath, requireConfig } from './stored-config';
+import { describeDeletion, findConfig, configUrlPath, requireConfig, holdsPlainData } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
 import { describeNewCiphers } from './spring-warnings';
 import type { ValueDestination } from './infer-types';
@@ -265,7 +265,10 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   if (!updatedConfig) return;
   const appliedChanges = changesBetween(current.content, content);
   const schemaLines = changesSchema ? [`schema changed to ${options.schema}`] : [];
-  const lines = [...schemaLines, ...describeChanges(appliedChanges)].map((line) => `  ${line}`);
+  const lines = [
+    ...schemaLines,
+    ...describeChanges(appliedChanges, { isPlainData: holdsPlainData(updatedConfig) }),
+  ].map((line) => `  ${line}`);
   out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
   requireActiveTemplate(updatedConfig, options);
   warnAboutExposedValues(context, key, appliedChanges);

@@ -1,3 +1,4 @@
+import { jsonText } from '@config-guardian/values';
 import type { ApiSchemas, Page, WithOptional } from '../api/api-schemas';
 import type { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
@@ -13,6 +14,10 @@ export type ConfigItem = WithOptional<ApiSchemas['ConfigItemDto'], 'updatedByNam
 /** A config on the server, with its content. */
 export type StoredConfig = WithOptional<ApiSchemas['ConfigDto'], 'updatedByName'> &
   Pick<ConfigItem, 'permanentContent' | 'isTemporary'>;
+
+/** Whether the config has `$template` values that services receive unchanged. */
+export const holdsPlainData = (config: StoredConfig | undefined): boolean =>
+  config !== undefined && !config.hasTemplates && jsonText(config.content).includes('"$template":');
 
 export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
   `/v1/projects/${project.id}/configs/${encodeURIComponent(key)}`;

@@ -240,7 +240,7 @@ const describeItem = (item: PromotedItem, label = ''): readonly string[] =>
     [
       `${item.operation} ${item.key}${item.version === null ? '' : ` ${item.version}`}${label}`,
       ...describeSchemas(item),
-      ...describeChanges(item.changes ?? []),
+      ...describeChanges(item.changes ?? [], { isPlainData: item.isPlainData }),
     ],
     4,
   );

@@ -9,6 +9,7 @@ import type { Output } from '../command-line/output';
 import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { ConfigItem, StoredConfig } from '../configs/stored-config';
+import { holdsPlainData } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
 import { describeNewCiphers } from '../configs/spring-warnings';
 import { inferTypes, wholeContent } from '../configs/infer-types';
@@ -199,6 +200,7 @@ export interface Difference {
   readonly changes: readonly Change[];
   /** Set for `newer` if all changes are temporary, so that `cg pull` leaves the file as it is. */
   readonly isTemporary?: true;
+  readonly isPlainData?: true;
 }
 
 const diffMarkers = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
@@ -217,9 +219,10 @@ export function listDifferences(
   const toDifference = (key: string, state: Difference['state'], local = files.get(key)): Difference => {
     const [serverValue, localValue] = [serverConfigs.get(key)?.content, local?.value];
     const [before, after] = state === 'newer' ? [localValue, serverValue] : [serverValue, localValue];
-    if (before !== undefined && after !== undefined) return { key, state, changes: changesBetween(before, after) };
+    const fields = { key, state, ...(holdsPlainData(serverConfigs.get(key)) && { isPlainData: true as const }) };
+    if (before !== undefined && after !== undefined) return { ...fields, changes: changesBetween(before, after) };
     const wholeValue: { before?: JsonValue; after?: JsonValue } = before === undefined ? { after } : { before };
-    return { key, state, changes: [{ pointer: '', kind: before === undefined ? 'added' : 'removed', ...wholeValue }] };
+    return { ...fields, changes: [{ pointer: '', kind: before === undefined ? 'added' : 'removed', ...wholeValue }] };
   };
   const states = { create: 'new', update: 'changed' } as const;
   return [
@@ -239,11 +242,11 @@ export function listDifferences(
 }
 
 export const describeDifferences = (differences: readonly Difference[]): readonly string[] =>
-  differences.flatMap(({ key, state, changes, isTemporary }) =>
+  differences.flatMap(({ key, state, changes, isTemporary, isPlainData }) =>
     hangingIndent(
       [
         `${diffMarkers[state]} ${key}${isTemporary ? '  (temporary change on the server)' : stateLabels[state]}`,
-        ...describeChanges(changes),
+        ...describeChanges(changes, { isPlainData }),
       ],
       4,
     ),

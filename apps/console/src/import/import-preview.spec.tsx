@@ -59,6 +59,17 @@ describe('the preview of an import', () => {
     expect(warning.textContent).toContain('value of db › password, url › password, and the history');
   });
 
+  it('tells a template from the same value as plain data', () => {
+    renderPreview([
+      update('a', '1', '{"$template":"a"}'),
+      { ...update('b', '1', '{"$template":"b"}'), isPlainData: true },
+    ]);
+    expect(screen.getAllByText(/template/).map(({ textContent }) => textContent)).toEqual([
+      'template "a"',
+      '{"$template":"b"}',
+    ]);
+  });
+
   it('shows which field hides another from Spring clients', () => {
     renderPreview([{ ...update('a'), springWarnings: ['Spring clients get only /a.b.'] }]);
     expect(screen.queryByText('Spring clients get only /a.b.')).not.toBeNull();

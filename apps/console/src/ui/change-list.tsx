@@ -54,6 +54,8 @@ interface ChangeListProps {
   readonly changes: readonly DisplayChange[];
   /** The schemas before and after. If they differ, that is listed first. */
   readonly schemas?: readonly [before: SchemaRef | null, after: SchemaRef | null] | undefined;
+  /** Whether `$template` is an ordinary field. Defaults to that of the surrounding config. */
+  readonly isPlainData?: boolean | undefined;
 }
 
 const maxCollapsedChanges = 8;
@@ -137,14 +139,13 @@ function ValueChange({ pointer, positions, before, after }: DisplayChange) {
 }
 
 /** Shows a change of a multi-line text as a diff, and any other change on one line. */
-function ChangeLine(change: DisplayChange) {
+function ChangeLine({ isPlainData, ...change }: DisplayChange & { readonly isPlainData: boolean }) {
   const { pointer, positions, before, after, hunks } = change;
-  const isPlainData = useIsPlainData();
   const texts = useMemo(() => textChangeOf(before, after, isPlainData), [before, after, isPlainData]);
   const diff = texts ? (
     <TextDiff {...texts} />
   ) : hunks?.length === 0 ? (
-    'switched between plain text and template'
+    `switched between plain text and ${isPlainData ? 'object' : 'template'}`
   ) : (
     hunks && <LineDiff hunks={hunks} />
   );
@@ -164,7 +165,8 @@ function ChangeLine(change: DisplayChange) {
 }
 
 /** Lists the added, removed and changed values. */
-export function ChangeList({ changes, schemas: [before, after] = [null, null] }: ChangeListProps) {
+export function ChangeList({ changes, schemas: [before, after] = [null, null], isPlainData }: ChangeListProps) {
+  const isInPlainData = useIsPlainData();
   const [isExpanded, setIsExpanded] = useState(changes.length <= maxCollapsedChanges + 2);
   return (
     <ul className="changes">
@@ -177,6 +179,7 @@ export function ChangeList({ changes, schemas: [before, after] = [null, null] }:
         <ChangeLine
           key={`${change.pointer} ${change.before === undefined} ${change.after === undefined}`}
           {...change}
+          isPlainData={isPlainData ?? isInPlainData}
         />
       ))}
       {!isExpanded && (

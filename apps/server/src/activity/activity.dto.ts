@@ -7,7 +7,7 @@ import { ChangesetItemDto } from '../changesets/changesets.dto';
 import { IsFlag } from '../common/http/is-flag';
 import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
-import { ShownChangeDto } from '../configs/config-revisions.dto';
+import { ShownChangeDto, PlainDataProperty } from '../configs/config-revisions.dto';
 import { keyPattern } from '../configs/config.rules';
 import { UndoDto } from '../undo/undo.dto';
 import { ContentRemovedProperty } from '../configs/config-revisions.dto';
@@ -78,6 +78,9 @@ export class ActivityItemDto extends ChangesetItemDto {
 
   @ApiProperty({ type: [ShownChangeDto], maxItems: 5, description: 'The first few changed values.' })
   readonly changes: readonly ShownChangeDto[];
+
+  @PlainDataProperty()
+  readonly isPlainData?: true;
 }
 
 export class ActivityEmergencyDto {

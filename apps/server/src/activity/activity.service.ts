@@ -18,6 +18,7 @@ import { ConfigHistory } from '../configs/config-history';
 import { ConfigVersions } from '../configs/config-versions';
 import type { VersionLookup } from '../configs/config-versions';
 import { maxPreviewChanges } from '../configs/diff/diff-preview';
+import { plainDataMarkOf } from '../configs/plain-data-mark';
 import { PointInTimeResolver } from '../configs/point-in-time/point-in-time';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
@@ -191,7 +192,7 @@ export class ActivityService {
       const diff = await this.configHistory.previewDiff({ ...contents, limit: remaining });
       remaining -= diff.changes.length;
       hasMore ||= diff.hasMore;
-      dtos.push({ ...item, changes: diff.changes });
+      dtos.push({ ...item, changes: diff.changes, ...plainDataMarkOf(after, before) });
     }
     return { items: dtos, hasMore };
   }

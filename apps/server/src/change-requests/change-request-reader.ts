@@ -20,8 +20,8 @@ import { ConfigHistory } from '../configs/config-history';
 import { ConfigRevisionEntity } from '../configs/config-revision.entity';
 import type { ConfigEntity } from '../configs/config.entity';
 import { configs } from '../configs/configs.table';
+import { plainDataMarkOf } from '../configs/plain-data-mark';
 import { decideTemplates } from '../configs/template-activation';
-import type { TemplatesField } from '../configs/template-activation';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import type { StateView } from '../consensus/state/state';
@@ -33,7 +33,6 @@ import { allowsStages, safeguardsOf } from '../rollouts/core/safeguards.rules';
 import { namedSchema } from '../schemas/named-schema';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
-import { templatesField } from '../secrets/core/secret.rules';
 import { guardsOf, toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
 import type { ChangeRequestView } from './change-request-view';
@@ -167,7 +166,7 @@ export class ChangeRequestReader {
           : undefined;
       const { expectedVersion } = preview ?? item;
       const replaced = replacedRevisions.find((row) => row.projectId === projectId && row.key === key);
-      const before = preview && current ? { ...current, ...templatesField(current) } : replaced;
+      const before = preview && current ? current : replaced;
       const mark = removalMarkOf(item, preview ? undefined : replaced);
       const content = mark.contentRemoved ? null : (preview ?? item).content;
       // A client that sends the patch again must not revert the lines that others have edited in the meantime.
@@ -193,7 +192,7 @@ export class ChangeRequestReader {
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
         content: new JsonText(content ?? 'null'),
         ...(shownPatch && !mark.contentRemoved && { patch: new JsonText(shownPatch) }),
-        ...(!mark.contentRemoved && showsPlainData(preview ?? item, before) && { isPlainData: true }),
+        ...(!mark.contentRemoved && plainDataMarkOf(preview ?? item, before)),
         changes,
         errors: dryRun?.item.errors.filter((error) => !isSatisfiedBy(state, pending, projectId, error)) ?? [],
         ...(owned && { owned }),
@@ -245,14 +244,6 @@ export class ChangeRequestReader {
       return { index, type, at, actorId, actorName: actorName(state, context, actorId, projectIds), note };
     });
   }
-}
-
-type DiffSide = TemplatesField & { readonly content: string | null };
-
-/** The proposed content takes precedence, so that a reviewer never mistakes a new template for plain data. */
-function showsPlainData(after: DiffSide, before: DiffSide | undefined): boolean {
-  const side = [after, before].find((each) => each?.content?.includes('"$template":'));
-  return side !== undefined && !side.hasTemplates;
 }
 
 const isSafeguardError = ({ keyword }: InputError): boolean =>

@@ -14,6 +14,8 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { ConfigHistory } from '../configs/config-history';
 import { ConfigRevisionEntity } from '../configs/config-revision.entity';
+import { plainDataMarkOf } from '../configs/plain-data-mark';
+import type { PlainDataMark } from '../configs/plain-data-mark';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import type { StateView } from '../consensus/state/state';
@@ -68,7 +70,7 @@ export function toChangesetResponse(
 }
 
 /** An item with its diff. */
-interface ItemWithDiff extends AppliedItem, Removable {
+interface ItemWithDiff extends AppliedItem, Removable, PlainDataMark {
   readonly previousSchema: NamedSchemaDto | null;
   readonly schema: NamedSchemaDto | null;
   readonly changes: JsonText;
@@ -151,7 +153,7 @@ export class ChangesetHistory {
       const { state } = this.consensus;
       const previousSchema = before && namedSchema(state, before);
       const schema = after && after.operation !== 'delete' ? namedSchema(state, after) : null;
-      items.push({ ...item, previousSchema, schema, changes, ...mark });
+      items.push({ ...item, previousSchema, schema, changes, ...mark, ...plainDataMarkOf(after, before) });
       // Small contents are diffed on the main thread, so yield to other requests between items.
       await setImmediate();
     }

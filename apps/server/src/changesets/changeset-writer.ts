@@ -14,9 +14,11 @@ import type { Settings } from '../common/settings/settings';
 import type { SerializedContent } from '../configs/change-validator';
 import { ConfigHistory } from '../configs/config-history';
 import { configs } from '../configs/configs.table';
+import { plainDataMarkOf } from '../configs/plain-data-mark';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { Executed } from '../consensus/consensus.service';
 import { namedSchema } from '../schemas/named-schema';
+import { hasTemplates } from '../secrets/core/secret.rules';
 import { validateAndPropose } from '../schemas/validate-and-propose';
 import { storedOperationOf } from './change-input';
 import type { ChangeInput } from './change-input';
@@ -205,6 +207,7 @@ export class ChangesetWriter {
         const bytes = itemSizeBytes(this.consensus.state, validated);
         return {
           content,
+          hasTemplates: 'content' in validated && hasTemplates(validated),
           version,
           currentContent: current?.content ?? null,
           writtenPaths: validated.operation === 'update' ? validated.writtenPaths : undefined,
@@ -250,7 +253,8 @@ export class ChangesetWriter {
               ...(await this.expiryWarnings.find(item, simulated, context)),
               ...(await this.#findSpringWarnings(key, content, budget)),
             };
-      return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors, ...warnings } };
+      const mark = plainDataMarkOf(simulated, current);
+      return { bytes, item: { ...metadata, schema: newSchema, version, changes, errors, ...mark, ...warnings } };
     } catch (error) {
       const rejection = asItemRejection(error);
       if (rejection.code === 'schema-changed') throw rejection;

@@ -23,7 +23,7 @@ import { PageQuery } from '../common/http/page';
 import { InputErrorDto } from '../common/http/problem-docs';
 import { nameProperty } from '../common/http/stamped.dto';
 import type { RevisionOperation } from '../configs/config-revision.entity';
-import { ChangeDto } from '../configs/config-revisions.dto';
+import { ChangeDto, PlainDataProperty } from '../configs/config-revisions.dto';
 import { keyPattern } from '../configs/config.rules';
 import { configContentProperty, keyProperty, versionProperty } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
@@ -302,6 +302,9 @@ class ChangedItemDto extends ChangesetItemDto {
 
   @ApiProperty(changesProperty)
   readonly changes: readonly ChangeDto[];
+
+  @PlainDataProperty()
+  readonly isPlainData?: true;
 }
 
 export class ChangesetWithChangesDto extends AppliedChangesetDto {
@@ -392,6 +395,9 @@ export class DryRunItemDto {
 
   @ApiProperty(changesProperty)
   readonly changes: readonly ChangeDto[];
+
+  @PlainDataProperty()
+  readonly isPlainData?: true;
 
   @ApiPropertyOptional({
     format: 'date-time',

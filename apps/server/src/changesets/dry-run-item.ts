@@ -2,6 +2,7 @@ import type { JsonText } from '@config-guardian/values';
 import type { PolicyPreview } from '../change-requests/core/change-intent';
 import type { InputError } from '../common/problems/rejected';
 import type { ConfigEntity } from '../configs/config.entity';
+import type { PlainDataMark } from '../configs/plain-data-mark';
 import type { StateView } from '../consensus/state/state';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
@@ -10,7 +11,7 @@ import type { AppliedItem } from './changeset-payload';
 import type { AffectedRequestDto, PartlyUndoneDto } from './changesets.dto';
 import type { ExpiryWarningDto } from './expiry-warning.dto';
 
-export interface DryRunItem extends Omit<AppliedItem, 'version'> {
+export interface DryRunItem extends Omit<AppliedItem, 'version'>, PlainDataMark {
   readonly version: number | null;
   /** Present only if the change sets a base version. */
   readonly baseVersion?: number | null;
@@ -27,6 +28,7 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'> {
 export interface SimulatedItem extends PolicyPreview {
   /** The new content as canonical JSON, or null for a deletion. */
   readonly content: string | null;
+  readonly hasTemplates: boolean;
   /** The version that the config would have. */
   readonly version: number;
   /** The current content as canonical JSON. */

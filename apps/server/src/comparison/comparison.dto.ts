@@ -3,7 +3,7 @@ import { IsString, Length } from 'class-validator';
 import { IsFlag } from '../common/http/is-flag';
 import { PageQuery } from '../common/http/page';
 import { nameProperty } from '../common/http/stamped.dto';
-import { ChangeDto, ContentRemovedProperty } from '../configs/config-revisions.dto';
+import { ChangeDto, ContentRemovedProperty, PlainDataProperty } from '../configs/config-revisions.dto';
 import { baseVersionDescription, keyProperty, versionProperty } from '../configs/configs.dto';
 import type { RemovalReason } from '../database/columns';
 import { NamedSchemaDto } from '../schemas/named-schema';
@@ -115,6 +115,9 @@ export class ComparedConfigDto {
       'one side is reported as added or removed.',
   })
   readonly changes: readonly ChangeDto[];
+
+  @PlainDataProperty()
+  readonly isPlainData?: true;
 
   @ApiPropertyOptional({
     type: [String],

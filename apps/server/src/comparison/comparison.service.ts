@@ -11,6 +11,7 @@ import type { Settings } from '../common/settings/settings';
 import { TimeSlicer } from '../common/time-slicer';
 import { ConfigHistory } from '../configs/config-history';
 import { parseCursorKey } from '../configs/config-list';
+import { plainDataMarkOf } from '../configs/plain-data-mark';
 import type { HistoricalConfig } from '../configs/point-in-time/historical-configs';
 import { HistoricalConfigs } from '../configs/point-in-time/historical-configs';
 import type { HistoricalKey } from '../configs/point-in-time/historical-keys';
@@ -158,6 +159,7 @@ export class ComparisonService {
       left: await toSideDto(left, leftSource),
       right: await toSideDto(right, rightSource),
       ...mark,
+      ...plainDataMarkOf(versions[1], versions[0]),
       changes,
       ...(changedSecrets.length > 0 && { changedSecrets }),
     };

@@ -21,6 +21,7 @@ import { ConfigRevisionEntity } from './config-revision.entity';
 import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
 import { lastChangeIndexOf } from './config.rules';
 import { removedVersions } from './configs.table';
+import { plainDataMarkOf } from './plain-data-mark';
 import { requireNotRemoved } from './removed-versions.rules';
 
 /**
@@ -133,7 +134,7 @@ export class ConfigHistory implements OnModuleDestroy {
     const contents = { before: before.content, after: after.content };
     const diff = await this.#diff.between({ ...contents, maxBytes: this.settings.maxResponseBytes });
     const [previousSchema, schema] = [before, after].map((revision) => namedSchema(this.consensus.state, revision));
-    const header = JSON.stringify({ from, to, previousSchema, schema });
+    const header = JSON.stringify({ from, to, previousSchema, schema, ...plainDataMarkOf(after, before) });
     const parts = [`${header.slice(0, -1)},`, diff, '}'].map((part) => Buffer.from(part));
     return new StreamableFile(Buffer.concat(parts), { type: 'application/json; charset=utf-8' });
   }

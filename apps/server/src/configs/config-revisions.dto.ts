@@ -226,6 +226,15 @@ export const ContentRemovedProperty = (effect: string): PropertyDecorator =>
     description: `Present if a content that this item needs was pruned or erased. ${effect}`,
   });
 
+export const PlainDataProperty = (): PropertyDecorator =>
+  ApiPropertyOptional({
+    type: Boolean,
+    example: true,
+    description:
+      'Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. ' +
+      'If that side has none, this describes the `before` side.',
+  });
+
 export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {
   @ContentRemovedProperty('`content` and `changes` are then omitted, as are the `changes` of the next version.')
   readonly contentRemoved?: RemovalReason;
@@ -271,4 +280,7 @@ export class DiffDto {
     description: 'The same difference as a readable list of added, removed and changed values.',
   })
   readonly changes: readonly ChangeDto[];
+
+  @PlainDataProperty()
+  readonly isPlainData?: true;
 }

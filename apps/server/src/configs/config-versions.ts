@@ -4,6 +4,7 @@ import { SETTINGS } from '../common/settings/settings';
 import type { Settings } from '../common/settings/settings';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
+import { templatesField } from '../secrets/core/secret.rules';
 import { configs } from './configs.table';
 import { requireNotRemoved } from './removed-versions.rules';
 import type { Removable } from './removed-versions.rules';
@@ -12,6 +13,7 @@ export interface ConfigVersion extends Removable {
   /** Canonical JSON, or null for a deletion. */
   readonly content: string | null;
   readonly schemaId: string;
+  readonly hasTemplates?: boolean | null;
 }
 
 interface VersionRef {
@@ -27,7 +29,7 @@ export type ProjectVersionLookup = (key: string, version: number | null) => Conf
 const mapKey = ({ projectId, key, version }: VersionRef): string => `${version} ${key} ${projectId}`;
 
 const revisionsSql = `SELECT project_id AS "projectId", key, version, content, schema_id AS "schemaId",
-  content_removed AS "contentRemoved" FROM config_revisions
+  has_templates AS "hasTemplates", content_removed AS "contentRemoved" FROM config_revisions
   JOIN unnest($1::text[], $2::text[], $3::integer[]) AS requested(project_id, key, version) USING (project_id, key, version)`;
 
 /** Reads config versions: current ones from memory, and older ones from PostgreSQL. */
@@ -64,7 +66,7 @@ export class ConfigVersions {
       if (ref.version === null) return false;
       const current = this.consensus.state.of(configs).get(ref.projectId, ref.key);
       if (current?.version !== ref.version) return true;
-      versionsByKey.set(mapKey(ref), current);
+      versionsByKey.set(mapKey(ref), { ...current, ...templatesField(current) });
       return false;
     });
     if (historicalRefs.length > 0) {

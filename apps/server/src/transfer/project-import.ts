@@ -202,6 +202,7 @@ export class ProjectImport {
       });
       return {
         content,
+        hasTemplates: item.hasTemplates !== false,
         version,
         currentContent: before?.content ?? null,
         bytes: itemSizeBytes(state, itemWithText),

@@ -40,7 +40,7 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
                 <UserText>{placeLabels.get(item.projectId)}</UserText>
               </span>
             </span>
-            <ChangeList changes={toPreviewChanges(item.changes)} />
+            <ChangeList changes={toPreviewChanges(item.changes)} isPlainData={item.isPlainData} />
             {item.contentRemoved && <MissingChanges reason={item.contentRemoved} />}
           </div>
         ))

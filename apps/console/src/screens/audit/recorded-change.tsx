@@ -7,6 +7,7 @@ import { changesBetween } from '../../json/json-changes';
 import type { JsonText } from '../../json/json-text';
 import { compact, parseJson } from '../../json/json-tree';
 import { QueryView } from '../../ui/query-view';
+import { holdsPlainData } from '../../secrets/plain-data-context';
 import { ChangeList, schemaOf, toChanges } from '../../ui/change-list';
 import { TextLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
@@ -67,6 +68,7 @@ function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChang
           <>
             <ChangeList
               changes={diffContents(revisionBefore?.content, revisionAfter?.content)}
+              isPlainData={items.some(holdsPlainData)}
               schemas={[
                 revisionBefore ? schemaOf(revisionBefore) : null,
                 revisionAfter ? schemaOf(revisionAfter) : null,
@@ -116,7 +118,7 @@ export function ChangesetChanges({ changesetId, placeLabels }: ChangesetChangesP
         <>
           {items
             .slice(0, visibleCount)
-            .map(({ projectId, key, version, changes, previousSchema, schema, contentRemoved }) => (
+            .map(({ projectId, key, version, changes, previousSchema, schema, contentRemoved, isPlainData }) => (
               <div key={`${projectId} ${key}`}>
                 <TextLink
                   to="/projects/$projectId/configs/$key"
@@ -129,7 +131,7 @@ export function ChangesetChanges({ changesetId, placeLabels }: ChangesetChangesP
                 <span className="hint">
                   <UserText>{placeLabels?.get(projectId)}</UserText>
                 </span>
-                <ChangeList changes={toChanges(changes)} schemas={[previousSchema, schema]} />
+                <ChangeList changes={toChanges(changes)} schemas={[previousSchema, schema]} isPlainData={isPlainData} />
                 {contentRemoved && <MissingChanges reason={contentRemoved} />}
               </div>
             ))}

@@ -101,11 +101,15 @@ export const ComparedConfig = memo(({ config, left, right, isSelected, onSelect 
 
 /** Shows both sides of a value, or one diff from left to right for a multi-line text. */
 function ValueRow({ value, config }: { value: ComparedValue; config: Compared }) {
+  const { isPlainData } = config;
   const texts = useMemo(
-    () => (value.left && value.right ? textChangeOf(value.left, value.right) : undefined),
-    [value.left, value.right],
+    () => (value.left && value.right ? textChangeOf(value.left, value.right, isPlainData) : undefined),
+    [value.left, value.right, isPlainData],
   );
-  const { before, after, ...location } = formatSecretChange({ ...value, before: value.left, after: value.right });
+  const { before, after, ...location } = formatSecretChange(
+    { ...value, before: value.left, after: value.right },
+    isPlainData,
+  );
   const [leftText, rightText] = texts ? [] : shortenSides(before, after, maxValueLength);
   return (
     <tr>
@@ -119,8 +123,8 @@ function ValueRow({ value, config }: { value: ComparedValue; config: Compared })
         </td>
       ) : (
         <>
-          <td>{config.left && <Value json={value.left} text={leftText} />}</td>
-          <td>{config.right && <Value json={value.right} text={rightText} />}</td>
+          <td>{config.left && <Value json={value.left} text={leftText} isPlainData={isPlainData} />}</td>
+          <td>{config.right && <Value json={value.right} text={rightText} isPlainData={isPlainData} />}</td>
         </>
       )}
     </tr>
@@ -130,9 +134,13 @@ function ValueRow({ value, config }: { value: ComparedValue; config: Compared })
 const SideStatus = ({ side }: { side: Compared['left'] }) =>
   side ? <span className="hint">version {side.version}</span> : <span className="missing">missing</span>;
 
-const Value = ({ json, text }: Record<'json' | 'text', string | undefined>) =>
+const Value = ({
+  json,
+  text,
+  isPlainData,
+}: Record<'json' | 'text', string | undefined> & { isPlainData: boolean | undefined }) =>
   json === undefined ? (
     <span className="missing">not set</span>
   ) : (
-    (summarizeText(json) ?? <UserText isCode>{text}</UserText>)
+    (summarizeText(json, isPlainData) ?? <UserText isCode>{text}</UserText>)
   );

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ValueColumn } from '../../api/values';
 import { changesBetween } from '../../json/json-changes';
 import { parseJson } from '../../json/json-tree';
+import { holdsPlainData } from '../../secrets/plain-data-context';
 import { ChangeList } from '../../ui/change-list';
 import { environmentNameOf } from '../../ui/environment';
 import { QueryView } from '../../ui/query-view';
@@ -25,7 +26,7 @@ export function ConfigDiffDialog({ configKey: key, sides, onClose }: ConfigDiffD
       const configs = await Promise.all(sides.map(({ id }) => fetchLatest({ projectId: id, key })));
       const [before, after] = configs.map(({ content }) => parseJson(content.text).root);
       if (!before || !after) throw new Error('The node returned invalid JSON.');
-      return changesBetween(before, after);
+      return { changes: changesBetween(before, after), isPlainData: configs.some(holdsPlainData) };
     },
   });
   return (
@@ -36,8 +37,12 @@ export function ConfigDiffDialog({ configKey: key, sides, onClose }: ConfigDiffD
       title={<UserText>{`${key}: ${sides.map(environmentNameOf).join(' → ')}`}</UserText>}
     >
       <QueryView query={query}>
-        {(changes) =>
-          changes.length === 0 ? <p>The published values are the same.</p> : <ChangeList changes={changes} />
+        {({ changes, isPlainData }) =>
+          changes.length === 0 ? (
+            <p>The published values are the same.</p>
+          ) : (
+            <ChangeList changes={changes} isPlainData={isPlainData} />
+          )
         }
       </QueryView>
     </Modal>

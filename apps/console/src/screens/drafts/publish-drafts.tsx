@@ -21,6 +21,7 @@ import { truncateTitle } from '../../publishing/request-notices';
 import { PlaintextWarning, toChangedConfig } from '../../secrets/plaintext-warning';
 import { PublishTarget } from '../../shell/connected-instances';
 import type { ProjectFamily } from '../../shell/project-family';
+import { holdsPlainData } from '../../secrets/plain-data-context';
 import { ChangeList } from '../../ui/change-list';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
@@ -155,7 +156,8 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           const { projectId, key, text } = draft;
           const [project] = projectsOf([draft]);
           const rejected = previews.find((item) => idOf(item) === idOf(draft) && wouldBeRejected(item));
-          const before = baseQueries[index]?.data && parseJson(baseQueries[index].data.content.text).root;
+          const base = baseQueries[index]?.data;
+          const before = base && parseJson(base.content.text).root;
           const { root: after, syntaxErrors } = parseJson(text);
           return (
             <Stack key={idOf(draft)} gap={4}>
@@ -188,7 +190,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
                 <NewerVersionMerge draft={draft} version={newerVersions[index]} />
               )}
               {after ? (
-                before && <ChangeList changes={changesBetween(before, after)} />
+                before && <ChangeList changes={changesBetween(before, after)} isPlainData={holdsPlainData(base)} />
               ) : (
                 <span className="error">Invalid JSON: {syntaxErrors[0]?.message}</span>
               )}

@@ -64,7 +64,7 @@ function toDisplayChanges({ operation, changes }: Pick<Item, 'operation' | 'chan
 }
 
 interface ItemChangesProps {
-  readonly item: Pick<Item, 'operation' | 'changes' | 'errors' | 'previousSchema' | 'schema'>;
+  readonly item: Pick<Item, 'operation' | 'changes' | 'errors' | 'previousSchema' | 'schema' | 'isPlainData'>;
   readonly isSelected?: boolean;
 }
 
@@ -74,7 +74,13 @@ export function ItemChanges({ item, isSelected = true }: ItemChangesProps) {
   const reasons = rejectionReasons(item);
   return (
     <>
-      {operation !== 'delete' && <ChangeList schemas={[previousSchema, schema]} changes={toDisplayChanges(item)} />}
+      {operation !== 'delete' && (
+        <ChangeList
+          schemas={[previousSchema, schema]}
+          changes={toDisplayChanges(item)}
+          isPlainData={item.isPlainData}
+        />
+      )}
       {isSelected && reasons.length > 0 && (
         <ErrorAlert title="This change would be rejected" error={new Error(reasons.join('. '))} />
       )}
