@@ -70,6 +70,12 @@ describe('the preview of an import', () => {
     ]);
   });
 
+  it('warns about new {cipher} values', () => {
+    renderPreview([update('db', '{"old":"{cipher}1"}', '{"old":"{cipher}1","new":"{cipher}2"}')]);
+    const warning = screen.getByRole('alert', { name: '{cipher} values are not decrypted' });
+    expect(warning.textContent).toContain('get db › password › new still encrypted');
+  });
+
   it('shows which field hides another from Spring clients', () => {
     renderPreview([{ ...update('a'), springWarnings: ['Spring clients get only /a.b.'] }]);
     expect(screen.queryByText('Spring clients get only /a.b.')).not.toBeNull();

@@ -1,3 +1,4 @@
+import { findNewCiphers, parseStored } from '@config-guardian/values';
 import { Alert } from '@mantine/core';
 import type { ApiSchemas } from '../api/client';
 import type { Change } from '../json/json-changes';
@@ -29,12 +30,23 @@ function listFields(configs: readonly ChangedConfig[], find: typeof findReplaced
   return names.size > maxListed ? `${listed} and ${names.size - maxListed} more` : listed;
 }
 
-/** Warns a user who is about to publish plain text in place of a secret, or a secret in place of plain text. */
+const findCiphers = (changes: readonly Change[]): readonly string[] =>
+  changes.flatMap(({ pointer, before = 'null', after }) =>
+    after?.includes('{cipher}') ? findNewCiphers(parseStored(after), parseStored(before), pointer) : [],
+  );
+
+/** Warns about plain text in place of a secret, a secret in place of plain text, and new `{cipher}` values. */
 export function PlaintextWarning({ configs }: { configs: readonly ChangedConfig[] }) {
   const replacedSecrets = listFields(configs, findReplacedSecrets);
   const replacedPlaintext = listFields(configs, findReplacedPlaintext);
+  const ciphers = listFields(configs, findCiphers);
   return (
     <>
+      {ciphers && (
+        <Alert color="orange" icon={<Icon name="alert" />} title="{cipher} values are not decrypted">
+          Services get <UserText>{ciphers}</UserText> still encrypted. Use a secret instead.
+        </Alert>
+      )}
       {replacedSecrets && (
         <Alert color="orange" icon={<Icon name="alert" />} title="This replaces a secret with plain text">
           All project members can read the new value of <UserText>{replacedSecrets}</UserText>, and the history keeps
