@@ -9,6 +9,7 @@ import { abortCommand } from '../command-line/command-error';
 import { FormatError } from '../files/file-format';
 import { loadProjectLabels } from '../projects/project-labels';
 import { rollOut, toRolloutFields } from '../rollouts/start-rollout';
+import { inferredTypeHint, isTypeError } from '../schemas/type-hint';
 import { missingSecretHints } from '../secrets/missing-secrets';
 import { checkPendingRequests, findSchedules, reportSchedules } from './affected-requests';
 import type { PendingWrite } from './affected-requests';
@@ -111,6 +112,8 @@ export function approvalHint(
 
 interface ConfigChange extends RequestSummary, PendingWrite {
   readonly patch?: ChangesetItem | undefined;
+  /** The name of an inferred schema that a type error suggests widening. */
+  readonly inferredSchema?: string | undefined;
   /** Returns the file and line that a value of the content came from, if they are known. */
   readonly locate?: ((pointer: string) => string | undefined) | undefined;
 }
@@ -122,7 +125,7 @@ interface ConfigChange extends RequestSummary, PendingWrite {
 export async function applyOneOrOpenRequest<Result>(
   context: ChangeRequestContext,
   options: ChangeOptions,
-  { config, item, isRollback, patch, locate, ...summary }: ConfigChange,
+  { config, item, isRollback, patch, locate, inferredSchema, ...summary }: ConfigChange,
   applyDirectly: () => Promise<Result>,
 ): Promise<Result | undefined> {
   await checkPendingRequests(context, options, { config, item, isRollback });
@@ -133,7 +136,8 @@ export async function applyOneOrOpenRequest<Result>(
       : await findSchedules(context, config).catch(warnAboutFailedCheck(context, 'scheduled changes'));
   const result = await applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
     if (!(error instanceof ApiError)) throw error;
-    error.advice = missingSecretHints(error.errors, context.targetFlags);
+    const typeHints = inferredSchema && error.errors.some(isTypeError) ? [inferredTypeHint(inferredSchema)] : [];
+    error.advice = [...typeHints, ...missingSecretHints(error.errors, context.targetFlags)];
     const withLocation = (line: string, index: number): string => {
       const [, pointer] = /^(?:\/items\/0)?\/content(\/.*)$/s.exec(error.errors[index]?.pointer ?? '') ?? [];
       const location = pointer && locate?.(pointer);

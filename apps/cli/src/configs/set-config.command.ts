@@ -6,6 +6,7 @@ import {
   hasTemplateConstructs,
   isJsonArray,
   isSameJsonValue,
+  jsonText,
   pointerOf,
   shorten,
   textOf,
@@ -28,7 +29,7 @@ import { patchForSet } from './config-patch';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireSecret } from '../secrets/missing-secrets';
 import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
-import { findInferredSchema, withInferredSchema } from '../schemas/inferred-schema';
+import { findInferredSchema, inferredSchemaOf, withInferredSchema } from '../schemas/inferred-schema';
 import { describePlainPlaceholder, placeholderNames } from '../secrets/templates';
 import { chooseReading } from './choose-reading';
 import type { ConfigPath } from './config-path';
@@ -239,7 +240,10 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
     changesSchema || activatesReferences
       ? undefined
       : patchForSet(current.content, update, { tokens, value, includesUnchanged: isEqual || hasTime(options) });
-  const change = { title: `Change ${target}`, note, config, item: () => update, patch, locate };
+  // A placeholder is a string on purpose. Other type errors are usually mistakes in the value, not in the schema.
+  const inferredSchema =
+    !changesSchema && jsonText(value).includes('${') ? inferredSchemaOf(project, current) : undefined;
+  const change = { title: `Change ${target}`, note, config, item: () => update, patch, locate, inferredSchema };
   const keepsValue = isEqual && !activatesReferences;
 
   if (keepsValue && !hasTime(options)) {

@@ -11,6 +11,7 @@ import { formatCount } from '../command-line/output';
 import { findSchema } from '../configs/find-schema';
 import { decodeConfigFile, fileFormats } from '../files/file-formats';
 import { yamlFile } from '../files/yaml-file';
+import { inferredTypeHint, isTypeError } from '../schemas/type-hint';
 import { missingSecretHint, missingSecretHints } from '../secrets/missing-secrets';
 import type { LocalConfig } from './local-configs';
 import type { Step } from './plan';
@@ -95,10 +96,6 @@ export async function withFileLocations<Result extends Changeset | undefined>(
   return errors.length === 0 ? result : abortCommand('differs', describeErrors(errors, steps, targetFlags));
 }
 
-const proposedTypeHint =
-  'A schema that cg import proposed has the types of the first import. To allow another type, list both in the ' +
-  'schema PROJECT.KEY, such as "type": ["number", "string"], with cg schema change.';
-
 const hasProposedSchema = ({ path, name, key }: LocalConfig): boolean =>
   existsSync(path.slice(0, -name.length) + proposedSchemaName(key));
 
@@ -115,8 +112,8 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const secret = message.endsWith('is object') ? referencedSecretName(valueAt(value, tokens)) : undefined;
     const hint =
       secret === undefined ? '' : `, because its secret is missing. ${missingSecretHint(secret, targetFlags)}`;
-    if (secret === undefined && /^must be .*, is \w+$/.test(message) && hasProposedSchema(step.local))
-      typeHints.add(proposedTypeHint);
+    if (secret === undefined && isTypeError(error) && hasProposedSchema(step.local))
+      typeHints.add(inferredTypeHint('PROJECT.KEY'));
     // An error in a text concerns no particular line.
     if (format === 'text') return `${path}: The text ${message}`;
     const location = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;

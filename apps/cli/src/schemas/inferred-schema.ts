@@ -7,6 +7,7 @@ import type { Context } from '../command-line/command';
 import { abortCommand } from '../command-line/command-error';
 import { quoteForShell } from '../command-line/shell-quoting';
 import { findSchemaByName } from '../configs/find-schema';
+import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 
 type Schema = ApiSchemas['SchemaDto'];
@@ -20,6 +21,12 @@ export interface InferredSchemaTarget {
   /** Set if the schema exists already, for example because another environment has the config. */
   readonly existingId: string | undefined;
 }
+
+/** Returns the name of the config's schema if it is PROJECT.KEY, as `cg import` and `--infer-schema` name theirs. */
+export const inferredSchemaOf = (
+  { name, parentName }: Project,
+  { key, schemaName }: StoredConfig,
+): string | undefined => (schemaName === `${parentName ?? name}.${key}` ? schemaName : undefined);
 
 /** Schemas belong to base projects, not to environments. */
 export async function findSchemaOwner(api: Context['api'], project: Project): Promise<Pick<Project, 'id' | 'name'>> {
