@@ -1,7 +1,17 @@
-import type { Api } from '../api/api';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { Api } from '../api/api';
 import { ApiError } from '../api/api-error';
 import type { Output } from '../command-line/output';
-import { checkPendingRequests, hasActiveRequests, previewItems, reportSchedules } from './affected-requests';
+import { Progress } from '../command-line/progress';
+import {
+  checkPendingRequests,
+  findSchedules,
+  hasActiveRequests,
+  previewItems,
+  reportSchedules,
+} from './affected-requests';
 import { confirmPartialUndo } from './partial-undo';
 import { listPendingIfPossible } from './remaining-requests';
 
@@ -35,4 +45,28 @@ it('does not mistake a rejected lookup for the absence of change requests', asyn
   await reportSchedules(context, config, [{ id: '3f2a9c1e', title: 'Sale', publishAt: '2030-01-01T00:00:00Z' }]);
   expect(context.message).toHaveBeenCalledWith(expect.stringContaining('may still be scheduled'));
   await expect(hasActiveRequests(context, config)).rejects.toThrow('It failed.');
+});
+
+describe.each([
+  ['hasActiveRequests', hasActiveRequests],
+  ['findSchedules', findSchedules],
+])('%s', (_name, lookUp) => {
+  it('retries a quick failure, but not one that has kept the write waiting', async () => {
+    let [nowMs, requestCount] = [0, 0];
+    const node = createServer((_request, response) => {
+      nowMs += ++requestCount === 1 ? 10 : 10_000;
+      response.writeHead(503).end('{"code":"not-ready","title":"The database is unavailable."}');
+    });
+    await once(node.listen(0, '127.0.0.1'), 'listening');
+    const server = { url: `http://127.0.0.1:${(node.address() as AddressInfo).port}` };
+    const api = new Api({ server, authorization: async () => 'Bearer test', renew: async () => false }, new Progress());
+    const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    try {
+      await expect(lookUp({ api }, config)).rejects.toThrow('The database is unavailable.');
+      expect(requestCount).toBe(2);
+    } finally {
+      clock.mockRestore();
+      node.close().closeAllConnections();
+    }
+  });
 });
