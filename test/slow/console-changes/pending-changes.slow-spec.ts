@@ -195,8 +195,9 @@ describeConsole('pending and temporary changes in the console', () => {
     // Even at the end of the page, notifications stay clear of the edit bar.
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.evaluate('scrollTo(0, document.body.scrollHeight)');
-    const [notices, bar] = await Promise.all(['.notices', '.edit-bar'].map((name) => page.locator(name).boundingBox()));
-    expect(notices!.y + notices!.height).toBeLessThanOrEqual(bar!.y);
+    const edgeOf = (selector: string, edge: string) =>
+      page.evaluate<number>(`document.querySelector('${selector}').getBoundingClientRect().${edge}`);
+    expect(await edgeOf('.notices', 'bottom')).toBeLessThanOrEqual(await edgeOf('.edit-bar', 'top'));
     // An edit of another value does not void a patch.
     const edit = { content: { pct: 1, title: 'b' }, expectedVersion: 1, emergency: 'Wrong title.' };
     await world.asAdmin('put', `/v1${configPath()}`).send(edit).expect(200);
