@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EmbeddedServer } from '../../support/embedded-server';
 import { eventually } from '../../support/eventually';
+import { preloadArgs } from '../../support/node-process';
 import type { TestDatabase } from '../../support/postgres';
 import { createTestDatabase } from '../../support/postgres';
 import type { PostgresPair } from '../../support/postgres-pair';
@@ -114,7 +115,9 @@ export class ClusterNode {
   async spawn(overrides: Readonly<Record<string, string | undefined>> = {}): Promise<void> {
     if (this.isRunning) throw new Error(`${this.id} is already running`);
     const env = { ...(await this.environment()), ...overrides };
-    const child = spawn(process.execPath, [this.#entry], {
+    // The packed modules belong to the current build.
+    const preload = this.#entry === defaultEntry ? preloadArgs() : [];
+    const child = spawn(process.execPath, [...preload, this.#entry], {
       env,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
