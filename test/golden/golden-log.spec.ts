@@ -16,6 +16,7 @@ const neverRejected = new Set([
   'user.create-first-admin@1',
   'cluster.raise-version@1',
   'cluster.succeed@1',
+  'cluster.succeed@2',
   'webhook.note-progress@1',
   'webhook.note-progress@2',
   'token.note-use@1',

@@ -23,6 +23,7 @@ import { controlRollout } from '../../apps/server/src/rollouts/commands/control-
 import type { RolloutAction } from '../../apps/server/src/rollouts/commands/control-rollout.command';
 import { setSafeguards } from '../../apps/server/src/rollouts/commands/set-safeguards.command';
 import { startRollout } from '../../apps/server/src/rollouts/commands/start-rollout.command';
+import { succeedClusterV2 } from '../../apps/server/src/rollouts/commands/succeed-cluster.command';
 import { createSchema } from '../../apps/server/src/schemas/commands/create-schema.command';
 import { createUser } from '../../apps/server/src/users/commands/create-user.command';
 import { step } from './golden-step';
@@ -193,3 +194,9 @@ steps.push(
 );
 
 export const rolloutSteps: readonly GoldenStep[] = steps;
+
+/** A recovery halts the running rollout, so it can be started again. */
+export const rolloutRecoverySteps: readonly GoldenStep[] = [
+  step('succeed-during-rollout', succeedClusterV2, { clusterId: 'lost', succession: 'recovered', lastIndex: 500 }),
+  start('rollout-start-after-recovery', last, 'fay'),
+];

@@ -38,7 +38,7 @@ import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSt
 import { secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
 import { retentionSteps } from './golden-retention-steps';
-import { rolloutSteps } from './golden-rollout-steps';
+import { rolloutRecoverySteps, rolloutSteps } from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
@@ -381,4 +381,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...backupTokenSteps,
   ...formerUserSteps,
   ...commentSteps,
+  ...rolloutRecoverySteps,
 ];

@@ -7,6 +7,7 @@ import { removeMember } from '../../apps/server/src/cluster/commands/remove-memb
 import { transferLeadership } from '../../apps/server/src/cluster/commands/transfer-leadership.command';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
 import { succeedCluster } from '../../apps/server/src/consensus/succession/succeed-cluster.command';
+import { succeedClusterV2 } from '../../apps/server/src/rollouts/commands/succeed-cluster.command';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
@@ -31,10 +32,12 @@ export const clusterGenerators: readonly ProposalGenerator[] = [
   generatorFor(raiseVersion, (context) => ({
     clusterVersion: context.pick.of([1, 2, newestClusterVersion, newestClusterVersion]),
   })),
-  generatorFor(succeedCluster, (context) => ({
-    clusterId: context.pick.of(['first', 'second']),
-    succession: context.pick.of(['restored', 'recovered'] as const),
-    lastIndex: context.pick.below(1_000),
-  })),
+  ...[succeedCluster, succeedClusterV2].map((command) =>
+    generatorFor(command, (context) => ({
+      clusterId: context.pick.of(['first', 'second']),
+      succession: context.pick.of(['restored', 'recovered'] as const),
+      lastIndex: context.pick.below(1_000),
+    })),
+  ),
   generatorFor(transferLeadership, (context) => ({ to: context.orNull(() => context.nodeId()) })),
 ];

@@ -34,10 +34,17 @@ const everyCommand = (): readonly string[] => createRegistry().commands.map(name
 
 const emptyContext = () => new GeneratorContext(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
 
+/** The commands that create the state in which a rarely accepted command can succeed. */
+const prerequisites: Readonly<Record<string, readonly string[]>> = {
+  'project.remove@1': ['project.create@1', 'project.delete@2', 'project.remove-part@1'],
+  'changeset.apply@5': ['request.open@1', 'request.approve@1', 'changeset.apply@4'],
+};
+
 /** Gives extra weight to commands that have not been accepted yet. Some would otherwise need hundreds of runs. */
 function favorUnaccepted(accepted: ReadonlyMap<string, number>): readonly ProposalGenerator[] {
   const context = emptyContext();
-  const missing = generators.filter((make) => !accepted.has(nameOf(make(context).command)));
+  const names = everyCommand().flatMap((name) => (accepted.has(name) ? [] : [name, ...(prerequisites[name] ?? [])]));
+  const missing = generators.filter((make) => names.includes(nameOf(make(context).command)));
   return [
     ...weightedGenerators,
     ...Array.from({ length: Math.ceil(weightedGenerators.length / 5) }, () => missing).flat(),

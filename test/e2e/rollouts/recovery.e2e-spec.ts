@@ -70,20 +70,28 @@ describe('a running rollout', () => {
     await expectToFinishOn(await connectTo(node.url), started);
   });
 
-  it('keeps its holders and safeguards, and finishes in a cluster that was restored from a backup', async () => {
+  it.each([
+    ['raft', {}],
+    ['database', { CONSENSUS: 'database', JWT_SECRETS: `test:${'x'.repeat(32)}` }],
+  ])('is halted by the restore of a backup with CONSENSUS=%s', async (_engine, settings) => {
     const source = await connectTo(node.url);
     const started = await aRunningRollout(source);
     const { bytes } = await takeBackup(source);
     await started.rollouts.close();
-    const target = await aWorld();
+    const target = await aWorld(settings);
     try {
       const { body } = await target
         .asAdmin('post', '/v1/cluster/restore')
         .type('application/gzip')
         .send(bytes)
         .expect(200);
-      expect(body.warnings).toContainEqual(expect.stringContaining('cg rollout halt'));
-      await expectToFinishOn(await connectTo(target.url), started);
+      expect(body.warnings).toContainEqual(expect.stringContaining(`cg rollout start ${started.id}`));
+      const rollouts = new Rollouts(await connectTo(target.url), started.rollouts.project);
+      expect(await rollouts.get(started.id)).toMatchObject({
+        state: 'halted',
+        reason: expect.stringContaining('restored from a backup'),
+        events: [{ type: 'started' }, { type: 'halted' }],
+      });
     } finally {
       await target.close();
     }

@@ -12,8 +12,8 @@ import type { NodeIdentity } from '../consensus/persister/meta';
 import { writeBatch } from '../consensus/persister/batch';
 import { PendingRows } from '../consensus/persister/pending';
 import type { StatePosition } from '../consensus/state-machine';
-import { firstEntry } from '../consensus/succession/first-entry';
 import { DatabaseSession } from '../database/database-session';
+import { firstEntry } from './first-entry';
 import type { StoppedNode, StoppedState } from './stopped-node';
 
 /** The cluster state that this node has stored. Other nodes may have had later log entries. */

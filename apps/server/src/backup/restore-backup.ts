@@ -12,7 +12,6 @@ import type { NodeIdentity } from '../consensus/persister/meta';
 import { sharedOwner } from '../consensus/shared-database/shared-state';
 import { installSnapshot, InvalidSnapshotError } from '../consensus/snapshots/install-snapshot';
 import type { StateView } from '../consensus/state/state';
-import { firstEntry } from '../consensus/succession/first-entry';
 import type { BackupHeader } from './backup-format';
 import { describeUndecryptable, KeyInventory } from '../encryption/key-inventory';
 import type { Keyring } from '../encryption/keyring';
@@ -20,6 +19,7 @@ import { activeRolloutOf } from '../rollouts/core/rollout.rules';
 import { missingPepperOf } from '../users/password';
 import { users } from '../users/users.table';
 import { InvalidBackupError } from './backup-format';
+import { firstEntry } from './first-entry';
 import type { UnpackedBackup } from './unpack-backup';
 import { unpackBackup } from './unpack-backup';
 
@@ -101,7 +101,7 @@ const describeActiveRollouts = (state: StateView): readonly string[] =>
     .filter(({ id }) => activeRolloutOf(state, id))
     .map(
       ({ id }) =>
-        `A rollout was in progress at the time of the backup, and continues even if it was halted later. To stop it, run: cg rollout halt ${id}`,
+        `A rollout was in progress at the time of the backup, and the restore halts it. If you still want the change, run: cg rollout start ${id}`,
     );
 
 function toVerifiedBackup(

@@ -1,16 +1,18 @@
 import type { LogEntry } from '@config-guardian/raft-node';
 import { commandEntry } from '@config-guardian/raft-node';
-import { encodeEnvelope } from '../envelope';
-import type { StatePosition } from '../state-machine';
-import type { ClusterSuccession } from './succeed-cluster.command';
-import { succeedCluster } from './succeed-cluster.command';
+import { encodeEnvelope } from '../consensus/envelope';
+import type { StatePosition } from '../consensus/state-machine';
+import type { ClusterSuccession } from '../consensus/succession/succeed-cluster.command';
+import { succeedCluster } from '../consensus/succession/succeed-cluster.command';
+import { succeedClusterV2 } from '../rollouts/commands/succeed-cluster.command';
+import { stagedRollouts } from '../rollouts/core/stages.rules';
 
 /** Builds the new cluster's first entry, which follows `last` and records which cluster's state it continues. */
 export function firstEntry(
-  last: Pick<StatePosition, 'index' | 'term' | 'lastAtMs'>,
+  last: Pick<StatePosition, 'index' | 'term' | 'lastAtMs' | 'clusterVersion'>,
   payload: ClusterSuccession,
 ): LogEntry {
-  const { type, version } = succeedCluster;
+  const { type, version } = last.clusterVersion < stagedRollouts.since ? succeedCluster : succeedClusterV2;
   const id = `succeed ${payload.clusterId}`;
   const metadata = { id, requestId: id, fingerprint: id, birthIndex: last.index, actor: null, trace: null };
   const position = { index: last.index + 1, term: last.term };
